@@ -40,6 +40,8 @@ export default defineConfig({
     publicDir: false,
     build: {
       outDir: fromRoot('out/main'),
+      // The folder also contains the lab descriptions, which take longer to build.
+      emptyOutDir: false,
       target: 'node20',
       rolldownOptions: {
         input: {

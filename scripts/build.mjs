@@ -1,10 +1,12 @@
 /**
- * Builds the workers and the app: `node scripts/build.mjs [--quiet] [workers|app|all]`.
+ * Builds the workers and the app: `node scripts/build.mjs [--quiet] [workers|backend|app|all]`.
+ * `backend` is everything except the renderer.
  *
- * A target is skipped if the hash of its sources matches its stamp in `out/.stamps.json`. A lock
- * serializes concurrent builds. The workers and the Postgres image are renamed into place, so a
- * starting process never reads a partial file. All output goes to stderr, because stdout belongs to
- * the command that runs after the build.
+ * A target is skipped if the hash of its sources matches its stamp in `out/.stamps.json`, and the
+ * files that its bundles contain are unchanged (`build-inputs.mjs`). A lock serializes concurrent
+ * builds. The workers and the Postgres image are renamed into place, so a starting process never
+ * reads a partial file. All output goes to stderr, because stdout belongs to the command that runs
+ * after the build.
  */
 import { spawn } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -19,6 +21,7 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { areInputsUnchanged } from './build-inputs.mjs'
 import { acquireBuildLock } from './build-lock.mjs'
 import { getErrorCode } from './error-code.mjs'
 import { appendLicences } from './licences.mjs'
@@ -26,13 +29,17 @@ import { appendLicences } from './licences.mjs'
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
 const stampsFile = path.join(out, '.stamps.json')
+const descriptionsFile = path.join(out, 'main', 'descriptions.json')
+/** The key in the stamps file for the workers that computed the stored lab descriptions. */
+const describerKey = 'the workers that described the labs'
 const progressAfterMs = 300
 
 /**
  * @typedef {object} Target
- * @property {'workers' | 'app'} name The command-line argument that selects the target.
+ * @property {'workers' | 'backend' | 'app'} name The first command-line argument that includes it.
  * @property {string} title The name in progress messages and the key in the stamps file.
  * @property {() => string} stamp Computes the hash of the target's inputs.
+ * @property {readonly string[]} [bundles] The bundles whose recorded inputs it also depends on.
  * @property {() => boolean} hasOutput
  * @property {() => Promise<void>} build
  */
@@ -63,7 +70,7 @@ function listSources(folder) {
   const directory = path.join(root, folder)
   if (!existsSync(directory)) return []
   const files = readdirSync(directory, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile() && !entry.name.endsWith('.test.ts'))
+    .filter((entry) => entry.isFile() && !/\.test\.tsx?$/.test(entry.name))
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
   return files.sort()
 }
@@ -79,12 +86,7 @@ function hashFiles(files) {
 }
 
 const libraryBundler = 'scripts/bundle-libraries.ts'
-const buildInputs = [
-  'scripts/build.mjs',
-  'scripts/licences.mjs',
-  'package.json',
-  'package-lock.json',
-]
+const buildInputs = ['scripts/build.mjs', 'scripts/licences.mjs', 'package-lock.json']
 const hashWorkerInputs = () =>
   hashFiles([...buildInputs, ...listSources('app'), ...listSources('workers')])
 
@@ -102,14 +104,26 @@ function hashLibraryInputs() {
   return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 
-function hashAppInputs() {
-  const folders = ['app', 'workers', 'main', 'renderer', 'resources', 'patterns', 'docs']
-  const configuration = [
-    'electron.vite.config.ts',
-    'scripts/library-types.ts',
-    'scripts/sdk-reference.ts',
-  ]
-  return hashFiles([...buildInputs, ...configuration, ...folders.flatMap(listSources)])
+const bundleInputs = [
+  ...buildInputs,
+  'scripts/build-bundle.mjs',
+  'scripts/build-inputs.mjs',
+  'electron.vite.config.ts',
+]
+
+/** The folders are included because a new translation or image is in no record yet. */
+function hashRendererInputs() {
+  const licences = path.join('out', 'libraries', 'licences.md')
+  return hashFiles([...bundleInputs, licences, ...['renderer', 'resources'].flatMap(listSources)])
+}
+
+const listDescriberFiles = () => ['out/workers', 'out/libraries'].flatMap(listSources)
+
+/** A description depends only on a lab's code, not on its prose. */
+function hashDescriptionInputs() {
+  const code = listSources('patterns').filter((file) => /\.(ts|patch)$/.test(file))
+  const main = listSources('out/main').filter((file) => file.endsWith('.js'))
+  return hashFiles([...listDescriberFiles(), ...main, ...code])
 }
 
 async function buildWorkers() {
@@ -202,9 +216,26 @@ async function buildImage() {
   }
 }
 
-async function buildApp() {
-  await run([path.join(root, 'node_modules', 'electron-vite', 'bin', 'electron-vite.js'), 'build'])
+const bundler = path.join(root, 'scripts', 'build-bundle.mjs')
+
+async function buildMain() {
+  // The bundler does not empty this folder, because the lab descriptions in it remain valid.
+  rmSync(path.join(out, 'main', 'chunks'), { recursive: true, force: true })
+  await run([bundler, 'main', 'preload'])
+}
+
+async function buildRenderer() {
+  await run([bundler, 'renderer'])
   appendLicences(root, path.join(out, 'renderer', 'licences.md'))
+}
+
+/** Describes the labs whose code has changed, or all labs if the workers have changed. */
+async function buildDescriptions() {
+  const describer = hashFiles(listDescriberFiles())
+  if (readStamps()[describerKey] !== describer) {
+    rmSync(descriptionsFile, { force: true })
+    writeStamps({ ...readStamps(), [describerKey]: describer })
+  }
   await run([path.join(out, 'main', 'describe.js')])
 }
 
@@ -230,7 +261,7 @@ function run(args) {
 }
 
 /**
- * Each target depends on the targets before it.
+ * A target can use the output of the targets before it.
  * @type {readonly Target[]}
  */
 const targets = [
@@ -256,11 +287,27 @@ const targets = [
     build: buildLibraries,
   },
   {
+    name: 'backend',
+    title: 'the main process',
+    stamp: () => hashFiles(bundleInputs),
+    bundles: ['main', 'preload'],
+    hasOutput: () => ['main/node.js', 'preload'].every((name) => existsSync(path.join(out, name))),
+    build: buildMain,
+  },
+  {
+    name: 'backend',
+    title: 'the lab descriptions',
+    stamp: hashDescriptionInputs,
+    hasOutput: () => existsSync(descriptionsFile),
+    build: buildDescriptions,
+  },
+  {
     name: 'app',
-    title: 'the app',
-    stamp: hashAppInputs,
-    hasOutput: () => existsSync(path.join(out, 'main')) && existsSync(path.join(out, 'renderer')),
-    build: buildApp,
+    title: 'the renderer',
+    stamp: hashRendererInputs,
+    bundles: ['renderer'],
+    hasOutput: () => existsSync(path.join(out, 'renderer', 'index.html')),
+    build: buildRenderer,
   },
 ]
 
@@ -314,19 +361,20 @@ function computeStamp(target) {
 /** @param {Target} target */
 const isFresh = (target) => {
   const stamp = computeStamp(target)
-  return stamp !== null && target.hasOutput() && readStamps()[target.title] === stamp
+  if (stamp === null || !target.hasOutput() || readStamps()[target.title] !== stamp) return false
+  return (target.bundles ?? []).every((bundle) => areInputsUnchanged(root, bundle))
 }
 
 /** @param {readonly string[]} args */
 async function main(args) {
   const quiet = args.includes('--quiet')
   const [requested = 'all', ...extraArgs] = args.filter((arg) => arg !== '--quiet')
-  if (extraArgs.length > 0 || !['workers', 'app', 'all'].includes(requested)) {
-    process.stderr.write('Usage: node scripts/build.mjs [--quiet] [workers|app|all]\n')
+  const names = ['workers', 'backend', 'app', 'all']
+  if (extraArgs.length > 0 || !names.includes(requested)) {
+    process.stderr.write(`Usage: node scripts/build.mjs [--quiet] [${names.join('|')}]\n`)
     return 2
   }
-  // The app also needs the workers, because they generate the lab descriptions.
-  const selected = targets.filter((target) => requested !== 'workers' || target.name === requested)
+  const selected = targets.filter(({ name }) => names.indexOf(name) <= names.indexOf(requested))
   if (selected.every(isFresh)) return 0
   unlock = await acquireBuildLock(out)
   for (const target of selected) {
@@ -335,6 +383,8 @@ async function main(args) {
     const hideProgress = showProgress(target.title)
     // The stamp is computed first, so a file that changes during the build triggers another build.
     const stamp = computeStamp(target)
+    // A build that fails halfway must not look fresh when the sources are restored.
+    writeStamps({ ...readStamps(), [target.title]: null })
     try {
       await target.build()
     } finally {

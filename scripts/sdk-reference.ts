@@ -16,6 +16,9 @@ const manuals = [
   'lessons',
 ]
 
+const declarationsFile = 'app/sdk/orrery.d.ts'
+const getManualPath = (name: string): string => `docs/${name}.md`
+
 const docComment = String.raw`\/\*\*(?:(?!\*\/)[\s\S])*\*\/`
 /** Matches a section marker, or an export that continues until the next unindented statement. */
 const topLevelPattern = new RegExp(
@@ -100,7 +103,7 @@ export function buildSdkReference(root: string): ReferenceEntry[] {
   const read = (file: string) =>
     readFileSync(path.join(root, file), 'utf8').replaceAll('\r\n', '\n')
   const idByLink = new Map<string, string>()
-  const sections = manuals.flatMap((name) => splitManual(name, read(`docs/${name}.md`), idByLink))
+  const sections = manuals.flatMap((name) => splitManual(name, read(getManualPath(name)), idByLink))
   // A link to a file outside the reference keeps its relative address, which renders as plain text.
   const linked = sections.map((entry) => {
     const file = entry.id.split('/')[0]!
@@ -110,19 +113,24 @@ export function buildSdkReference(root: string): ReferenceEntry[] {
     })
     return { ...entry, markdown }
   })
-  return [...extractDeclarations(read('app/sdk/orrery.d.ts')), ...linked]
+  return [...extractDeclarations(read(declarationsFile)), ...linked]
 }
 
 const moduleId = 'virtual:sdk-reference'
 
 /** Provides the reference as the export `entries` of `virtual:sdk-reference`. */
 export function sdkReferencePlugin(root: string): Plugin {
+  const inputs = [declarationsFile, ...manuals.map(getManualPath)].map((file) =>
+    path.join(root, file),
+  )
   return {
     name: 'sdk-reference',
+    api: { inputs },
     resolveId: (id) => (id === moduleId ? `\0${moduleId}` : null),
-    load: (id) =>
-      id === `\0${moduleId}`
-        ? `export const entries = ${JSON.stringify(buildSdkReference(root))}`
-        : null,
+    load(id) {
+      if (id !== `\0${moduleId}`) return null
+      for (const file of inputs) this.addWatchFile(file)
+      return `export const entries = ${JSON.stringify(buildSdkReference(root))}`
+    },
   }
 }

@@ -66,6 +66,20 @@ test('describes a lab once for concurrent requests', async () => {
   expect(describedIds).toEqual(['outbox'])
 })
 
+test('prunes the descriptions of earlier versions of a lab', async () => {
+  lab('outbox', 'Traffic')
+  const catalogue = open()
+  const earlier = await loadOutbox(catalogue)
+  write('outbox/lab.ts', '// edited')
+  const current = await loadOutbox(catalogue)
+  await catalogue.description(earlier)
+  await catalogue.description(current)
+  catalogue.pruneDescriptions([current])
+  await catalogue.flush()
+  expect(open().getCachedDescription(earlier)).toBeNull()
+  expect(open().getCachedDescription(current)?.services).toEqual(['// edited'])
+})
+
 test("uses the build's description until the lab changes", async () => {
   lab('outbox', 'Traffic')
   const shipped = path.join(root, 'descriptions.json')

@@ -218,10 +218,21 @@ export class LabRepository {
       this.#lastHashByLab.set(lab.id, hash)
     }
     this.#cache.set(hash, description)
+    this.#saveCache()
+    return { description, problem: null }
+  }
+
+  /** Removes every cached description that does not belong to one of these labs. */
+  pruneDescriptions(labs: readonly LoadedLab[]): void {
+    const current = new Set(labs.map((lab) => hashLabCode(lab.files)))
+    for (const hash of this.#cache.keys()) if (!current.has(hash)) this.#cache.delete(hash)
+    this.#saveCache()
+  }
+
+  #saveCache(): void {
     const text = JSON.stringify({ cacheVersion, known: [...this.#cache] })
     // A failed write only delays the next startup by about a second.
     this.#writer.save(this.#cacheFile, text).catch(() => {})
-    return { description, problem: null }
   }
 
   /** Resolves when the cache is on disk. */

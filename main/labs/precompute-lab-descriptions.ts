@@ -1,6 +1,7 @@
 /**
  * A build step that precomputes the description of every shipped lab. Otherwise, the first launch
- * would compile all labs while the user is opening one.
+ * would compile all labs while the user is opening one. The descriptions of unchanged labs are
+ * kept from the previous build.
  */
 import { chmodSync } from 'node:fs'
 import path from 'node:path'
@@ -20,8 +21,10 @@ const supervisor = createSupervisor({
 const catalogue = new LabRepository(paths.patterns, paths.descriptions, (lab) =>
   supervisor.describe(lab),
 )
+const { labs } = await catalogue.listLabs()
+catalogue.pruneDescriptions(labs)
 // A lab with an error is skipped. The app reports the error when it lists the lab.
-for (const lab of (await catalogue.listLabs()).labs) await catalogue.description(lab)
+for (const lab of labs) await catalogue.description(lab)
 await catalogue.flush()
 supervisor.close()
 // User files are private, but this file must be readable by users other than the installer.
