@@ -1,9 +1,8 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import { listVariantNames } from '../app/lab/lab-files.ts'
 import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { runOnServers } from './servers/coordinator/run-on-servers.ts'
-import { isRunProblem, loadLabDefinition } from './simulation/compile-lab.ts'
+import { describeLab } from './simulation/describe-lab.ts'
 import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
 import type { SimulationThreadData, SimulationThreadMessage } from './simulation/messages.ts'
 import { SimulationRunner } from './simulation/simulation-runner.ts'
@@ -35,21 +34,9 @@ async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' 
     case 'judge':
       await gradeExerciseSubmission(runner, command.run, command.spec, post)
       break
-    case 'describe': {
-      const { run, lab } = command
-      const definition = loadLabDefinition(runner.realm, lab)
-      if (isRunProblem(definition)) report({ type: 'described', run, lab: null, error: definition })
-      else {
-        const description = runner.realm.api.describeLab(definition, listVariantNames(lab.files))
-        const solutions = definition.exercises.map((exercise) => {
-          const { answer = '', alternatives = [], wrong = [], equivalentMutants = {} } = exercise
-          const { id, solution: edits } = exercise
-          return { exercise: id, edits, answer, alternatives, wrong, equivalentMutants }
-        })
-        report({ type: 'described', run, lab: description, solutions, error: null })
-      }
+    case 'describe':
+      report({ type: 'described', run: command.run, ...describeLab(runner.realm, command.lab) })
       break
-    }
   }
 }
 

@@ -2,18 +2,28 @@
 import { structuredPatch } from 'diff'
 import type { LabFileMap } from '../lab/lab-files.ts'
 
-const contextLines = 3
+/** The usual number of unchanged lines on each side of a change. */
+export const defaultContextLines = 3
 
 /** Returns the patch that turns `base` into `edited`. A file that `edited` omits is unchanged. */
-export function formatPatch(base: LabFileMap, edited: LabFileMap): string {
+export function formatPatch(
+  base: LabFileMap,
+  edited: LabFileMap,
+  contextLines = defaultContextLines,
+): string {
   const sections = Object.keys(edited)
     .filter((file) => edited[file] !== base[file])
     .sort()
-    .map((file) => formatFile(file, base[file], edited[file]!))
+    .map((file) => formatFile(file, base[file], edited[file]!, contextLines))
   return sections.join('')
 }
 
-function formatFile(file: string, before: string | undefined, after: string): string {
+function formatFile(
+  file: string,
+  before: string | undefined,
+  after: string,
+  contextLines: number,
+): string {
   const options = { context: contextLines }
   const { hunks } = structuredPatch('', '', before ?? '', after, '', '', options)
   const body = hunks.flatMap(({ oldStart, oldLines, newStart, newLines, lines }) => [

@@ -25,18 +25,21 @@ const maxTrimmedLines = 3
 
 /**
  * Returns one edit per hunk. `file` is the path of the patch within its lab. Text before the first
- * file header is a comment, and an empty patch has no edits. Throws a {@link PatchError}.
+ * file header is a comment, and an empty patch has no edits. If `text` is only a part of the file,
+ * `firstLine` is the line at which it starts. Throws a {@link PatchError}.
  */
-export function parsePatch(file: string, text: string): Edit[] {
-  return new PatchParser(file, text).parse()
+export function parsePatch(file: string, text: string, firstLine = 1): Edit[] {
+  return new PatchParser(file, text, firstLine).parse()
 }
 
 class PatchParser {
   readonly #file: string
   readonly #lines: readonly string[]
+  readonly #firstLine: number
   #index = 0
 
-  constructor(file: string, text: string) {
+  constructor(file: string, text: string, firstLine: number) {
+    this.#firstLine = firstLine
     this.#file = file
     this.#lines = normalizeText(text).replace(/\n$/, '').split('\n')
   }
@@ -112,7 +115,12 @@ class PatchParser {
       this.#fail('The hunk has no context. Include at least one unchanged line.', start)
     // The header of a hunk that leaves no lines names the line before it.
     const targetLine = Number(newStart) + (put === '' ? 1 : 0)
-    return { file, find, put, hunk: { patch: this.#file, line: start + 1, targetLine } }
+    return {
+      file,
+      find,
+      put,
+      hunk: { patch: this.#file, line: this.#firstLine + start, targetLine },
+    }
   }
 
   #readHunkBody(): string[] {
@@ -130,7 +138,8 @@ class PatchParser {
   }
 
   #fail(reason: string, index = this.#index): never {
-    throw new PatchError(this.#file, Math.min(index + 1, this.#lines.length), reason)
+    const line = this.#firstLine + Math.min(index, this.#lines.length - 1)
+    throw new PatchError(this.#file, line, reason)
   }
 }
 

@@ -4,6 +4,7 @@ import type { ExerciseSubmission } from '../protocol/exercise-types.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { Exercise } from '../sdk/orrery.d.ts'
 import { buildAnswerCode, findReadOnlyViolation, resolveStartingCode } from './exercise-files.ts'
+import { resolveExerciseEdits } from './exercise-folder.ts'
 
 /** Both sets of files override those of the variant. */
 export interface GradedCode {
@@ -23,8 +24,10 @@ export function resolveGradedCode(
     return { variant: requestedVariant ?? variant, answer: code, reference: null }
   }
   try {
-    const { files, overrides } = resolveStartingCode(lab.files, exercise)
-    const reference = buildAnswerCode(lab.files, exercise, exercise.solution)
+    const { start, solution } = resolveExerciseEdits(lab.files, exercise)
+    const fileSpec = { ...exercise, start }
+    const { files, overrides } = resolveStartingCode(lab.files, fileSpec)
+    const reference = buildAnswerCode(lab.files, fileSpec, solution)
     const mistake = findReadOnlyViolation(exercise, files, reference)
     if (mistake !== null) {
       throw new Error(

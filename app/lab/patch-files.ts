@@ -15,5 +15,9 @@ const patchFilePattern = new RegExp(
   String.raw`^${patchFolder}(?:/[a-z0-9][a-z0-9-]*){1,${maxPatchDepth + 1}}\.patch$`,
 )
 
+/** Returns the path of an exercise's patch within the lab. `name` has no extension. */
+export const getPatchPath = (exercise: string, name: string): string =>
+  `${patchFolder}/${exercise}/${name}.patch`
+
 /** Matches a patch, given its path within the lab folder. */
 export const isPatchFile = (path: string): boolean => patchFilePattern.test(path)

@@ -100,4 +100,6 @@ export interface ExerciseSolution {
   readonly alternatives: readonly AlternativeSolution[]
   readonly wrong: readonly WrongAnswer[]
   readonly equivalentMutants: Readonly<Record<string, string>>
+  /** Present if the exercise omits `solution`, so that its patches are found in its folder. */
+  readonly readsFolder?: true
 }

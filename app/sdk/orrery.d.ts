@@ -1790,7 +1790,8 @@ export interface Exercise {
   editable?: readonly string[]
   /**
    * The edits that produce the starting code from the variant. `solution`, `alternatives`, and
-   * `wrong` apply to the result. Requires `editable`.
+   * `wrong` apply to the result. Requires `editable`. If the exercise omits `solution`, the default
+   * is `exercises/<id>/start.patch`.
    */
   start?: readonly Edit[]
   /** Parameter values that override those of the scenario. */
@@ -1818,11 +1819,14 @@ export interface Exercise {
    * the learner continues with the same code.
    */
   suspends?: readonly string[]
-  /** The edits that produce the reference solution. */
-  solution: readonly Edit[]
-  /** Further correct solutions. Grading must accept each of them. */
+  /**
+   * The edits that produce the reference solution. Omit this option to read the starting code, the
+   * solutions, and the wrong answers from the patches in `exercises/<id>/`.
+   */
+  solution?: readonly Edit[]
+  /** Correct solutions in addition to those in the folder. Grading must accept each of them. */
   alternatives?: readonly AlternativeSolution[]
-  /** At least two wrong answers. Grading must reject each of them. */
+  /** Wrong answers in addition to those in the folder. Grading must reject each of them. */
   wrong?: readonly WrongAnswer[]
   /**
    * The mutants that grading accepts because they still meet the task. Each key is an ID that

@@ -1,6 +1,7 @@
 /**
- * Declares the exercises. The reference is docs/exercises.md. Write each patch with the `patch`
- * command instead of by hand.
+ * Declares the exercises. The reference is docs/exercises.md. The starting code, the solutions, and
+ * the wrong answers of each exercise are the patches in exercises/<id>/, which the `patch` command
+ * writes. A differently built solution shows that the check grades behavior and not one design.
  */
 import { always, crash, delay, exercise, pause, type Run, type Witness } from 'orrery'
 import {
@@ -12,25 +13,6 @@ import {
   listSuccesses,
   toleranceMs,
 } from './checks.ts'
-import coalesceWithQueue from './exercises/coalesce-misses/alternative-queue-per-product.patch'
-import coalesceSolution from './exercises/coalesce-misses/solution.patch'
-import coalesceStart from './exercises/coalesce-misses/start.patch'
-import wrongKeepFailures from './exercises/coalesce-misses/wrong-keep-failures.patch'
-import wrongShareOneCall from './exercises/coalesce-misses/wrong-share-one-call.patch'
-import wrongShortLease from './exercises/coalesce-misses/wrong-short-lease.patch'
-import expireWithTimer from './exercises/expire-entries/alternative-timer.patch'
-import expireSolution from './exercises/expire-entries/solution.patch'
-import expireStart from './exercises/expire-entries/start.patch'
-import wrongExtendOnHit from './exercises/expire-entries/wrong-extend-on-hit.patch'
-import wrongExtraField from './exercises/expire-entries/wrong-extra-field.patch'
-import wrongShortTtl from './exercises/expire-entries/wrong-short-ttl.patch'
-import wrongLateTtl from './exercises/expire-entries/wrong-ttl-after-response.patch'
-import serveStaleWithTimer from './exercises/serve-stale/alternative-timer.patch'
-import serveStaleSolution from './exercises/serve-stale/solution.patch'
-import wrongAgeBeforeCall from './exercises/serve-stale/wrong-age-before-call.patch'
-import wrongIgnoreTimeouts from './exercises/serve-stale/wrong-ignore-timeouts.patch'
-import wrongLongerTtl from './exercises/serve-stale/wrong-longer-ttl.patch'
-import wrongNoAgeLimit from './exercises/serve-stale/wrong-no-age-limit.patch'
 
 // An answer must also pass the lab's checks, so every task states what they require.
 const commonRequirements =
@@ -102,9 +84,8 @@ export default [
     // All other files are read-only. `editable` also turns on the default trials: the other
     // scenarios, a duplicated message, and a crash.
     editable: ['shop.ts'],
-    // `start` applies to `variant`. The other patches apply to the result.
+    // start.patch applies to `variant`. The solutions apply to the result.
     variant: 'naive',
-    start: expireStart,
     // An answer need not pass these checks of the lab. This one belongs to the next exercise.
     suspends: ['coalesced-misses'],
     trials: [slowResponse],
@@ -128,16 +109,6 @@ export default [
       id: 'fresh-and-cheap',
       role: 'performance',
     }),
-    solution: expireSolution,
-    // A differently built solution shows that the check grades behavior and not one design.
-    alternatives: [{ title: 'Delete each entry with a timer', edits: expireWithTimer }],
-    // These are mistakes that people make. `told` is part of the message that must reject each.
-    wrong: [
-      { title: 'Extend the TTL on every hit', edits: wrongExtendOnHit, told: 'ms old' },
-      { title: 'Expire entries much too early', edits: wrongShortTtl, told: 'pricing received' },
-      { title: 'Start the TTL after the response', edits: wrongLateTtl, told: 'ms old' },
-      { title: 'Add the expiry time to the quote', edits: wrongExtraField, told: 'unchanged' },
-    ],
   }),
 
   exercise({
@@ -156,20 +127,11 @@ export default [
     knobs: { ttlMs },
     editable: ['shop.ts'],
     variant: 'naive',
-    start: coalesceStart,
     trials: [slowResponse],
     check: always('prices are fresh and calls do not overlap', checkCoalescing, {
       id: 'no-stampede',
       role: 'performance',
     }),
-    solution: coalesceSolution,
-    alternatives: [{ title: 'Queue the requests for each product', edits: coalesceWithQueue }],
-    wrong: [
-      { title: 'Share one call among all products', edits: wrongShareOneCall, told: 'quote from' },
-      // Only the default trial with the outage scenario exposes this mistake.
-      { title: 'Keep a failed call', edits: wrongKeepFailures, told: 'requests failed' },
-      { title: 'Share a call for only 200 ms', edits: wrongShortLease, told: 'a second call' },
-    ],
   }),
 
   exercise({
@@ -186,7 +148,7 @@ export default [
       'an old price, but checkout should confirm the price before it charges the customer.',
     scenario: 'pricing-outage',
     knobs: { ttlMs },
-    // Without `variant` and `start`, an exercise starts from the reference solution.
+    // Without `variant` and start.patch, an exercise starts from the reference solution.
     editable: ['shop.ts'],
     suspends: ['bounded-staleness'],
     // For each clause of the task, add a trial that defeats the laziest answer.
@@ -206,14 +168,6 @@ export default [
       id: 'stale-if-error',
       role: 'demonstration',
     }),
-    solution: serveStaleSolution,
-    alternatives: [{ title: 'Delete old entries with a timer', edits: serveStaleWithTimer }],
-    wrong: [
-      { title: 'Double the TTL', edits: wrongLongerTtl, told: `limit is ${ttlMs} ms` },
-      { title: 'Omit the age limit', edits: wrongNoAgeLimit, told: `limit is ${maxStaleMs} ms` },
-      { title: 'Measure the age before the call', edits: wrongAgeBeforeCall, told: 'ms old, but' },
-      { title: 'Do not fall back on a timeout', edits: wrongIgnoreTimeouts, told: 'was available' },
-    ],
     // `verify` reports each mutation of a solution that grading accepts. Improve the check or add
     // a trial. If the mutant still meets the task, list it under `equivalentMutants` instead.
   }),

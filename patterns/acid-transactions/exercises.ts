@@ -17,44 +17,6 @@ import {
   rotaScenarios,
   ticketScenarios,
 } from './checks.ts'
-import lockBeforeReading from './exercises/five-tickets/alternative-lock-before-reading.patch'
-import repeatableRead from './exercises/five-tickets/alternative-repeatable-read.patch'
-import conditionalUpdate from './exercises/five-tickets/solution.patch'
-import fiveTicketsStart from './exercises/five-tickets/start.patch'
-import giveUpOnConflict from './exercises/five-tickets/wrong-give-up-on-conflict.patch'
-import sellWithoutTransaction from './exercises/five-tickets/wrong-no-transaction.patch'
-import purchaseMutex from './exercises/five-tickets/wrong-process-mutex.patch'
-import readAgain from './exercises/five-tickets/wrong-read-again.patch'
-import relyOnConstraint from './exercises/five-tickets/wrong-rely-on-constraint.patch'
-import soldOutAfterRetries from './exercises/five-tickets/wrong-sold-out-after-retries.patch'
-import orderedUpdates from './exercises/no-circle/alternative-ordered-updates.patch'
-import orderedLocks from './exercises/no-circle/solution.patch'
-import noCircleStart from './exercises/no-circle/start.patch'
-import creditFirst from './exercises/no-circle/wrong-credit-first.patch'
-import delayTransfer from './exercises/no-circle/wrong-fixed-delay.patch'
-import transferWithoutTransaction from './exercises/no-circle/wrong-no-transaction.patch'
-import transferMutex from './exercises/no-circle/wrong-process-mutex.patch'
-import retryDeadlock from './exercises/no-circle/wrong-retry-deadlock.patch'
-import lockAfterQuote from './exercises/short-lock/alternative-lock-after-quote.patch'
-import quoteBeforeUpdate from './exercises/short-lock/solution.patch'
-import shortLockStart from './exercises/short-lock/start.patch'
-import alwaysQuote from './exercises/short-lock/wrong-always-quote.patch'
-import noQuote from './exercises/short-lock/wrong-no-quote.patch'
-import removeLock from './exercises/short-lock/wrong-remove-lock.patch'
-import reserveFirst from './exercises/short-lock/wrong-reserve-first.patch'
-import skipLocked from './exercises/short-lock/wrong-skip-locked.patch'
-import soldOutInMemory from './exercises/short-lock/wrong-sold-out-in-memory.patch'
-import lockShift from './exercises/two-on-call/alternative-lock-shift.patch'
-import serializableWithRetries from './exercises/two-on-call/solution.patch'
-import twoOnCallStart from './exercises/two-on-call/start.patch'
-import countDoctors from './exercises/two-on-call/wrong-count-doctors.patch'
-import delayLeave from './exercises/two-on-call/wrong-fixed-delay.patch'
-import fixedDoctor from './exercises/two-on-call/wrong-fixed-doctor.patch'
-import lockOwnRow from './exercises/two-on-call/wrong-lock-own-row.patch'
-import noRetry from './exercises/two-on-call/wrong-no-retry.patch'
-import leaveMutex from './exercises/two-on-call/wrong-process-mutex.patch'
-import singleStatement from './exercises/two-on-call/wrong-single-statement.patch'
-import stayOnError from './exercises/two-on-call/wrong-stay-on-error.patch'
 
 const limits = { purchaseOverheadMs: 60, transferMs: 100, outageMs: 1_000 }
 const quoteMs = 40
@@ -145,7 +107,6 @@ export default [
       'At read committed, a plain `SELECT` takes no row lock, so all buyers read 5 and then write 4. The transaction makes the two writes atomic, but it does not keep the value that it read from changing. A conditional update evaluates `seats > 0` and the subtraction after it has the row lock. `SELECT FOR UPDATE` also works, because it takes the lock before the decision. A mutex in the service does not work, because each instance has its own.',
     scenario: 'last-seats',
     variant: 'naive',
-    start: fiveTicketsStart,
     editable: ['tickets.ts'],
     knobs: { instances: 2 },
     trials: [
@@ -170,39 +131,10 @@ export default [
       (run) => findPendingRequest(run) ?? findFailedRequest(run),
       { role: 'invariant' },
     ),
-    solution: conditionalUpdate,
     equivalentMutants: {
       'tickets.ts remove-sleep sleep(Math.random() * Math.min(2 ** attempt, 50)':
         'Each conflict means that a seat was sold, so six attempts suffice even without backoff.',
     },
-    alternatives: [
-      { title: 'Lock the row before reading it', edits: lockBeforeReading },
-      { title: 'Use repeatable read with retries', edits: repeatableRead },
-    ],
-    wrong: [
-      { title: 'Use a mutex in the service', told: 'tickets were sold', edits: purchaseMutex },
-      { title: 'Read the row again before writing', told: 'tickets were sold', edits: readAgain },
-      {
-        title: 'Subtract in SQL and rely on the constraint',
-        told: 'violates check constraint',
-        edits: relyOnConstraint,
-      },
-      {
-        title: 'Report a conflict as sold out',
-        told: 'seats are sold',
-        edits: giveUpOnConflict,
-      },
-      {
-        title: 'Report sold out after four conflicts',
-        told: 'sold out',
-        edits: soldOutAfterRetries,
-      },
-      {
-        title: 'Use a conditional update without a transaction',
-        told: 'expected a total of 5',
-        edits: sellWithoutTransaction,
-      },
-    ],
   }),
 
   exercise({
@@ -214,7 +146,6 @@ export default [
       'Every transaction in the queue waits for the work of all transactions ahead of it, so five quotes under the lock delay the last buyer by five times the duration of a quote. Quotes that run before the lock overlap instead. A read without a lock can reject late buyers, but it cannot approve a sale, so the transaction must check the count again under the lock.',
     scenario: 'late-buyers',
     variant: 'locked',
-    start: shortLockStart,
     editable: ['tickets.ts'],
     knobs: { instances: 2, checkMs: quoteMs },
     trials: [
@@ -245,24 +176,6 @@ export default [
         findLateQuotes(run),
       { role: 'performance' },
     ),
-    solution: quoteBeforeUpdate,
-    alternatives: [{ title: 'Lock the row after the quote', edits: lockAfterQuote }],
-    wrong: [
-      { title: 'Always request the quote first', told: 'after the show sold', edits: alwaysQuote },
-      {
-        title: 'Remember in memory that the show is sold out',
-        told: 'after the show sold',
-        edits: soldOutInMemory,
-      },
-      { title: 'Use a fixed price', told: 'a price that was quoted', edits: noQuote },
-      { title: 'Treat a locked row as sold out', told: 'seats are sold', edits: skipLocked },
-      { title: 'Remove the lock', told: 'after the show sold', edits: removeLock },
-      {
-        title: 'Commit the seat count before the quote',
-        told: 'expected a total of 5',
-        edits: reserveFirst,
-      },
-    ],
   }),
 
   exercise({
@@ -274,7 +187,6 @@ export default [
       'PostgreSQL looks for a deadlock only after a transaction has waited for `deadlock_timeout`, which is 1 s by default. Until then, the transactions keep their locks and block other transfers too. A retry hides the error but not that delay. If all transactions lock accounts in the same order, no cycle can form. A locking query needs `ORDER BY` for that, because its row order otherwise depends on the query plan. The trials cannot detect a missing `ORDER BY`, so check your query for it. If other code can lock the accounts in a different order, retry after `40P01` as well.',
     scenario: 'crossing',
     variant: 'any-order',
-    start: noCircleStart,
     editable: ['bank.ts'],
     knobs: { instances: 2 },
     trials: [
@@ -293,19 +205,6 @@ export default [
           : (findFailedRequest(run) ?? findSlowRequest(run, transferLimitMs(run))),
       { role: 'performance' },
     ),
-    solution: orderedLocks,
-    alternatives: [{ title: 'Update the accounts in ID order', edits: orderedUpdates }],
-    wrong: [
-      { title: 'Retry after a deadlock', told: 'expected at most 100 ms', edits: retryDeadlock },
-      {
-        title: 'Remove the transaction',
-        told: 'the stored transfers give',
-        edits: transferWithoutTransaction,
-      },
-      { title: 'Use a mutex in the service', told: 'deadlock', edits: transferMutex },
-      { title: 'Apply the credit first', told: 'deadlock', edits: creditFirst },
-      { title: 'Delay the transfers in one direction', told: 'deadlock', edits: delayTransfer },
-    ],
   }),
 
   exercise({
@@ -317,7 +216,6 @@ export default [
       'At repeatable read, PostgreSQL reports a serialization failure only if a transaction updates or locks a row that a concurrent transaction has changed. These transactions write different rows, so both commit, which is write skew. Serializable isolation also tracks reads and aborts one transaction, which the service must retry. Alternatively, lock all rows on which the decision depends, in a consistent order. A single `UPDATE` with a subquery is not sufficient at read committed, because the subquery reads the other rows from a snapshot without locking them.',
     scenario: 'on-call',
     variant: 'snapshot',
-    start: twoOnCallStart,
     editable: ['rota.ts'],
     knobs: { instances: 2 },
     trials: [
@@ -333,41 +231,9 @@ export default [
       (run) => (hasCrash(run) ? findSlowRequest(run, limits.outageMs) : findFailedRequest(run)),
       { role: 'invariant' },
     ),
-    solution: serializableWithRetries,
-    alternatives: [{ title: 'Lock the rows of the shift', edits: lockShift }],
     equivalentMutants: {
       'rota.ts remove-sleep sleep(Math.random() * Math.min(2 ** attempt, 50)':
         'Backoff reduces repeated conflicts, but five requests also succeed with immediate retries.',
     },
-    wrong: [
-      { title: 'Use serializable without retries', told: 'could not serialize', edits: noRetry },
-      {
-        title: 'Count the doctors on call, including the one who wants to leave',
-        told: 'but is not on call',
-        edits: countDoctors,
-      },
-      {
-        title: 'Use one conditional update with a subquery',
-        told: '0 doctors on call',
-        edits: singleStatement,
-      },
-      { title: 'Lock only the row to update', told: '0 doctors on call', edits: lockOwnRow },
-      { title: 'Use a mutex in the service', told: '0 doctors on call', edits: leaveMutex },
-      {
-        title: 'Delay each doctor by a different time',
-        told: '0 doctors on call',
-        edits: delayLeave,
-      },
-      {
-        title: 'Always keep the same doctor on call',
-        told: 'had not yet requested to leave',
-        edits: fixedDoctor,
-      },
-      {
-        title: 'Respond with stay after any error',
-        told: 'a colleague remains on call',
-        edits: stayOnError,
-      },
-    ],
   }),
 ]

@@ -11,46 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 import { findFailures, findOwner, listAttempts, listReads, listRequests } from './checks.ts'
-import alternativePoll from './exercises/forget-the-map/alternative-poll.patch'
-import discoverySolution from './exercises/forget-the-map/solution.patch'
-import discoveryStart from './exercises/forget-the-map/start.patch'
-import wrongGuessNewOwner from './exercises/forget-the-map/wrong-guess-new-owner.patch'
-import wrongIgnoresTimeouts from './exercises/forget-the-map/wrong-ignores-timeouts.patch'
-import wrongLookupPerRequest from './exercises/forget-the-map/wrong-lookup-per-request.patch'
-import wrongNoDirectoryTimeout from './exercises/forget-the-map/wrong-no-directory-timeout.patch'
-import wrongOnePartition from './exercises/forget-the-map/wrong-one-partition.patch'
-import wrongOnlyWrongShard from './exercises/forget-the-map/wrong-only-wrong-shard.patch'
-import wrongProbeShards from './exercises/forget-the-map/wrong-probe-shards.patch'
-import wrongRetryEverything from './exercises/forget-the-map/wrong-retry-everything.patch'
-import wrongRetryLostConnection from './exercises/forget-the-map/wrong-retry-lost-connection.patch'
-import wrongRetryOnNewOwner from './exercises/forget-the-map/wrong-retry-on-new-owner.patch'
-import wrongRetryShardErrors from './exercises/forget-the-map/wrong-retry-shard-errors.patch'
-import alternativeLockedRow from './exercises/stamps-too/alternative-locked-row.patch'
-import idempotencySolution from './exercises/stamps-too/solution.patch'
-import idempotencyStart from './exercises/stamps-too/start.patch'
-import wrongCheckThenUpdate from './exercises/stamps-too/wrong-check-then-update.patch'
-import wrongFiveKeys from './exercises/stamps-too/wrong-five-keys.patch'
-import wrongGeneratedKey from './exercises/stamps-too/wrong-generated-key.patch'
-import wrongKeyAfterStamp from './exercises/stamps-too/wrong-key-after-stamp.patch'
-import wrongKeysInMemory from './exercises/stamps-too/wrong-keys-in-memory.patch'
-import wrongLastKeyOnly from './exercises/stamps-too/wrong-last-key-only.patch'
-import wrongNoKey from './exercises/stamps-too/wrong-no-key.patch'
-import wrongNullErasesKeys from './exercises/stamps-too/wrong-null-erases-keys.patch'
-import wrongResendsInService from './exercises/stamps-too/wrong-resends-in-service.patch'
-import wrongReturnWholeRow from './exercises/stamps-too/wrong-return-whole-row.patch'
-import wrongUnknownCustomer from './exercises/stamps-too/wrong-unknown-customer.patch'
-import alternativeMeasuredLatency from './exercises/try-again-sooner/alternative-measured-latency.patch'
-import timeoutSolution from './exercises/try-again-sooner/solution.patch'
-import wrongConstantSingleAttempt from './exercises/try-again-sooner/wrong-constant-single-attempt.patch'
-import wrongConstantTimeout from './exercises/try-again-sooner/wrong-constant-timeout.patch'
-import wrongNoDeadline from './exercises/try-again-sooner/wrong-no-deadline.patch'
-import wrongOnlyIdempotent from './exercises/try-again-sooner/wrong-only-idempotent-retries.patch'
-import wrongRetryEveryTimeout from './exercises/try-again-sooner/wrong-retry-everything.patch'
-import wrongRetryAfterMove from './exercises/try-again-sooner/wrong-retry-on-new-owner.patch'
-import wrongSendTwice from './exercises/try-again-sooner/wrong-send-twice.patch'
-import wrongShortSingleAttempt from './exercises/try-again-sooner/wrong-short-single-attempt.patch'
-import wrongTimeoutFloor from './exercises/try-again-sooner/wrong-timeout-floor.patch'
-import wrongTimeoutNeverGrows from './exercises/try-again-sooner/wrong-timeout-never-grows.patch'
 
 const checkOptions = { role: 'performance' } as const
 const maxLookups = 25
@@ -216,7 +176,6 @@ Why is it not enough to reload the map after a \`WrongShard\` error?`,
       'Only a running, reachable shard can return `WrongShard`. A shard that was shut down refuses connections or does not respond, so the ambassador must also reload the map after those failures, or poll the directory. It keeps the cached map when a reload fails, so that a directory outage does not stop requests.',
     scenario: 'shard-moves',
     editable: ['lib/router.ts', 'lib/shard-map.ts'],
-    start: discoveryStart,
     check: always(
       'Requests follow the partition with few lookups',
       (run) => findFailedRequest(run) ?? findUnsafeRetry(run) ?? findRoutingWaste(run),
@@ -240,45 +199,6 @@ Why is it not enough to reload the map after a \`WrongShard\` error?`,
       },
       { scenario: 'bad-line', knobs: { purchaseIds: 'omitted' }, seeds: 2 },
     ],
-    solution: discoverySolution,
-    alternatives: [{ title: 'Poll the directory', edits: alternativePoll }],
-    wrong: [
-      {
-        title: 'Reload only after WrongShard',
-        told: 'did not succeed',
-        edits: wrongOnlyWrongShard,
-      },
-      {
-        title: 'Do not reload after a timeout',
-        told: 'did not succeed',
-        edits: wrongIgnoresTimeouts,
-      },
-      {
-        title: 'Call the directory without a timeout',
-        told: 'did not succeed',
-        edits: wrongNoDirectoryTimeout,
-      },
-      { title: 'Look up every request', told: 'lookups', edits: wrongLookupPerRequest },
-      { title: 'Try the shards in order', told: 'after the move', edits: wrongProbeShards },
-      { title: 'Retry every failure', told: 'not idempotent', edits: wrongRetryEverything },
-      {
-        title: 'Retry every call after a lost connection',
-        told: 'not idempotent',
-        edits: wrongRetryLostConnection,
-      },
-      { title: 'Guess the new owner', told: 'did not succeed', edits: wrongGuessNewOwner },
-      { title: 'Update only one partition', told: 'did not succeed', edits: wrongOnePartition },
-      {
-        title: 'Retry every error that a shard returns',
-        told: 'not idempotent',
-        edits: wrongRetryShardErrors,
-      },
-      {
-        title: 'Retry any call if the owner has changed',
-        told: 'not idempotent',
-        edits: wrongRetryOnNewOwner,
-      },
-    ],
   }),
 
   exercise({
@@ -299,7 +219,6 @@ Why can the ambassador not solve this problem alone?`,
       'A timeout looks the same whether the request or the response was lost, so the ambassador cannot know whether the stamp was added. The shard can know if it stores an idempotency key in the same transaction as the stamp. The key must come from the terminal to cover resent purchases, and it must move with the customer. Two attempts can overlap, so check and record the key in one `UPDATE`, or lock the row with `SELECT … FOR UPDATE`. At READ COMMITTED, a transaction alone does not stop both attempts from finding the key absent.',
     scenario: 'bad-line',
     editable: ['profile.ts', 'shard.ts'],
-    start: idempotencyStart,
     check: always('Every stamp with a purchase ID succeeds', findFailedRequest, {
       id: 'every-stamp-succeeds',
       ...checkOptions,
@@ -328,45 +247,6 @@ Why can the ambassador not solve this problem alone?`,
         seeds: 1,
       },
       { knobs: { purchaseIds: 'omitted' }, seeds: 2 },
-    ],
-    solution: idempotencySolution,
-    alternatives: [{ title: 'Lock the row and compare keys in code', edits: alternativeLockedRow }],
-    wrong: [
-      { title: 'Enable retries without a key', told: 'counted twice', edits: wrongNoKey },
-      { title: 'Keep the keys in memory', told: 'counted twice', edits: wrongKeysInMemory },
-      { title: 'Remember only the last key', told: 'counted twice', edits: wrongLastKeyOnly },
-      { title: 'Remember only five keys', told: 'counted twice', edits: wrongFiveKeys },
-      {
-        title: 'Generate every key in the service',
-        told: 'counted twice',
-        edits: wrongGeneratedKey,
-      },
-      { title: 'Return the whole row', told: 'Expected exactly', edits: wrongReturnWholeRow },
-      {
-        title: 'Report success for an unknown customer',
-        told: 'does not exist',
-        edits: wrongUnknownCustomer,
-      },
-      {
-        title: 'Check the key in a separate statement',
-        told: 'counted twice',
-        edits: wrongCheckThenUpdate,
-      },
-      {
-        title: 'Record the key in a separate statement',
-        told: 'counted twice',
-        edits: wrongKeyAfterStamp,
-      },
-      {
-        title: 'Remember older purchases in the memory of the service',
-        told: 'counted twice',
-        edits: wrongResendsInService,
-      },
-      {
-        title: 'Let a stamp without a key erase the stored keys',
-        told: 'counted twice',
-        edits: wrongNullErasesKeys,
-      },
     ],
   }),
 
@@ -427,46 +307,6 @@ What goes wrong if the timeout is shorter than the shard's response time?`,
         faults: [slow('shard#1', 15).from(900).until(3_200)],
         seeds: 1,
       })),
-    ],
-    solution: timeoutSolution,
-    alternatives: [
-      { title: 'Derive the timeout from measured latency', edits: alternativeMeasuredLatency },
-    ],
-    wrong: [
-      { title: 'Ignore the network latency', told: 'extra calls', edits: wrongConstantTimeout },
-      {
-        title: 'Use a short timeout for every attempt',
-        told: 'Expected',
-        edits: wrongTimeoutNeverGrows,
-      },
-      { title: 'Send every call twice', told: 'extra calls', edits: wrongSendTwice },
-      { title: 'Retry every timeout', told: 'not idempotent', edits: wrongRetryEveryTimeout },
-      { title: 'Retry only idempotent calls', told: 'did not succeed', edits: wrongOnlyIdempotent },
-      {
-        title: 'Replace the deadline with a retry limit',
-        told: 'after the first attempt',
-        edits: wrongNoDeadline,
-      },
-      {
-        title: 'Shorten the timeout of calls that cannot be retried',
-        told: 'did not succeed',
-        edits: wrongShortSingleAttempt,
-      },
-      {
-        title: 'Ignore the network latency for calls that cannot be retried',
-        told: 'did not succeed',
-        edits: wrongConstantSingleAttempt,
-      },
-      {
-        title: 'Use a minimum timeout that never grows',
-        told: 'did not succeed',
-        edits: wrongTimeoutFloor,
-      },
-      {
-        title: 'Retry any call if the owner has changed',
-        told: 'not idempotent',
-        edits: wrongRetryAfterMove,
-      },
     ],
   }),
 ]

@@ -16,47 +16,6 @@ import {
   readParts,
   resourceId,
 } from './checks.ts'
-import rankingRaceDeadline from './exercises/a-quick-door/alternative-race-deadline.patch'
-import rankingSolution from './exercises/a-quick-door/solution.patch'
-import rankingAlways502 from './exercises/a-quick-door/wrong-all-settled-502.patch'
-import rankingChargeOnce from './exercises/a-quick-door/wrong-charge-once.patch'
-import rankingDefaultTimeout from './exercises/a-quick-door/wrong-default-timeout.patch'
-import rankingEveryPartOptional from './exercises/a-quick-door/wrong-every-part-optional.patch'
-import rankingFallbackEverywhere from './exercises/a-quick-door/wrong-fallback-in-forward.patch'
-import rankingNeverRecover from './exercises/a-quick-door/wrong-never-recover.patch'
-import rankingNoFallback from './exercises/a-quick-door/wrong-no-fallback.patch'
-import rankingOmitSuggestions from './exercises/a-quick-door/wrong-omit-suggestions.patch'
-import ownerConditionalUpdates from './exercises/authorize-changes/alternative-conditional-updates.patch'
-import ownerSolution from './exercises/authorize-changes/solution.patch'
-import ownerStart from './exercises/authorize-changes/start.patch'
-import ownerAlwaysReportSuccess from './exercises/authorize-changes/wrong-always-report-success.patch'
-import ownerCheckAfterUpdate from './exercises/authorize-changes/wrong-check-after-update.patch'
-import ownerCheckThenUpsert from './exercises/authorize-changes/wrong-check-then-upsert.patch'
-import ownerDeletedBeforeAuthor from './exercises/authorize-changes/wrong-deleted-before-author.patch'
-import ownerProtectOnlyDelete from './exercises/authorize-changes/wrong-protect-only-delete.patch'
-import ownerRejectRepeatedDelete from './exercises/authorize-changes/wrong-reject-repeated-delete.patch'
-import ownerCompareRevisionFirst from './exercises/authorize-changes/wrong-revision-check-in-js.patch'
-import cacheCachePromises from './exercises/keep-mine/alternative-cache-promises.patch'
-import cacheSolution from './exercises/keep-mine/solution.patch'
-import cacheCacheComments from './exercises/keep-mine/wrong-cache-comments.patch'
-import cacheCacheFailures from './exercises/keep-mine/wrong-cache-failures.patch'
-import cacheExtendOnHit from './exercises/keep-mine/wrong-extend-on-hit.patch'
-import cacheKeyWithoutVideo from './exercises/keep-mine/wrong-key-without-video.patch'
-import cacheNeverExpire from './exercises/keep-mine/wrong-never-expire.patch'
-import cacheSharedEntry from './exercises/keep-mine/wrong-shared-entry.patch'
-import cacheStaleOnError from './exercises/keep-mine/wrong-stale-on-error.patch'
-import cacheUserInEveryKey from './exercises/keep-mine/wrong-user-in-every-key.patch'
-import authInternalToken from './exercises/to-the-door/alternative-internal-token.patch'
-import authPeerIdentity from './exercises/to-the-door/alternative-peer-identity.patch'
-import authSolution from './exercises/to-the-door/solution.patch'
-import authStart from './exercises/to-the-door/start.patch'
-import authAnyAlgorithm from './exercises/to-the-door/wrong-any-algorithm.patch'
-import authCacheVerifiedTokens from './exercises/to-the-door/wrong-cache-verified-tokens.patch'
-import authDenyList from './exercises/to-the-door/wrong-deny-list.patch'
-import authOptionalExpiry from './exercises/to-the-door/wrong-optional-expiry.patch'
-import authOptionalSubject from './exercises/to-the-door/wrong-optional-subject.patch'
-import authSecretNotCompared from './exercises/to-the-door/wrong-secret-not-compared.patch'
-import authTrustIdentityHeader from './exercises/to-the-door/wrong-trust-identity-header.patch'
 
 const limiterMutant = {
   'gateway.ts swallow-error throw rejection':
@@ -158,7 +117,6 @@ Why is verifying tokens at the gateway not sufficient?`,
     scenario: 'expired',
     knobs: { scripts: 12 },
     editable: ['gateway.ts', 'lib/auth.ts', 'lib/service.ts', 'lib/upstream.ts'],
-    start: authStart,
     check: always(
       'Only requests that the gateway authenticated are served',
       (run) => [...findAcceptedInvalidTokens(run), ...findBypasses(run)],
@@ -169,44 +127,6 @@ Why is verifying tokens at the gateway not sufficient?`,
       'lib/auth.ts swallow-error throw error':
         'Every invalid token causes a JOSEError. Any other error would still deny the request.',
     },
-    solution: authSolution,
-    alternatives: [
-      { title: 'Sign a short-lived internal token for each call', edits: authInternalToken },
-      { title: 'Allow only the gateway as the network peer', edits: authPeerIdentity },
-    ],
-    wrong: [
-      {
-        title: 'Block the known script by name',
-        told: 'bypassed the gateway',
-        edits: authDenyList,
-      },
-      {
-        title: 'Require the secret header without comparing it',
-        told: 'bypassed the gateway',
-        edits: authSecretNotCompared,
-      },
-      {
-        title: 'Keep trusting x-user-id from clients',
-        told: 'only an x-user-id header',
-        edits: authTrustIdentityHeader,
-      },
-      { title: 'Let the token choose the algorithm', told: 'HS512', edits: authAnyAlgorithm },
-      {
-        title: 'Check the expiry only if there is one',
-        told: 'without an expiry',
-        edits: authOptionalExpiry,
-      },
-      {
-        title: 'Accept a token without a subject',
-        told: 'without a subject',
-        edits: authOptionalSubject,
-      },
-      {
-        title: 'Verify each token only once',
-        told: 'had just expired',
-        edits: authCacheVerifiedTokens,
-      },
-    ],
   }),
 
   exercise({
@@ -230,7 +150,6 @@ Why does this rule belong in the service instead of the gateway?`,
       // The pause makes both requests for the same new ID wait for their first statement.
       { faults: [pause('database/comments').from(350).until(470)], seeds: 3 },
     ],
-    start: ownerStart,
     check: always(
       'Users can change their own comments and no others',
       (run) => [
@@ -241,47 +160,6 @@ Why does this rule belong in the service instead of the gateway?`,
       ],
       { id: 'own-comments-only', role: 'invariant' },
     ),
-    solution: ownerSolution,
-    alternatives: [
-      { title: 'Put the author in the condition of each update', edits: ownerConditionalUpdates },
-    ],
-    wrong: [
-      {
-        title: 'Compare revisions before an unconditional update',
-        told: 'expected the change or a newer',
-        edits: ownerCompareRevisionFirst,
-      },
-      {
-        title: 'Protect DELETE but not PUT',
-        told: 'was edited without',
-        edits: ownerProtectOnlyDelete,
-      },
-      {
-        title: 'Filter by author and always return 204',
-        told: 'returned 204; expected',
-        edits: ownerAlwaysReportSuccess,
-      },
-      {
-        title: 'Check the author after the update',
-        told: 'was deleted without',
-        edits: ownerCheckAfterUpdate,
-      },
-      {
-        title: 'Reject a repeated deletion',
-        told: 'expected 204',
-        edits: ownerRejectRepeatedDelete,
-      },
-      {
-        title: 'Check the author before an upsert that ignores it',
-        told: 'expected 403',
-        edits: ownerCheckThenUpsert,
-      },
-      {
-        title: 'Confirm a past deletion to any user',
-        told: 'returned 204; expected 403',
-        edits: ownerDeletedBeforeAuthor,
-      },
-    ],
   }),
 
   exercise({
@@ -333,34 +211,6 @@ Why would a shorter TTL not make one shared entry safe?`,
       { id: 'personal-cache', role: 'invariant' },
     ),
     equivalentMutants: limiterMutant,
-    solution: cacheSolution,
-    alternatives: [{ title: 'Store promises in a separate cache', edits: cacheCachePromises }],
-    wrong: [
-      {
-        title: 'Cache suggestions by URL, like videos',
-        told: 'expected the suggestions for',
-        edits: cacheSharedEntry,
-      },
-      {
-        title: 'Use only the user as the key',
-        told: 'expected the suggestions for',
-        edits: cacheKeyWithoutVideo,
-      },
-      { title: 'Never expire suggestions', told: 'ms old', edits: cacheNeverExpire },
-      { title: 'Extend the TTL on every hit', told: 'ms old', edits: cacheExtendOnHit },
-      {
-        title: 'Serve an expired entry if the service fails',
-        told: 'ms old',
-        edits: cacheStaleOnError,
-      },
-      { title: 'Add the user to every key', told: 'called videos', edits: cacheUserInEveryKey },
-      { title: 'Cache every GET route', told: 'cached comments', edits: cacheCacheComments },
-      {
-        title: 'Keep rejected promises in the cache',
-        told: 'although its services were running',
-        edits: cacheCacheFailures,
-      },
-    ],
   }),
 
   exercise({
@@ -421,49 +271,5 @@ What does the gateway gain by moving the ranking, and what new risk must it hand
       { id: 'fast-pages', role: 'performance' },
     ),
     equivalentMutants: limiterMutant,
-    solution: rankingSolution,
-    alternatives: [{ title: 'Race the call against a deadline', edits: rankingRaceDeadline }],
-    wrong: [
-      {
-        title: 'Apply the fallback outside pages too',
-        told: 'returned null',
-        edits: rankingFallbackEverywhere,
-      },
-      {
-        title: 'Report every failed part as 502',
-        told: 'returned 502; expected 504',
-        edits: rankingAlways502,
-      },
-      {
-        title: 'Keep the ranking and pay its cost only once',
-        told: 'service never sent',
-        edits: rankingChargeOnce,
-      },
-      {
-        title: 'Always omit the suggestions',
-        told: 'expected the suggestions for',
-        edits: rankingOmitSuggestions,
-      },
-      {
-        title: 'Call the service without a fallback',
-        told: 'suggestions: null',
-        edits: rankingNoFallback,
-      },
-      {
-        title: 'Fall back only after the default timeout',
-        told: 'at most 350 ms',
-        edits: rankingDefaultTimeout,
-      },
-      {
-        title: 'Stop calling the service after one timeout',
-        told: 'after the service recovered',
-        edits: rankingNeverRecover,
-      },
-      {
-        title: 'Hide failures of the comments service too',
-        told: 'expected a list with',
-        edits: rankingEveryPartOptional,
-      },
-    ],
   }),
 ]

@@ -25,44 +25,6 @@ import {
   maxAttempts,
   nameReport,
 } from './checks.ts'
-import refreshFunction from './exercises/call-back/alternative-refresh-function.patch'
-import callBackSolution from './exercises/call-back/solution.patch'
-import callBackStart from './exercises/call-back/start.patch'
-import frequentPolling from './exercises/call-back/wrong-frequent-polling.patch'
-import growingInterval from './exercises/call-back/wrong-growing-interval.patch'
-import missesEarlyWebhook from './exercises/call-back/wrong-misses-early-webhook.patch'
-import webhookWithoutDeadline from './exercises/call-back/wrong-no-deadline.patch'
-import oneWaiter from './exercises/call-back/wrong-one-waiter.patch'
-import overlappingRetries from './exercises/call-back/wrong-overlapping-retries.patch'
-import rarePolling from './exercises/call-back/wrong-rare-polling.patch'
-import registersAfterPoll from './exercises/call-back/wrong-registers-after-poll.patch'
-import rejectsUnknownJob from './exercises/call-back/wrong-rejects-unknown-job.patch'
-import repeatsSubmission from './exercises/call-back/wrong-repeats-submission.patch'
-import webhookOnly from './exercises/call-back/wrong-webhook-only.patch'
-import progressInJobRow from './exercises/go-on/alternative-progress-in-job-row.patch'
-import goOnSolution from './exercises/go-on/solution.patch'
-import counterOnly from './exercises/go-on/wrong-counter-only.patch'
-import failsOnAnyError from './exercises/go-on/wrong-fails-on-any-error.patch'
-import firstAttemptOnly from './exercises/go-on/wrong-first-attempt-only.patch'
-import halfwayCheckpoint from './exercises/go-on/wrong-halfway-checkpoint.patch'
-import longLease from './exercises/go-on/wrong-long-lease.patch'
-import noAttemptLimit from './exercises/go-on/wrong-no-attempt-limit.patch'
-import progressInMemory from './exercises/go-on/wrong-progress-in-memory.patch'
-import resetsAttempts from './exercises/go-on/wrong-resets-attempts.patch'
-import skipsFailedSave from './exercises/go-on/wrong-skips-failed-save.patch'
-import unfencedProgress from './exercises/go-on/wrong-unfenced-progress.patch'
-import timerChain from './exercises/when-to-ask/alternative-timer-chain.patch'
-import whenToAskSolution from './exercises/when-to-ask/solution.patch'
-import whenToAskStart from './exercises/when-to-ask/start.patch'
-import cappedDelay from './exercises/when-to-ask/wrong-capped-delay.patch'
-import firstHeaderOnly from './exercises/when-to-ask/wrong-first-header-only.patch'
-import fivePolls from './exercises/when-to-ask/wrong-five-polls.patch'
-import fixedSchedule from './exercises/when-to-ask/wrong-fixed-schedule.patch'
-import ignoresFailedJobs from './exercises/when-to-ask/wrong-ignores-failed-jobs.patch'
-import pollingWithoutDeadline from './exercises/when-to-ask/wrong-no-deadline.patch'
-import noTimeout from './exercises/when-to-ask/wrong-no-timeout.patch'
-import restartsDeadline from './exercises/when-to-ask/wrong-restarts-deadline.patch'
-import submitsForever from './exercises/when-to-ask/wrong-submits-forever.patch'
 
 const startOfRunMs = Date.UTC(2026, 0, 1)
 
@@ -350,7 +312,6 @@ Grading varies the duration of the jobs. Why is the server in a better position 
       'The server knows whether the job is queued, when it started, and how long such jobs take. A fixed interval wastes requests early in the job and delays the result by about half an interval on average. The header also lets the server slow its clients down without a client release. It is only an estimate, so the client must keep polling until the job has finished or its own deadline has passed.',
     scenario: 'long-work',
     editable: ['client.ts'],
-    start: whenToAskStart,
     check: always(
       'The client follows Retry-After',
       (run) => [...findMistimedPolls(run), ...findWaitViolations(run)],
@@ -385,27 +346,6 @@ Grading varies the duration of the jobs. Why is the server in a better position 
     ],
     skip: skippedClientTrials,
     suspends: suspendedClientChecks,
-    solution: whenToAskSolution,
-    alternatives: [{ title: 'Schedule each poll with a timer and jitter', edits: timerChain }],
-    wrong: [
-      { title: 'Give up after five polls', told: 'permanent outage', edits: fivePolls },
-      { title: 'Reuse the first estimate', told: 'after Retry-After', edits: firstHeaderOnly },
-      { title: 'Hard-code the duration', told: 'after Retry-After', edits: fixedSchedule },
-      { title: 'Wait for at most a minute', told: 'after Retry-After', edits: cappedDelay },
-      {
-        title: 'Extend the deadline with each poll',
-        told: 'permanent outage',
-        edits: pollingWithoutDeadline,
-      },
-      {
-        title: 'Restart the deadline after the 202',
-        told: 'permanent outage',
-        edits: restartsDeadline,
-      },
-      { title: 'Submit without a deadline', told: 'permanent outage', edits: submitsForever },
-      { title: 'Poll without a timeout', told: 'stayed open for', edits: noTimeout },
-      { title: 'Wait only for success', told: 'after the final status', edits: ignoresFailedJobs },
-    ],
   }),
 
   exercise({
@@ -425,7 +365,6 @@ Grading varies the duration of the jobs. Why does the client still need the stat
       "A webhook can be lost or can arrive while the client is unavailable, and a sender that retries eventually stops. The client controls its own polls and can repeat them until one succeeds. The webhook therefore reduces the delay, and polling recovers the outcome if the webhook never arrives. Reading the result from the status endpoint also means that the client does not have to trust the webhook's contents.",
     scenario: 'long-work',
     editable: ['client.ts'],
-    start: callBackStart,
     check: always('The client delivers results promptly with few polls', findWebhookViolations, {
       role: 'performance',
     }),
@@ -459,29 +398,6 @@ Grading varies the duration of the jobs. Why does the client still need the stat
       'client.ts remove-write refreshers.delete(id)':
         'The deletion frees memory and saves one status request after a late webhook.',
     },
-    solution: callBackSolution,
-    alternatives: [{ title: 'Refresh from the webhook and from a timer', edits: refreshFunction }],
-    wrong: [
-      { title: 'Rely on the webhook', told: 'sent no request', edits: webhookOnly },
-      {
-        title: 'Extend the deadline with each poll',
-        told: 'permanent outage',
-        edits: webhookWithoutDeadline,
-      },
-      { title: 'Start a retry loop on every tick', told: 'within 1 s', edits: overlappingRetries },
-      { title: 'Poll every 38 s', told: 'sent no request', edits: rarePolling },
-      { title: 'Keep polling every 5 s', told: 'status requests', edits: frequentPolling },
-      { title: 'Poll by submitting again', told: 'status requests', edits: repeatsSubmission },
-      { title: 'Miss an early webhook', told: 'after the webhook', edits: missesEarlyWebhook },
-      {
-        title: 'Miss a webhook during a poll',
-        told: 'after the webhook',
-        edits: registersAfterPoll,
-      },
-      { title: 'Reject unknown job IDs', told: 'ended with 404', edits: rejectsUnknownJob },
-      { title: 'Back off without a limit', told: 'sent no request', edits: growingInterval },
-      { title: 'Keep one waiter for all jobs', told: 'after the webhook', edits: oneWaiter },
-    ],
   }),
 
   exercise({
@@ -546,39 +462,5 @@ Grading varies \`reportMs\`. Why must a checkpoint remain correct if two workers
       'worker.ts remove-write db.query(delete from checkpoints where job_id =':
         'The deletion only frees storage, because a finished job is not claimed again.',
     },
-    solution: goOnSolution,
-    alternatives: [{ title: "Store the progress in the job's row", edits: progressInJobRow }],
-    wrong: [
-      { title: 'Keep the progress in memory', told: 'repeated quarters', edits: progressInMemory },
-      {
-        title: 'Restore only the quarter count',
-        told: 'the customer received',
-        edits: counterOnly,
-      },
-      {
-        title: 'Save only at the halfway point',
-        told: 'repeated quarters',
-        edits: halfwayCheckpoint,
-      },
-      {
-        title: 'Save only in the first attempt',
-        told: 'repeated quarters',
-        edits: firstAttemptOnly,
-      },
-      { title: 'Fail the job on any error', told: 'the customer received', edits: failsOnAnyError },
-      {
-        title: 'Resume a job without a limit',
-        told: 'interrupted attempts',
-        edits: noAttemptLimit,
-      },
-      {
-        title: 'Reset the attempts at each checkpoint',
-        told: 'interrupted attempts',
-        edits: resetsAttempts,
-      },
-      { title: 'Use a 60 s lease', told: 'the customer waited', edits: longLease },
-      { title: 'Let a former holder save', told: 'the customer received', edits: unfencedProgress },
-      { title: 'Ignore a failed save', told: 'the customer received', edits: skipsFailedSave },
-    ],
   }),
 ]

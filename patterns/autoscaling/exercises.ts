@@ -16,38 +16,6 @@ import {
   measureAverageServers,
   measureP95Ms,
 } from './checks.ts'
-import alternativeConsecutiveSamples from './exercises/patience/alternative-consecutive-samples.patch'
-import alternativeCooldownAfterEachAction from './exercises/patience/alternative-cooldown-after-each-action.patch'
-import cooldownSolution from './exercises/patience/solution.patch'
-import cooldownStart from './exercises/patience/start.patch'
-import wrongAcceptsPartialMetrics from './exercises/patience/wrong-accepts-partial-metrics.patch'
-import wrongCooldownAfterStopsOnly from './exercises/patience/wrong-cooldown-after-stops-only.patch'
-import wrongCooldownInBothDirections from './exercises/patience/wrong-cooldown-in-both-directions.patch'
-import wrongForgetsCooldown from './exercises/patience/wrong-forgets-cooldown.patch'
-import wrongForgetsStartingServers from './exercises/patience/wrong-forgets-starting-servers.patch'
-import wrongIgnoresMissingMetrics from './exercises/patience/wrong-ignores-missing-metrics.patch'
-import wrongIgnoresSizeLimits from './exercises/patience/wrong-ignores-size-limits.patch'
-import wrongJumpToMaximum from './exercises/patience/wrong-jump-to-maximum.patch'
-import wrongKeepsFailedServers from './exercises/patience/wrong-keeps-failed-servers.patch'
-import wrongNeverScaleIn from './exercises/patience/wrong-never-scale-in.patch'
-import alternativeDeadlinePerServer from './exercises/replace-failed-servers/alternative-deadline-per-server.patch'
-import healthSolution from './exercises/replace-failed-servers/solution.patch'
-import wrongCountIsNeverReset from './exercises/replace-failed-servers/wrong-count-is-never-reset.patch'
-import wrongCountSurvivesReplacement from './exercises/replace-failed-servers/wrong-count-survives-replacement.patch'
-import wrongCountsDuringPartition from './exercises/replace-failed-servers/wrong-counts-during-partition.patch'
-import wrongIgnoresMajorityFailure from './exercises/replace-failed-servers/wrong-ignores-majority-failure.patch'
-import wrongKeepsCountsAcrossPartition from './exercises/replace-failed-servers/wrong-keeps-counts-across-partition.patch'
-import wrongLongGracePeriod from './exercises/replace-failed-servers/wrong-long-grace-period.patch'
-import wrongNoPartitionGuard from './exercises/replace-failed-servers/wrong-no-partition-guard.patch'
-import wrongPartitionGuardExpires from './exercises/replace-failed-servers/wrong-partition-guard-expires.patch'
-import wrongRefusedOnly from './exercises/replace-failed-servers/wrong-refused-only.patch'
-import wrongSharedCounter from './exercises/replace-failed-servers/wrong-shared-counter.patch'
-import alternativeLargerMinimum from './exercises/slow-start/alternative-larger-minimum.patch'
-import headroomSolution from './exercises/slow-start/solution.patch'
-import wrongAssumeCheaperPages from './exercises/slow-start/wrong-assume-cheaper-pages.patch'
-import wrongFixedFleet from './exercises/slow-start/wrong-fixed-fleet.patch'
-import wrongHoldThePeak from './exercises/slow-start/wrong-hold-the-peak.patch'
-import wrongVeryLowTarget from './exercises/slow-start/wrong-very-low-target.patch'
 
 const cooldownMs = 2_000
 const maxScaleInGapMs = 2_500
@@ -234,7 +202,6 @@ Why should the cooldown not delay scaling out?`,
     variant: 'naive',
     knobs: { maxServers: 20 },
     editable: ['scaler.ts'],
-    start: cooldownStart,
     trials: [
       { scenario: 'day', seeds: 3 },
       { scenario: 'day', knobs: { minServers: 3, maxServers: 6 }, seeds: 1 },
@@ -276,58 +243,6 @@ Why should the cooldown not delay scaling out?`,
         findMissedTarget(run),
       { id: 'scale-in-cooldown', role: 'performance' },
     ),
-    solution: cooldownSolution,
-    alternatives: [
-      {
-        title: 'Restart the cooldown after each action',
-        edits: alternativeCooldownAfterEachAction,
-      },
-      { title: 'Require consecutive low samples', edits: alternativeConsecutiveSamples },
-    ],
-    wrong: [
-      {
-        title: 'Apply the cooldown in both directions',
-        told: 'P95 latency',
-        edits: wrongCooldownInBothDirections,
-      },
-      { title: 'Never scale in', told: 'Expected it to shrink', edits: wrongNeverScaleIn },
-      {
-        title: 'Start the cooldown only after a stop',
-        told: 'Expected a cooldown',
-        edits: wrongCooldownAfterStopsOnly,
-      },
-      {
-        title: 'Scale out to the maximum in one step',
-        told: 'average fleet size',
-        edits: wrongJumpToMaximum,
-      },
-      {
-        title: 'Start servers without checking the maximum',
-        told: 'Expected 3 to 6',
-        edits: wrongIgnoresSizeLimits,
-      },
-      { title: 'Keep failed servers', told: 'never stopped it', edits: wrongKeepsFailedServers },
-      {
-        title: 'Scale in while metrics are missing',
-        told: 'while a probe was failing',
-        edits: wrongIgnoresMissingMetrics,
-      },
-      {
-        title: 'Scale in if any server responds',
-        told: 'while a probe was failing',
-        edits: wrongAcceptsPartialMetrics,
-      },
-      {
-        title: 'Forget the cooldown at a restart',
-        told: 'Expected a cooldown',
-        edits: wrongForgetsCooldown,
-      },
-      {
-        title: 'Forget the starting servers at a restart',
-        told: 'Expected 2 to 5',
-        edits: wrongForgetsStartingServers,
-      },
-    ],
   }),
 
   exercise({
@@ -368,18 +283,6 @@ Why does a longer stabilization window not solve this problem?`,
         atMost: slowStartServers,
         measure: measureAverageServers,
       },
-    ],
-    solution: headroomSolution,
-    alternatives: [{ title: 'Keep a larger minimum', edits: alternativeLargerMinimum }],
-    wrong: [
-      { title: 'Use a very low target', told: 'average fleet size', edits: wrongVeryLowTarget },
-      { title: 'Run a fixed fleet', told: 'average fleet size', edits: wrongFixedFleet },
-      {
-        title: 'Assume that pages are cheaper',
-        told: 'P95 latency',
-        edits: wrongAssumeCheaperPages,
-      },
-      { title: 'Hold the highest recommendation', told: 'P95 latency', edits: wrongHoldThePeak },
     ],
   }),
 
@@ -448,55 +351,5 @@ Why is a higher number of failed probes not sufficient?`,
         role: 'invariant',
       },
     ),
-    solution: healthSolution,
-    alternatives: [{ title: 'Give each suspect a deadline', edits: alternativeDeadlinePerServer }],
-    wrong: [
-      {
-        title: 'Only require five consecutive failures',
-        told: 'Expected it to keep the server',
-        edits: wrongNoPartitionGuard,
-      },
-      {
-        title: 'Keep counting during a partition',
-        told: 'Expected it to keep the server',
-        edits: wrongCountsDuringPartition,
-      },
-      {
-        title: 'Do not reset the count after a successful probe',
-        told: 'Expected it to keep the server',
-        edits: wrongCountIsNeverReset,
-      },
-      {
-        title: 'Keep the count of a replaced server',
-        told: 'Expected it to keep the server',
-        edits: wrongCountSurvivesReplacement,
-      },
-      { title: 'Ignore all timeouts', told: 'never stopped it', edits: wrongRefusedOnly },
-      {
-        title: 'Do nothing when most servers fail',
-        told: 'never stopped it',
-        edits: wrongIgnoresMajorityFailure,
-      },
-      {
-        title: 'Use one counter for all servers',
-        told: 'Expected it to keep the server',
-        edits: wrongSharedCounter,
-      },
-      {
-        title: 'Ignore failures for a long time after a partition',
-        told: 'Expected it to do so within',
-        edits: wrongLongGracePeriod,
-      },
-      {
-        title: 'Keep earlier counts across a partition',
-        told: 'Expected it to keep the server',
-        edits: wrongKeepsCountsAcrossPartition,
-      },
-      {
-        title: 'Assume that a partition ends within 7 s',
-        told: 'Expected it to keep the server',
-        edits: wrongPartitionGuardExpires,
-      },
-    ],
   }),
 ]

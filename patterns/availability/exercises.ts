@@ -14,60 +14,6 @@ import {
   measureAvailability,
   recoveryMs,
 } from './checks.ts'
-import alternativeOutcomeList from './exercises/at-this-rate/alternative-outcome-list.patch'
-import atThisRateSolution from './exercises/at-this-rate/solution.patch'
-import wrongCountBasedWindow from './exercises/at-this-rate/wrong-count-based-window.patch'
-import wrongFixedSlo from './exercises/at-this-rate/wrong-fixed-slo.patch'
-import wrongFrozenBudget from './exercises/at-this-rate/wrong-frozen-budget.patch'
-import wrongHalfBudget from './exercises/at-this-rate/wrong-half-budget.patch'
-import wrongLongWindowOnly from './exercises/at-this-rate/wrong-long-window-only.patch'
-import wrongMinimumRequests from './exercises/at-this-rate/wrong-minimum-requests.patch'
-import wrongPollsAsClock from './exercises/at-this-rate/wrong-polls-as-clock.patch'
-import wrongShortWindowOnly from './exercises/at-this-rate/wrong-short-window-only.patch'
-import wrongWindowEndsAtLastRequest from './exercises/at-this-rate/wrong-window-ends-at-last-request.patch'
-import alternativeConcurrentFallback from './exercises/fail-over/alternative-concurrent-fallback.patch'
-import failOverSolution from './exercises/fail-over/solution.patch'
-import failOverStart from './exercises/fail-over/start.patch'
-import wrongBrokenConnection from './exercises/fail-over/wrong-broken-connection.patch'
-import wrongBusyLoop from './exercises/fail-over/wrong-busy-loop.patch'
-import wrongCallAllServers from './exercises/fail-over/wrong-call-all-servers.patch'
-import wrongCountFailovers from './exercises/fail-over/wrong-count-failovers.patch'
-import wrongCountRecoveredPages from './exercises/fail-over/wrong-count-recovered-pages.patch'
-import wrongIdleStandby from './exercises/fail-over/wrong-idle-standby.patch'
-import wrongServerCooldown from './exercises/fail-over/wrong-long-cooldown.patch'
-import wrongLongTimeout from './exercises/fail-over/wrong-long-timeout.patch'
-import wrongNoTimeout from './exercises/fail-over/wrong-no-timeout.patch'
-import wrongSharedCursor from './exercises/fail-over/wrong-shared-cursor.patch'
-import wrongShortLastAttempt from './exercises/fail-over/wrong-short-last-attempt.patch'
-import wrongShortTimeout from './exercises/fail-over/wrong-short-timeout.patch'
-import wrongTwoAttempts from './exercises/fail-over/wrong-two-attempts.patch'
-import alternativeFixedSchedule from './exercises/later/alternative-fixed-schedule.patch'
-import laterSolution from './exercises/later/solution.patch'
-import laterStart from './exercises/later/start.patch'
-import wrongAttemptsWithoutDeadline from './exercises/later/wrong-attempts-without-deadline.patch'
-import wrongCountRetries from './exercises/later/wrong-count-retries.patch'
-import wrongFrequentRetries from './exercises/later/wrong-frequent-retries.patch'
-import wrongImmediateRetries from './exercises/later/wrong-immediate-retries.patch'
-import wrongInventedSeats from './exercises/later/wrong-invented-seats.patch'
-import wrongNoTimeToRespond from './exercises/later/wrong-no-time-to-respond.patch'
-import wrongNoValidation from './exercises/later/wrong-no-validation.patch'
-import wrongRetriesWithoutTimeout from './exercises/later/wrong-retries-without-timeout.patch'
-import wrongStalePage from './exercises/later/wrong-stale-page.patch'
-import wrongUncappedBackoff from './exercises/later/wrong-uncapped-backoff.patch'
-import wrongUncountedFailures from './exercises/later/wrong-uncounted-failures.patch'
-import alternativeNamedParts from './exercises/less-is-enough/alternative-named-parts.patch'
-import alternativeSequentialCalls from './exercises/less-is-enough/alternative-sequential-calls.patch'
-import lessIsEnoughSolution from './exercises/less-is-enough/solution.patch'
-import lessIsEnoughStart from './exercises/less-is-enough/start.patch'
-import wrongCountMissingOffers from './exercises/less-is-enough/wrong-count-missing-offers.patch'
-import wrongCountOnlyEmptyPages from './exercises/less-is-enough/wrong-count-only-empty-pages.patch'
-import wrongEmptyOffers from './exercises/less-is-enough/wrong-empty-offers.patch'
-import wrongOffersCooldown from './exercises/less-is-enough/wrong-long-cooldown.patch'
-import wrongNeverLoadOffers from './exercises/less-is-enough/wrong-never-load-offers.patch'
-import wrongOffersRaceSeats from './exercises/less-is-enough/wrong-offers-race-seats.patch'
-import wrongOptionalSeats from './exercises/less-is-enough/wrong-optional-seats.patch'
-import wrongRetryOffers from './exercises/less-is-enough/wrong-retry-offers.patch'
-import wrongSharedOffers from './exercises/less-is-enough/wrong-shared-offers.patch'
 
 const healthRule = `A healthy server responds within 100 ms, and a server counts as healthy again ${recoveryMs} ms after it recovers.`
 
@@ -270,7 +216,6 @@ Do not change \`renderFromParts\`. Why does a server that hangs cost more than o
     scenario: 'hang',
     variant: 'naive',
     editable: ['shop.ts'],
-    start: failOverStart,
     suspends: referenceChecks,
     skip: {
       scenarios: { incidents: coveredByTrial },
@@ -330,72 +275,6 @@ Do not change \`renderFromParts\`. Why does a server that hangs cost more than o
         findWrongAccounting(run),
       { id: 'bounded-failover', role: 'invariant' },
     ),
-    solution: failOverSolution,
-    alternatives: [
-      {
-        title: 'Call the remaining servers concurrently after a failure',
-        edits: alternativeConcurrentFallback,
-      },
-    ],
-    wrong: [
-      { title: 'Fail over only after an error', told: 'A visitor waited', edits: wrongNoTimeout },
-      {
-        title: 'Use a timeout that abandons healthy servers',
-        told: 'while all servers were healthy',
-        edits: wrongShortTimeout,
-      },
-      {
-        title: 'Use a timeout that fits only two servers',
-        told: 'A visitor waited',
-        edits: wrongLongTimeout,
-      },
-      { title: 'Try only two servers', told: 'stayed healthy', edits: wrongTwoAttempts },
-      {
-        title: 'Advance the shared position for each attempt',
-        told: 'stayed healthy',
-        edits: wrongSharedCursor,
-      },
-      {
-        title: 'Always start with the first server',
-        told: 'received none',
-        edits: wrongIdleStandby,
-      },
-      {
-        title: 'Send every request to all servers',
-        told: 'while all servers were healthy',
-        edits: wrongCallAllServers,
-      },
-      {
-        title: 'Skip a failed server for longer than it takes to become healthy',
-        told: 'stayed healthy',
-        edits: wrongServerCooldown,
-      },
-      {
-        title: 'Do not fail over when a connection breaks',
-        told: 'stayed healthy',
-        edits: wrongBrokenConnection,
-      },
-      {
-        title: 'Leave too little time for the last server',
-        told: 'stayed healthy',
-        edits: wrongShortLastAttempt,
-      },
-      {
-        title: 'Charge each failed call to the error budget',
-        told: '`getBudget` returned',
-        edits: wrongCountFailovers,
-      },
-      {
-        title: 'Count a page that needed failover as a failure too',
-        told: '`getBudget` returned',
-        edits: wrongCountRecoveredPages,
-      },
-      {
-        title: 'Retry without a delay until the deadline',
-        told: 'calls for one request',
-        edits: wrongBusyLoop,
-      },
-    ],
   }),
 
   exercise({
@@ -415,7 +294,6 @@ Why do immediate retries barely improve availability?`,
       'Attempts that are a few milliseconds apart meet the same outage, so their failures are correlated. A retry helps only if the server has had time to recover. Delayed retries turn errors into latency, so they improve the SLI only if it counts a slow response as a success.',
     scenario: 'alone',
     editable: ['shop.ts'],
-    start: laterStart,
     suspends: referenceChecks,
     skip: {
       scenarios: {
@@ -477,61 +355,6 @@ Why do immediate retries barely improve availability?`,
         findWrongAccounting(run),
       { id: 'bounded-retries', role: 'invariant' },
     ),
-    solution: laterSolution,
-    alternatives: [{ title: 'Retry on a fixed schedule', edits: alternativeFixedSchedule }],
-    wrong: [
-      {
-        title: 'Retry without a delay',
-        told: 'A request failed after',
-        edits: wrongImmediateRetries,
-      },
-      {
-        title: 'Double the delay without a cap',
-        told: 'Expected a page within',
-        edits: wrongUncappedBackoff,
-      },
-      {
-        title: 'Limit the attempts but not the total time',
-        told: 'A visitor waited',
-        edits: wrongAttemptsWithoutDeadline,
-      },
-      { title: 'Retry every 100 ms', told: 'calls for one request', edits: wrongFrequentRetries },
-      {
-        title: 'Retry calls that have no timeout',
-        told: 'A visitor waited',
-        edits: wrongRetriesWithoutTimeout,
-      },
-      {
-        title: 'Return a made-up page at the deadline',
-        told: 'no server returned seats',
-        edits: wrongInventedSeats,
-      },
-      {
-        title: 'Return the last page while the server is down',
-        told: 'no server returned seats',
-        edits: wrongStalePage,
-      },
-      {
-        title: 'Retry too rarely for a slow response to arrive in time',
-        told: 'Expected a page within',
-        edits: wrongNoTimeToRespond,
-      },
-      {
-        title: 'Charge each retry to the error budget',
-        told: '`getBudget` returned',
-        edits: wrongCountRetries,
-      },
-      {
-        title: 'Stop recording failed requests',
-        told: '`getBudget` returned',
-        edits: wrongUncountedFailures,
-      },
-      {
-        title: 'Remove the validation of the show',
-        told: 'invalid show',
-        edits: wrongNoValidation,
-      },
-    ],
   }),
 
   exercise({
@@ -551,7 +374,6 @@ What is the availability of the page now, and why?`,
       'Availability rises from about 81% to about 90%, because the page now requires only the server that provides the seats. The offers fail as often as before, but they are no longer a factor in the product. This is graceful degradation. In production, keep the timeout on the optional call, because a dependency that hangs would otherwise still block the page.',
     scenario: 'chain',
     editable: ['shop.ts'],
-    start: lessIsEnoughStart,
     suspends: [...referenceChecks, 'correct-pages'],
     skip: {
       scenarios: {
@@ -591,57 +413,6 @@ What is the availability of the page now, and why?`,
         findWrongAccounting(run),
       { id: 'optional-offers', role: 'invariant' },
     ),
-    solution: lessIsEnoughSolution,
-    alternatives: [
-      {
-        title: 'Request the offers after the seats have arrived',
-        edits: alternativeSequentialCalls,
-      },
-      { title: 'Build the named parts from settled results', edits: alternativeNamedParts },
-    ],
-    wrong: [
-      { title: 'Make every part optional', told: 'for its seats', edits: wrongOptionalSeats },
-      {
-        title: 'Retry the offers once',
-        told: 'although server#1 was healthy',
-        edits: wrongRetryOffers,
-      },
-      {
-        title: 'Report missing offers as an empty list',
-        told: 'Expected null',
-        edits: wrongEmptyOffers,
-      },
-      {
-        title: 'Never request the offers',
-        told: 'although server#2 was healthy',
-        edits: wrongNeverLoadOffers,
-      },
-      {
-        title: 'Omit offers that arrive after the seats',
-        told: 'although server#2 was healthy',
-        edits: wrongOffersRaceSeats,
-      },
-      {
-        title: 'Keep the offers in a variable that requests share',
-        told: 'offers',
-        edits: wrongSharedOffers,
-      },
-      {
-        title: 'Skip the offers for 1 s after a failure',
-        told: 'although server#2 was healthy',
-        edits: wrongOffersCooldown,
-      },
-      {
-        title: 'Charge missing offers to the error budget',
-        told: '`getBudget` returned',
-        edits: wrongCountMissingOffers,
-      },
-      {
-        title: 'Count a failure only if both parts are missing',
-        told: '`getBudget` returned',
-        edits: wrongCountOnlyEmptyPages,
-      },
-    ],
   }),
 
   exercise({
@@ -682,43 +453,6 @@ Why does the alert need two windows?`,
       (run) => findWrongAlert(run) ?? findWrongBudget(run),
       { id: 'burn-rate-alert', role: 'invariant' },
     ),
-    solution: atThisRateSolution,
-    alternatives: [{ title: 'Keep a list of recent outcomes', edits: alternativeOutcomeList }],
-    wrong: [
-      { title: 'Use only the long window', told: 'to be false', edits: wrongLongWindowOnly },
-      { title: 'Use only the short window', told: 'to be false', edits: wrongShortWindowOnly },
-      { title: 'Assume an SLO of 95%', told: 'Expected `firing`', edits: wrongFixedSlo },
-      {
-        title: 'End the windows at the latest request',
-        told: 'to be false',
-        edits: wrongWindowEndsAtLastRequest,
-      },
-      {
-        title: 'Use a fixed number of requests as the window',
-        told: 'Expected `firing`',
-        edits: wrongCountBasedWindow,
-      },
-      {
-        title: 'Fire when half of the budget is spent',
-        told: 'Expected `firing`',
-        edits: wrongHalfBudget,
-      },
-      {
-        title: 'Advance the windows with each poll',
-        told: 'Expected `firing`',
-        edits: wrongPollsAsClock,
-      },
-      {
-        title: 'Ignore a window with few requests',
-        told: 'to be true',
-        edits: wrongMinimumRequests,
-      },
-      {
-        title: 'Stop charging failures to the error budget',
-        told: '`getBudget` returned',
-        edits: wrongFrozenBudget,
-      },
-    ],
     equivalentMutants: {
       'lib/slo.ts remove-write outcomes = outcomes.filter(({ atMs }) => atMs >':
         'The statement only frees memory. The burn rate ignores older outcomes anyway.',

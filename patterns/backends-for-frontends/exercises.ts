@@ -27,49 +27,6 @@ import {
   measureMobileP95,
   overlapsOutage,
 } from './checks.ts'
-import alternativeRankingModule from './exercises/a-picture/alternative-ranking-module.patch'
-import thumbnailSolution from './exercises/a-picture/solution.patch'
-import thumbnailStart from './exercises/a-picture/start.patch'
-import wrongAllImages from './exercises/a-picture/wrong-all-images.patch'
-import wrongCachesByPath from './exercises/a-picture/wrong-caches-by-path.patch'
-import wrongCallsWebApi from './exercises/a-picture/wrong-calls-web-api.patch'
-import wrongDefaultWidth from './exercises/a-picture/wrong-default-width.patch'
-import wrongNoCatalogTimeout from './exercises/a-picture/wrong-no-catalog-timeout.patch'
-import wrongRequiresRatings from './exercises/a-picture/wrong-requires-ratings.patch'
-import wrongScreenTimeout from './exercises/a-picture/wrong-short-catalog-timeout.patch'
-import wrongRatingsTimeout from './exercises/a-picture/wrong-short-ratings-timeout.patch'
-import wrongStrictlyWider from './exercises/a-picture/wrong-strictly-wider.patch'
-import wrongUnsorted from './exercises/a-picture/wrong-unsorted.patch'
-import alternativeRewritePath from './exercises/graphql-for-all/alternative-rewrite-path.patch'
-import graphqlSolution from './exercises/graphql-for-all/solution.patch'
-import wrongAllQueries from './exercises/graphql-for-all/wrong-all-queries.patch'
-import wrongAnyClientHeader from './exercises/graphql-for-all/wrong-any-client-header.patch'
-import wrongChangesGatewayError from './exercises/graphql-for-all/wrong-changes-gateway-error.patch'
-import wrongDropsErrors from './exercises/graphql-for-all/wrong-drops-errors.patch'
-import wrongEmptyListOnError from './exercises/graphql-for-all/wrong-empty-list-on-error.patch'
-import wrongErrorsBecome502 from './exercises/graphql-for-all/wrong-errors-become-502.patch'
-import wrongExecutesInGateway from './exercises/graphql-for-all/wrong-executes-in-gateway.patch'
-import wrongFailedQueryBecomes502 from './exercises/graphql-for-all/wrong-failed-query-becomes-502.patch'
-import wrongFailoverOnly from './exercises/graphql-for-all/wrong-failover-only.patch'
-import wrongFixedFields from './exercises/graphql-for-all/wrong-fixed-fields.patch'
-import wrongMatchesFieldNames from './exercises/graphql-for-all/wrong-matches-field-names.patch'
-import wrongRemovesBodyLimit from './exercises/graphql-for-all/wrong-removes-body-limit.patch'
-import wrongRemovesRest from './exercises/graphql-for-all/wrong-removes-rest.patch'
-import wrongShortGatewayTimeout from './exercises/graphql-for-all/wrong-short-gateway-timeout.patch'
-import alternativePricingLayer from './exercises/one-price/alternative-pricing-layer.patch'
-import priceSolution from './exercises/one-price/solution.patch'
-import priceStart from './exercises/one-price/start.patch'
-import wrongAddsListPrice from './exercises/one-price/wrong-adds-list-price.patch'
-import wrongClearsDiscount from './exercises/one-price/wrong-clears-discount.patch'
-import wrongCopiedIntoBoth from './exercises/one-price/wrong-copied-into-both.patch'
-import wrongDiscountedTwice from './exercises/one-price/wrong-discounted-twice.patch'
-import wrongFloatingPoint from './exercises/one-price/wrong-floating-point.patch'
-import wrongListsOnly from './exercises/one-price/wrong-lists-only.patch'
-import wrongMissingProduct from './exercises/one-price/wrong-missing-product.patch'
-import wrongOutageBecomes404 from './exercises/one-price/wrong-outage-becomes-404.patch'
-import wrongRequiresReviews from './exercises/one-price/wrong-requires-reviews.patch'
-import wrongRoundsToNearest from './exercises/one-price/wrong-rounds-to-nearest.patch'
-import wrongShortCatalogTimeout from './exercises/one-price/wrong-short-catalog-timeout.patch'
 
 /** In `edge-of-town`, these outages include a request to each endpoint. */
 const catalogOutage = crash('catalogue').at(150, { restartAfterMs: 1_500 })
@@ -322,7 +279,6 @@ Why does this logic belong in the BFF and not in the catalog or the app?`,
       'The choice of image depends on one screen of one client, so the mobile team can change it without a release of the catalog or the website. If the app made the choice, it would download the metadata of every image, and a change would reach users only when they updated the app. Old app versions stay installed, so the BFF must also keep serving their response shape.',
     scenario: 'edge-of-town',
     editable: ['phone-api.ts'],
-    start: thumbnailStart,
     trials: [
       { faults: reviewsPauseAndCrash, seeds: 2 },
       { faults: slowServices, seeds: 1 },
@@ -341,34 +297,6 @@ Why does this logic belong in the BFF and not in the catalog or the app?`,
       id: 'thumbnail-fits-width',
       role: 'performance',
     }),
-    solution: thumbnailSolution,
-    alternatives: [
-      { title: 'Compare the images pairwise in a module', edits: alternativeRankingModule },
-    ],
-    wrong: [
-      { title: 'Also send all images', told: 'Expected', edits: wrongAllImages },
-      { title: 'Assume that the images are sorted', told: 'thumbnailUrl', edits: wrongUnsorted },
-      { title: 'Skip an exact match', told: 'thumbnailUrl', edits: wrongStrictlyWider },
-      { title: 'Send thumbnails to old apps', told: 'Expected', edits: wrongDefaultWidth },
-      {
-        title: 'Fail without ratings',
-        told: 'Expected it to succeed',
-        edits: wrongRequiresRatings,
-      },
-      { title: 'Get the images from web-api', told: 'calls to web-api', edits: wrongCallsWebApi },
-      {
-        title: 'Cache screens regardless of the width',
-        told: 'thumbnailUrl',
-        edits: wrongCachesByPath,
-      },
-      {
-        title: 'Call the catalog without a timeout',
-        told: 'no response',
-        edits: wrongNoCatalogTimeout,
-      },
-      { title: 'Wait only 300 ms for the catalog', told: 'within 2 s', edits: wrongScreenTimeout },
-      { title: 'Wait only 50 ms for ratings', told: 'rating', edits: wrongRatingsTimeout },
-    ],
   }),
 
   exercise({
@@ -387,7 +315,6 @@ Why would a pricing library that both backends import be a weaker solution?`,
       'Each backend deploys its own copy of a library. After a change to the rule, the backends disagree until every team has upgraded and released, and a service such as checkout can omit the library entirely. If the catalog applies the rule, one release changes the price for all callers. A BFF can format a price, but it should not decide it.',
     scenario: 'edge-of-town',
     editable: ['catalogue.ts', 'phone-api.ts', 'web-api.ts'],
-    start: priceStart,
     trials: [
       ...[catalogOutage, reviewsOutage, hang('reviews')].map((fault) => ({
         faults: [fault],
@@ -410,47 +337,10 @@ Why would a pricing library that both backends import be a weaker solution?`,
         role: 'invariant',
       },
     ),
-    solution: priceSolution,
     equivalentMutants: {
       'catalogue.ts swallow-error serve()':
         'The catalog has no dependencies, so its handler never fails and there is no error to hide.',
     },
-    alternatives: [
-      { title: "Wrap the catalog's data in a pricing layer", edits: alternativePricingLayer },
-    ],
-    wrong: [
-      { title: 'Copy the rule into both backends', told: 'priceCents', edits: wrongCopiedIntoBoth },
-      {
-        title: 'Leave the rule in the mobile BFF',
-        told: 'priceCents',
-        edits: wrongDiscountedTwice,
-      },
-      { title: 'Discount only category lists', told: 'priceCents', edits: wrongListsOnly },
-      { title: 'Divide before multiplying', told: 'priceCents', edits: wrongFloatingPoint },
-      { title: 'Add the list price', told: 'listPriceCents', edits: wrongAddsListPrice },
-      { title: 'Discount a missing product', told: 'Expected 404', edits: wrongMissingProduct },
-      { title: 'Round to the nearest cent', told: 'priceCents', edits: wrongRoundsToNearest },
-      {
-        title: 'Report an outage as a missing product',
-        told: 'Expected 5xx',
-        edits: wrongOutageBecomes404,
-      },
-      {
-        title: 'Fail the product page without reviews',
-        told: 'Expected it to succeed',
-        edits: wrongRequiresReviews,
-      },
-      {
-        title: 'Clear the discount so that the old copies have no effect',
-        told: 'discountPercent',
-        edits: wrongClearsDiscount,
-      },
-      {
-        title: 'Wait only 300 ms for the catalog',
-        told: 'within 2 s',
-        edits: wrongShortCatalogTimeout,
-      },
-    ],
   }),
 
   exercise({
@@ -503,59 +393,5 @@ Why did selecting fewer fields not protect the mobile clients?`,
       id: 'mobile-queries-isolated',
       role: 'performance',
     }),
-    solution: graphqlSolution,
-    alternatives: [{ title: 'Rewrite the path of mobile queries', edits: alternativeRewritePath }],
-    wrong: [
-      { title: 'Send all queries to phone-api', told: 'reached phone-api', edits: wrongAllQueries },
-      {
-        title: 'Treat every x-client header as mobile',
-        told: 'reached phone-api',
-        edits: wrongAnyClientHeader,
-      },
-      { title: 'Use phone-api only after an error', told: 'P95 latency', edits: wrongFailoverOnly },
-      { title: 'Ignore the selected fields', told: 'differs from', edits: wrongFixedFields },
-      {
-        title: 'Execute mobile queries in the gateway',
-        told: 'The gateway called',
-        edits: wrongExecutesInGateway,
-      },
-      { title: 'Turn every backend error into 502', told: 'Expected', edits: wrongErrorsBecome502 },
-      { title: 'Remove the mobile REST route', told: 'status 404', edits: wrongRemovesRest },
-      {
-        title: 'Remove the limit on the body size',
-        told: 'Expected 413',
-        edits: wrongRemovesBodyLimit,
-      },
-      {
-        title: 'Search the query text for field names',
-        told: 'Expected',
-        edits: wrongMatchesFieldNames,
-      },
-      {
-        title: "Change the gateway's own error",
-        told: 'unchanged error',
-        edits: wrongChangesGatewayError,
-      },
-      {
-        title: 'Return an empty list if the catalog fails',
-        told: 'catalog never returned',
-        edits: wrongEmptyListOnError,
-      },
-      {
-        title: 'Omit the errors of a partial result',
-        told: 'body.errors',
-        edits: wrongDropsErrors,
-      },
-      {
-        title: 'Return 502 for a failed query',
-        told: 'Expected 200',
-        edits: wrongFailedQueryBecomes502,
-      },
-      {
-        title: 'Limit latency with a short timeout',
-        told: 'Expected',
-        edits: wrongShortGatewayTimeout,
-      },
-    ],
   }),
 ]

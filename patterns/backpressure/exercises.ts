@@ -11,34 +11,6 @@ import {
   overloadScenarios,
   toleranceMs,
 } from './checks.ts'
-import alternativeHandlerConcurrency from './exercises/isolate-dependencies/alternative-handler-concurrency.patch'
-import bulkheadSolution from './exercises/isolate-dependencies/solution.patch'
-import wrongHardCodedSize from './exercises/isolate-dependencies/wrong-hard-coded-size.patch'
-import wrongLeakOnError from './exercises/isolate-dependencies/wrong-leak-on-error.patch'
-import wrongLimitOnlyReviews from './exercises/isolate-dependencies/wrong-limit-only-reviews.patch'
-import wrongNoQueue from './exercises/isolate-dependencies/wrong-no-queue.patch'
-import wrongReportOverload from './exercises/isolate-dependencies/wrong-report-overload.patch'
-import wrongRetryInShop from './exercises/isolate-dependencies/wrong-retry-in-shop.patch'
-import wrongShortTimeout from './exercises/isolate-dependencies/wrong-short-timeout.patch'
-import wrongTwoFullPools from './exercises/isolate-dependencies/wrong-two-full-pools.patch'
-import alternativeAbortSignal from './exercises/propagate-deadlines/alternative-abort-signal.patch'
-import deadlineSolution from './exercises/propagate-deadlines/solution.patch'
-import deadlineStart from './exercises/propagate-deadlines/start.patch'
-import wrongCheckBeforeQueue from './exercises/propagate-deadlines/wrong-check-before-queue.patch'
-import wrongFixedCallTimeout from './exercises/propagate-deadlines/wrong-fixed-call-timeout.patch'
-import wrongHalfTheTime from './exercises/propagate-deadlines/wrong-half-the-time.patch'
-import wrongOriginalTimeout from './exercises/propagate-deadlines/wrong-original-timeout.patch'
-import wrongParameterAsTimeout from './exercises/propagate-deadlines/wrong-parameter-as-timeout.patch'
-import wrongReplaceError from './exercises/propagate-deadlines/wrong-replace-error.patch'
-import wrongRetryUntilDeadline from './exercises/propagate-deadlines/wrong-retry-until-deadline.patch'
-import wrongSendExpired from './exercises/propagate-deadlines/wrong-send-expired.patch'
-import alternativeDropOldest from './exercises/protect-goodput/alternative-drop-oldest.patch'
-import goodputSolution from './exercises/protect-goodput/solution.patch'
-import wrongFixedLength from './exercises/protect-goodput/wrong-fixed-length.patch'
-import wrongNewestFirst from './exercises/protect-goodput/wrong-newest-first.patch'
-import wrongRejectAtDeadline from './exercises/protect-goodput/wrong-reject-at-deadline.patch'
-import wrongRetryableError from './exercises/protect-goodput/wrong-retryable-error.patch'
-import wrongShortQueue from './exercises/protect-goodput/wrong-short-queue.patch'
 
 const maxRetriedPercent = 5
 
@@ -217,40 +189,6 @@ What does this isolation cost when only one dependency is busy?`,
       (run) => findNeedlessWait(run) ?? findAbandonedRequest(run),
       { id: 'separate-shares', role: 'performance' },
     ),
-    solution: bulkheadSolution,
-    alternatives: [
-      { title: 'Limit the concurrency of each handler', edits: alternativeHandlerConcurrency },
-    ],
-    wrong: [
-      {
-        title: 'Give each dependency a full pool',
-        told: 'queries in flight. Expected at most',
-        edits: wrongTwoFullPools,
-      },
-      { title: 'Hard-code the pool size', told: 'Expected at most 4', edits: wrongHardCodedSize },
-      {
-        title: 'Limit only the reviews',
-        told: 'queries to the reviews service',
-        edits: wrongLimitOnlyReviews,
-      },
-      {
-        title: 'Free connections with a short timeout',
-        told: 'abandoned a query',
-        edits: wrongShortTimeout,
-      },
-      { title: 'Reject instead of waiting', told: 'wait for a connection', edits: wrongNoQueue },
-      {
-        title: 'Release a connection only after a success',
-        told: 'A request waited',
-        edits: wrongLeakOnError,
-      },
-      { title: 'Retry a failed query', told: 'after its query ended', edits: wrongRetryInShop },
-      {
-        title: 'Report every failed query as an overload',
-        told: 'Expected the error of its query',
-        edits: wrongReportOverload,
-      },
-    ],
   }),
 
   exercise({
@@ -270,7 +208,6 @@ Why does the query carry a duration instead of a wall-clock timestamp?`,
       'The wall clocks of two machines can differ by more than the timeout, so the dependency could reject every query or none. It can measure a duration with its own monotonic clock. The drawback is that a duration does not include the time that the query spends in the network.',
     scenario: 'slow-reviews',
     variant: 'naive',
-    start: deadlineStart,
     editable: ['shop.ts', 'lib/pool.ts'],
     trials: dependencyTrials,
     // The next exercise adds shedding. A paused dependency receives its queries late.
@@ -281,50 +218,6 @@ Why does the query carry a duration instead of a wall-clock timestamp?`,
       (run) => findWrongTimeout(run) ?? findNeedlessWait(run) ?? findAbandonedRequest(run),
       { id: 'remaining-time', role: 'performance' },
     ),
-    solution: deadlineSolution,
-    alternatives: [{ title: 'Cancel with an abort signal', edits: alternativeAbortSignal }],
-    wrong: [
-      {
-        title: 'Forward the original timeout',
-        told: 'the remaining',
-        edits: wrongOriginalTimeout,
-      },
-      {
-        title: 'Compute the remaining time before the wait',
-        told: 'the remaining',
-        edits: wrongCheckBeforeQueue,
-      },
-      {
-        title: 'Send expired requests with a timeout of 1 ms',
-        told: 'Expected no query',
-        edits: wrongSendExpired,
-      },
-      {
-        title: 'Keep the fixed timeout of the call',
-        told: 'held its connection',
-        edits: wrongFixedCallTimeout,
-      },
-      {
-        title: 'Assume a fixed timeout for reviews',
-        told: 'Expected the remaining',
-        edits: wrongParameterAsTimeout,
-      },
-      {
-        title: 'Pass on half of the remaining time',
-        told: 'Expected the remaining',
-        edits: wrongHalfTheTime,
-      },
-      {
-        title: 'Retry a failed query while time remains',
-        told: 'after its query ended',
-        edits: wrongRetryUntilDeadline,
-      },
-      {
-        title: 'Report every failed query as an exceeded deadline',
-        told: 'Expected the error of its query',
-        edits: wrongReplaceError,
-      },
-    ],
   }),
 
   exercise({
@@ -385,30 +278,5 @@ Why does a queue that rejects new requests at a fixed length fail when the catal
       (run) => findLowGoodput(run) ?? findExcessRetries(run),
       { id: 'goodput-at-any-speed', role: 'performance', scenarios: overloadScenarios },
     ),
-    solution: goodputSolution,
-    alternatives: [{ title: 'Shed the oldest request in the queue', edits: alternativeDropOldest }],
-    wrong: [
-      {
-        title: 'Reject new requests at a fixed queue length',
-        told: 'Goodput was',
-        edits: wrongFixedLength,
-      },
-      { title: 'Keep almost no queue', told: 'batch job failed', edits: wrongShortQueue },
-      {
-        title: 'Serve the newest request first without shedding',
-        told: 'The gateway retried',
-        edits: wrongNewestFirst,
-      },
-      {
-        title: 'Shed with an error that the gateway retries',
-        told: 'The gateway retried',
-        edits: wrongRetryableError,
-      },
-      {
-        title: 'Reject just before the deadline',
-        told: 'Goodput was',
-        edits: wrongRejectAtDeadline,
-      },
-    ],
   }),
 ]

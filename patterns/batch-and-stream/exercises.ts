@@ -18,41 +18,6 @@ import {
   listAnnouncements,
   measureLatencyMs,
 } from './checks.ts'
-import recountRound from './exercises/correct/alternative-recount-round.patch'
-import latenessSolution from './exercises/correct/solution.patch'
-import changeLateVote from './exercises/correct/wrong-change-late-vote.patch'
-import fixedLateness from './exercises/correct/wrong-fixed-lateness.patch'
-import giveUpAnnouncing from './exercises/correct/wrong-give-up-announcing.patch'
-import ignorePublishError from './exercises/correct/wrong-ignore-publish-error.patch'
-import ingestionTime from './exercises/correct/wrong-ingestion-time.patch'
-import noSideOutput from './exercises/correct/wrong-no-side-output.patch'
-import noTransaction from './exercises/correct/wrong-no-transaction.patch'
-import processingTime from './exercises/correct/wrong-processing-time.patch'
-import skipDuplicates from './exercises/correct/wrong-skip-duplicates.patch'
-import trustPhoneClock from './exercises/correct/wrong-trust-phone-clock.patch'
-import watermarkInMemory from './exercises/correct/wrong-watermark-in-memory.patch'
-import markVotes from './exercises/reprocess-rounds/alternative-mark-votes.patch'
-import reprocessSolution from './exercises/reprocess-rounds/solution.patch'
-import reprocessStart from './exercises/reprocess-rounds/start.patch'
-import announceEverything from './exercises/reprocess-rounds/wrong-announce-everything.patch'
-import longerLookback from './exercises/reprocess-rounds/wrong-longer-lookback.patch'
-import markFirst from './exercises/reprocess-rounds/wrong-mark-first.patch'
-import markOnlyNewVotes from './exercises/reprocess-rounds/wrong-mark-only-new-votes.patch'
-import markSeparately from './exercises/reprocess-rounds/wrong-mark-separately.patch'
-import markWholeRound from './exercises/reprocess-rounds/wrong-mark-whole-round.patch'
-import onlyNewRounds from './exercises/reprocess-rounds/wrong-only-new-rounds.patch'
-import maximumPerSong from './exercises/revise-board/alternative-maximum-per-song.patch'
-import resultHistory from './exercises/revise-board/alternative-result-history.patch'
-import boardSolution from './exercises/revise-board/solution.patch'
-import boardStart from './exercises/revise-board/start.patch'
-import addTotals from './exercises/revise-board/wrong-add-totals.patch'
-import compareInMemory from './exercises/revise-board/wrong-compare-in-memory.patch'
-import compareOneSong from './exercises/revise-board/wrong-compare-one-song.patch'
-import extraColumn from './exercises/revise-board/wrong-extra-column.patch'
-import lastWriteWins from './exercises/revise-board/wrong-last-write-wins.patch'
-import memoryOnly from './exercises/revise-board/wrong-memory-only.patch'
-import readThenWrite from './exercises/revise-board/wrong-read-then-write.patch'
-import returnHistory from './exercises/revise-board/wrong-return-history.patch'
 
 const maxAnnouncements = 9
 
@@ -117,29 +82,6 @@ export default [
       },
     ],
     skip: { scenarios: coveredByVeryLate },
-    solution: latenessSolution,
-    alternatives: [{ title: 'Store the votes of open rounds and recount', edits: recountRound }],
-    wrong: [
-      { title: 'Hard-code the allowed lateness', edits: fixedLateness, told: 'result for round 1' },
-      { title: 'Close rounds by the clock', edits: processingTime, told: 'result for round 1' },
-      { title: 'Use only the broker timestamp', edits: ingestionTime, told: 'result for round 1' },
-      { title: 'Trust the clock of a phone', edits: trustPhoneClock, told: 'result for round' },
-      { title: 'Do not announce a duplicate', edits: skipDuplicates, told: 'result for round 1' },
-      { title: 'Give up after five attempts', edits: giveUpAnnouncing, told: 'result for round 1' },
-      { title: 'Count without a transaction', edits: noTransaction, told: 'result for round 1' },
-      {
-        title: 'Keep the watermark in memory',
-        edits: watermarkInMemory,
-        told: 'missing from late-votes',
-      },
-      { title: 'Add a field to a late vote', edits: changeLateVote, told: 'or was changed' },
-      { title: 'Omit the side output', edits: noSideOutput, told: 'missing from late-votes' },
-      {
-        title: 'Ignore a failed publish',
-        edits: ignorePublishError,
-        told: 'missing from late-votes',
-      },
-    ],
     equivalentMutants: {
       'stream.ts remove-write tx.query(with expired as(delete from counted_vot':
         'A closed round is never read again, so the deletion only frees storage.',
@@ -157,7 +99,6 @@ export default [
       'Storing a total twice has no further effect, whereas adding an increment twice counts a vote twice. The comparison and the write must be atomic. At READ COMMITTED, two overlapping transactions could both read the old row, and the smaller total could be written last. The embedded database runs one transaction at a time, so grading cannot detect that race inside a transaction.',
     scenario: 'very-late',
     editable: ['contest.ts'],
-    start: boardStart,
     check: always('the board shows the newest result', findWrongReads, { role: 'invariant' }),
     trials: [
       { faults: [delay('stream', 'contest', 3, 1_900)], seeds: 1 },
@@ -182,25 +123,6 @@ export default [
     skip: {
       scenarios: { ...coveredByVeryLate, 'fast-clock': 'The board does not use the watermark.' },
     },
-    solution: boardSolution,
-    alternatives: [
-      { title: 'Store every revision and read the newest', edits: resultHistory },
-      { title: 'Keep the maximum for each song', edits: maximumPerSong },
-    ],
-    wrong: [
-      { title: 'Let the last write win', edits: lastWriteWins, told: 'after it acknowledged' },
-      { title: 'Add the totals', edits: addTotals, told: 'never announced' },
-      {
-        title: 'Compare and write separately',
-        edits: readThenWrite,
-        told: 'after it acknowledged',
-      },
-      { title: 'Compare in memory', edits: compareInMemory, told: 'after it acknowledged' },
-      { title: 'Compare only one song', edits: compareOneSong, told: 'after it acknowledged' },
-      { title: 'Return an additional field', edits: extraColumn, told: 'has the fields' },
-      { title: 'Return every revision', edits: returnHistory, told: 'more than one' },
-      { title: 'Keep the board in memory', edits: memoryOnly, told: 'after it acknowledged' },
-    ],
   }),
 
   exercise({
@@ -212,7 +134,6 @@ export default [
       'A vote can be later than any fixed lookback. Sequence numbers are assigned before the commit, so with several writers, a lower number can become visible after the job has passed it. Record the total or the votes that the job has read, and do so only after the board has acknowledged them. A crash between the two steps then only repeats a call. Marking a whole round as announced would also mark the votes that arrived during the call.',
     scenario: 'very-late',
     editable: ['batch.ts'],
-    start: reprocessStart,
     check: eventually(
       'the batch job corrects every round with few calls',
       (run) => [...findWrongTotals(run, 'batch'), ...findExcessAnnouncements(run)],
@@ -253,24 +174,5 @@ export default [
       },
     ],
     skip: { scenarios: coveredByVeryLate },
-    solution: reprocessSolution,
-    alternatives: [{ title: 'Mark the votes that were announced', edits: markVotes }],
-    wrong: [
-      { title: 'Announce every round in every run', edits: announceEverything, told: 'at most 9' },
-      { title: 'Record the total before the call', edits: markFirst, told: 'final batch result' },
-      { title: 'Mark the whole round', edits: markWholeRound, told: 'final batch result' },
-      {
-        title: 'Store a vote and mark its round separately',
-        edits: markSeparately,
-        told: 'final batch result',
-      },
-      {
-        title: 'Mark a round only if the insert reports a new vote',
-        edits: markOnlyNewVotes,
-        told: 'final batch result',
-      },
-      { title: 'Look back five rounds', edits: longerLookback, told: 'final batch result' },
-      { title: 'Process each round once', edits: onlyNewRounds, told: 'final batch result' },
-    ],
   }),
 ]

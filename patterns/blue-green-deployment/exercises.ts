@@ -18,57 +18,6 @@ import {
   getVersion,
   listForwarded,
 } from './checks.ts'
-import dataAlternativeSeparateTable from './exercises/compatible-data/alternative-separate-table.patch'
-import dataSolution from './exercises/compatible-data/solution.patch'
-import dataWrongDeriveFromAmount from './exercises/compatible-data/wrong-derive-from-amount.patch'
-import dataWrongHidePending from './exercises/compatible-data/wrong-hide-pending.patch'
-import dataWrongMemory from './exercises/compatible-data/wrong-memory.patch'
-import dataWrongNoDefault from './exercises/compatible-data/wrong-no-default.patch'
-import dataWrongPriceBeforeVoucher from './exercises/compatible-data/wrong-price-before-voucher.patch'
-import dataWrongPriorityBeforePayment from './exercises/compatible-data/wrong-priority-before-payment.patch'
-import dataWrongResponseShape from './exercises/compatible-data/wrong-response-shape.patch'
-import dataWrongTwoStatements from './exercises/compatible-data/wrong-two-statements.patch'
-import dataWrongUnknownOrder from './exercises/compatible-data/wrong-unknown-order.patch'
-import finishAlternativePollRouter from './exercises/finish/alternative-poll-router.patch'
-import finishSolution from './exercises/finish/solution.patch'
-import finishStart from './exercises/finish/start.patch'
-import finishWrongAssumeIdle from './exercises/finish/wrong-assume-idle.patch'
-import finishWrongFixedWait from './exercises/finish/wrong-fixed-wait.patch'
-import finishWrongLongLimit from './exercises/finish/wrong-long-limit.patch'
-import finishWrongNoRouterTimeout from './exercises/finish/wrong-no-router-timeout.patch'
-import finishWrongOnlyBlue from './exercises/finish/wrong-only-blue.patch'
-import finishWrongSequential from './exercises/finish/wrong-sequential.patch'
-import finishWrongShortLimit from './exercises/finish/wrong-short-limit.patch'
-import finishWrongTwiceTheMean from './exercises/finish/wrong-twice-the-mean.patch'
-import gateAlternativeTestTable from './exercises/gate/alternative-test-table.patch'
-import gateSolution from './exercises/gate/solution.patch'
-import gateStart from './exercises/gate/start.patch'
-import gateWrongAcceptOvercharge from './exercises/gate/wrong-accept-overcharge.patch'
-import gateWrongAnyDiscount from './exercises/gate/wrong-any-discount.patch'
-import gateWrongFirstInstance from './exercises/gate/wrong-first-instance.patch'
-import gateWrongIgnoreAmount from './exercises/gate/wrong-ignore-amount.patch'
-import gateWrongLiveCharge from './exercises/gate/wrong-live-charge.patch'
-import gateWrongNoTimeout from './exercises/gate/wrong-no-timeout.patch'
-import gateWrongOneTimeout from './exercises/gate/wrong-one-timeout.patch'
-import gateWrongOnlyVoucher from './exercises/gate/wrong-only-voucher.patch'
-import gateWrongReadParameter from './exercises/gate/wrong-read-parameter.patch'
-import gateWrongRetry from './exercises/gate/wrong-retry.patch'
-import gateWrongTimeoutPerCall from './exercises/gate/wrong-timeout-per-call.patch'
-import gateWrongVoucherAmountOnly from './exercises/gate/wrong-voucher-amount-only.patch'
-import soonerAlternativeSeparateLoops from './exercises/sooner/alternative-separate-loops.patch'
-import soonerSolution from './exercises/sooner/solution.patch'
-import soonerStart from './exercises/sooner/start.patch'
-import soonerWrongCountBlue from './exercises/sooner/wrong-count-blue.patch'
-import soonerWrongFixedPeriod from './exercises/sooner/wrong-fixed-period.patch'
-import soonerWrongHealthOnly from './exercises/sooner/wrong-health-only.patch'
-import soonerWrongIgnoreRestart from './exercises/sooner/wrong-ignore-restart.patch'
-import soonerWrongIgnoreRouterOutage from './exercises/sooner/wrong-ignore-router-outage.patch'
-import soonerWrongLongRouterTimeout from './exercises/sooner/wrong-long-router-timeout.patch'
-import soonerWrongNoFinalCheck from './exercises/sooner/wrong-no-final-check.patch'
-import soonerWrongNoRouterTimeout from './exercises/sooner/wrong-no-router-timeout.patch'
-import soonerWrongNoTimeout from './exercises/sooner/wrong-no-timeout.patch'
-import soonerWrongRouterOnly from './exercises/sooner/wrong-router-only.patch'
-import soonerWrongSecondFailure from './exercises/sooner/wrong-second-failure.patch'
 
 const duplicate = 'The editable code sends only requests that are safe to repeat.'
 
@@ -261,7 +210,6 @@ Why is a fixed wait of twice the mean latency not sufficient?`,
     variant: 'pattern',
     knobs: { watchMs: 0 },
     editable: ['lib/shutdown.ts'],
-    start: finishStart,
     trials: [
       { knobs: { slowMs: 2_400 }, seeds: 2 },
       { knobs: { slowMs: 400 }, seeds: 1 },
@@ -289,39 +237,6 @@ Why is a fixed wait of twice the mean latency not sufficient?`,
       (run) => findLateStop(run) ?? findExcessivePolling(run),
       { id: 'prompt-stop', role: 'performance' },
     ),
-    solution: finishSolution,
-    alternatives: [
-      {
-        title: "Poll the router's count of requests in flight",
-        edits: finishAlternativePollRouter,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Wait for twice the mean latency',
-        told: 'Expected',
-        edits: finishWrongTwiceTheMean,
-      },
-      { title: 'Always wait for 3 s', told: 'Expected it to stop by', edits: finishWrongFixedWait },
-      { title: 'Drain for at most 1.5 s', told: 'in flight', edits: finishWrongShortLimit },
-      { title: 'Drain for up to a minute', told: 'Expected', edits: finishWrongLongLimit },
-      { title: 'Wait only for blue', told: 'Expected', edits: finishWrongOnlyBlue },
-      {
-        title: 'Poll the router without a timeout',
-        told: 'Expected it to stop by',
-        edits: finishWrongNoRouterTimeout,
-      },
-      {
-        title: 'Treat an unreachable router as idle',
-        told: 'in flight',
-        edits: finishWrongAssumeIdle,
-      },
-      {
-        title: 'Drain one instance at a time',
-        told: 'Expected it to stop by',
-        edits: finishWrongSequential,
-      },
-    ],
   }),
 
   exercise({
@@ -342,7 +257,6 @@ Why can no monitor prevent the first failed payment?`,
     scenario: 'vouchers',
     variant: 'pattern',
     editable: ['lib/monitor.ts'],
-    start: soonerStart,
     trials: [
       quickRestart('shop#4', 1_750),
       quickRestart('shop#5', 2_520),
@@ -381,51 +295,6 @@ Why can no monitor prevent the first failed payment?`,
       },
       { title: 'Peak calls to one target', unit: '1/s', atMost: 25, measure: getPeakPollRate },
     ],
-    solution: soonerSolution,
-    alternatives: [
-      { title: 'Poll each target in its own loop', edits: soonerAlternativeSeparateLoops },
-    ],
-    wrong: [
-      { title: "Poll only the router's counters", told: 'Expected', edits: soonerWrongRouterOnly },
-      { title: 'Poll only the health checks', told: 'Expected', edits: soonerWrongHealthOnly },
-      { title: 'Ignore the boot ID', told: 'Expected', edits: soonerWrongIgnoreRestart },
-      {
-        title: 'Send health checks without a timeout',
-        told: 'stopped responding',
-        edits: soonerWrongNoTimeout,
-      },
-      {
-        title: 'Always observe for 2 s',
-        told: 'The observation lasted',
-        edits: soonerWrongFixedPeriod,
-      },
-      {
-        title: 'Ignore an unreachable router',
-        told: 'three instances of v1',
-        edits: soonerWrongIgnoreRouterOutage,
-      },
-      {
-        title: 'Call the router without a timeout',
-        told: 'three instances of v1',
-        edits: soonerWrongNoRouterTimeout,
-      },
-      {
-        title: 'Count the failures of blue too',
-        told: 'three instances of v2',
-        edits: soonerWrongCountBlue,
-      },
-      { title: 'Tolerate one failed request', told: '300 ms', edits: soonerWrongSecondFailure },
-      {
-        title: 'Wait for the router for a full second',
-        told: 'three instances of v1',
-        edits: soonerWrongLongRouterTimeout,
-      },
-      {
-        title: 'Omit the check at the end of the period',
-        told: 'Expected',
-        edits: soonerWrongNoFinalCheck,
-      },
-    ],
   }),
 
   exercise({
@@ -445,7 +314,6 @@ Why does the observation period not make this test unnecessary?`,
     scenario: 'vouchers',
     variant: 'pattern',
     editable: ['lib/smoke-test.ts'],
-    start: gateStart,
     trials: [
       ...['shop#4', 'shop#5', 'shop#6'].map((name) => defectIn('wrong-price', name)),
       defectIn('regular-error', 'shop#4'),
@@ -465,44 +333,6 @@ Why does the observation period not make this test unnecessary?`,
       id: 'defect-is-rejected',
       role: 'performance',
     }),
-    solution: gateSolution,
-    alternatives: [
-      { title: 'Run a table of cases under one deadline', edits: gateAlternativeTestTable },
-    ],
-    wrong: [
-      { title: 'Accept any amount', told: 'wrong-price', edits: gateWrongIgnoreAmount },
-      { title: 'Test only the first instance', told: 'went live', edits: gateWrongFirstInstance },
-      { title: 'Test only with a voucher', told: 'went live', edits: gateWrongOnlyVoucher },
-      { title: 'Make real charges', told: 'test mode', edits: gateWrongLiveCharge },
-      { title: 'Wait without a timeout', told: 'Expected', edits: gateWrongNoTimeout },
-      {
-        title: 'Verify the amount only with a voucher',
-        told: 'unearned-discount',
-        edits: gateWrongVoucherAmountOnly,
-      },
-      {
-        title: 'Wait for every timeout in turn',
-        told: 'The smoke test took',
-        edits: gateWrongTimeoutPerCall,
-      },
-      {
-        title: 'Read the parameter instead of testing',
-        told: 'without handling a payment',
-        edits: gateWrongReadParameter,
-      },
-      { title: 'Set a timeout for only one payment', told: 'Expected', edits: gateWrongOneTimeout },
-      {
-        title: 'Accept a discount of any size',
-        told: 'double-discount',
-        edits: gateWrongAnyDiscount,
-      },
-      {
-        title: 'Accept an overcharge without a voucher',
-        told: 'regular-surcharge',
-        edits: gateWrongAcceptOvercharge,
-      },
-      { title: 'Retry a failed test payment', told: 'first-error', edits: gateWrongRetry },
-    ],
   }),
 
   exercise({
@@ -538,56 +368,5 @@ Why is restoring a database backup from before the cutover not an acceptable rol
         role: 'invariant',
       },
     ),
-    solution: dataSolution,
-    alternatives: [
-      { title: 'Store the priority in a separate table', edits: dataAlternativeSeparateTable },
-    ],
-    wrong: [
-      {
-        title: 'Keep the priority in memory',
-        told: 'returned the receipt',
-        edits: dataWrongMemory,
-      },
-      {
-        title: 'Derive the priority from the amount',
-        told: 'returned the receipt',
-        edits: dataWrongDeriveFromAmount,
-      },
-      {
-        title: 'Add a required column without a default',
-        told: 'Expected',
-        edits: dataWrongNoDefault,
-      },
-      {
-        title: 'Use the price before the voucher',
-        told: 'returned the receipt',
-        edits: dataWrongPriceBeforeVoucher,
-      },
-      {
-        title: 'Store the priority before the payment',
-        told: 'returned the receipt',
-        edits: dataWrongPriorityBeforePayment,
-      },
-      {
-        title: 'Store the status and the priority without a transaction',
-        told: 'returned the receipt',
-        edits: dataWrongTwoStatements,
-      },
-      {
-        title: 'Assume that the order exists',
-        told: 'Expected a receipt',
-        edits: dataWrongUnknownOrder,
-      },
-      {
-        title: 'Return no receipt for a pending order',
-        told: 'returned the receipt',
-        edits: dataWrongHidePending,
-      },
-      {
-        title: 'Add the priority to the response of a payment',
-        told: 'only the amount',
-        edits: dataWrongResponseShape,
-      },
-    ],
   }),
 ]

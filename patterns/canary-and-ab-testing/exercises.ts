@@ -18,42 +18,6 @@ import {
   listExposed,
   listVisits,
 } from './checks.ts'
-import customersAlternativeGenerator from './exercises/customers/alternative-generator.patch'
-import customersSolution from './exercises/customers/solution.patch'
-import customersWrongExtraBucket from './exercises/customers/wrong-extra-bucket.patch'
-import customersWrongHashPercent from './exercises/customers/wrong-hash-percent.patch'
-import customersWrongNoKey from './exercises/customers/wrong-no-key.patch'
-import customersWrongOneInN from './exercises/customers/wrong-one-in-n.patch'
-import customersWrongRemember from './exercises/customers/wrong-remember.patch'
-import customersWrongScaledShare from './exercises/customers/wrong-scaled-share.patch'
-import customersWrongSmallerShare from './exercises/customers/wrong-smaller-share.patch'
-import detectCrashesAlternativeMonitor from './exercises/detect-crashes/alternative-monitor.patch'
-import detectCrashesSolution from './exercises/detect-crashes/solution.patch'
-import detectCrashesStart from './exercises/detect-crashes/start.patch'
-import detectCrashesWrongBusyPolling from './exercises/detect-crashes/wrong-busy-polling.patch'
-import detectCrashesWrongFixedStablePool from './exercises/detect-crashes/wrong-fixed-stable-pool.patch'
-import detectCrashesWrongFromMemory from './exercises/detect-crashes/wrong-from-memory.patch'
-import detectCrashesWrongLateFirstCheck from './exercises/detect-crashes/wrong-late-first-check.patch'
-import detectCrashesWrongNewestOnly from './exercises/detect-crashes/wrong-newest-only.patch'
-import detectCrashesWrongNoBootId from './exercises/detect-crashes/wrong-no-boot-id.patch'
-import detectCrashesWrongOldestOnly from './exercises/detect-crashes/wrong-oldest-only.patch'
-import detectCrashesWrongPerStep from './exercises/detect-crashes/wrong-per-step.patch'
-import detectCrashesWrongStopFirst from './exercises/detect-crashes/wrong-stop-first.patch'
-import oneLookAlternativeSequential from './exercises/one-look/alternative-sequential.patch'
-import oneLookSolution from './exercises/one-look/solution.patch'
-import oneLookWrongFiveLooks from './exercises/one-look/wrong-five-looks.patch'
-import oneLookWrongFixedSize from './exercises/one-look/wrong-fixed-size.patch'
-import oneLookWrongHighThreshold from './exercises/one-look/wrong-high-threshold.patch'
-import oneLookWrongNoWinner from './exercises/one-look/wrong-no-winner.patch'
-import oneLookWrongStopAtFirstLook from './exercises/one-look/wrong-stop-at-first-look.patch'
-import soonerAlternativeLargeDifference from './exercises/sooner/alternative-large-difference.patch'
-import soonerSolution from './exercises/sooner/solution.patch'
-import soonerWrongAbsoluteCount from './exercises/sooner/wrong-absolute-count.patch'
-import soonerWrongFirstError from './exercises/sooner/wrong-first-error.patch'
-import soonerWrongFixedRate from './exercises/sooner/wrong-fixed-rate.patch'
-import soonerWrongHighFixedRate from './exercises/sooner/wrong-high-fixed-rate.patch'
-import soonerWrongPassEarly from './exercises/sooner/wrong-pass-early.patch'
-import soonerWrongScoreOnly from './exercises/sooner/wrong-score-only.patch'
 import { countPlannedVisitors } from './lab.ts'
 
 const noAnalyst = 'The code under test does not take part in the A/B test.'
@@ -259,31 +223,6 @@ Why should two experiments not use the same split?`,
       'lib/assignment.ts remove-write bits = Math.imul(bits ^(bits >>> 13), 0xc2b2ae35':
         'The remaining mixing step keeps the splits independent.',
     },
-    solution: customersSolution,
-    alternatives: [
-      { title: 'Seed a generator with the key and the user', edits: customersAlternativeGenerator },
-    ],
-    wrong: [
-      { title: 'Remember each random choice', told: 'Expected', edits: customersWrongRemember },
-      { title: 'Hash only the user', told: 'same group', edits: customersWrongNoKey },
-      {
-        title: 'Include the percentage in the hash',
-        told: 'back to v1',
-        edits: customersWrongHashPercent,
-      },
-      {
-        title: 'Select fewer requests',
-        told: 'customers reached v2',
-        edits: customersWrongSmallerShare,
-      },
-      {
-        title: 'Select too few users at small percentages',
-        told: 'On average',
-        edits: customersWrongScaledShare,
-      },
-      { title: 'Select one bucket too many', told: 'On average', edits: customersWrongExtraBucket },
-      { title: 'Select one user in N', told: 'Expected', edits: customersWrongOneInN },
-    ],
   }),
 
   exercise({
@@ -337,30 +276,6 @@ Why can the analysis not roll back after a fixed number of errors?`,
         measure: countCanaryPurchases,
       },
     ],
-    solution: soonerSolution,
-    alternatives: [
-      { title: 'Add a rule for large differences', edits: soonerAlternativeLargeDifference },
-    ],
-    wrong: [
-      { title: 'Roll back at the first error', told: 'not promoted', edits: soonerWrongFirstError },
-      {
-        title: 'Roll back at the fifth error',
-        told: 'not promoted',
-        edits: soonerWrongAbsoluteCount,
-      },
-      { title: 'Use a fixed error rate', told: 'not promoted', edits: soonerWrongFixedRate },
-      {
-        title: 'Use a high fixed error rate',
-        told: 'not promoted',
-        edits: soonerWrongHighFixedRate,
-      },
-      { title: 'Also pass after ten purchases', told: 'at least 40', edits: soonerWrongPassEarly },
-      {
-        title: 'Trust the z-score of a single error',
-        told: 'not promoted',
-        edits: soonerWrongScoreOnly,
-      },
-    ],
   }),
 
   exercise({
@@ -382,7 +297,6 @@ Why does the error rate not reveal these crashes?`,
     scenario: 'crash',
     variant: 'errors-only',
     editable: ['controller.ts'],
-    start: detectCrashesStart,
     trials: [
       { knobs: { crashAfter: 0 }, seeds: 1 },
       { knobs: { crashAfter: 10 }, seeds: 1 },
@@ -434,57 +348,6 @@ Why does the error rate not reveal these crashes?`,
       'controller.ts return-constant handle(release)':
         'The task has one version, so a repeated request must receive the first response.',
     },
-    solution: detectCrashesSolution,
-    alternatives: [
-      { title: 'Monitor the canary from a timer', edits: detectCrashesAlternativeMonitor },
-    ],
-    wrong: [
-      {
-        title: 'Poll every millisecond',
-        told: 'at most 1,000',
-        edits: detectCrashesWrongBusyPolling,
-      },
-      {
-        title: 'Ignore the boot ID',
-        told: 'two instances of v1',
-        edits: detectCrashesWrongNoBootId,
-      },
-      {
-        title: 'Forget the boot IDs between steps',
-        told: 'two instances of v1',
-        edits: detectCrashesWrongPerStep,
-      },
-      {
-        title: 'Wait before reading the first boot ID',
-        told: 'two instances of v1',
-        edits: detectCrashesWrongLateFirstCheck,
-      },
-      {
-        title: 'Check only the newest instance',
-        told: 'Expected',
-        edits: detectCrashesWrongNewestOnly,
-      },
-      {
-        title: 'Stop the instances that are listed in memory',
-        told: 'Expected two instances',
-        edits: detectCrashesWrongFromMemory,
-      },
-      {
-        title: 'Check only the oldest instance',
-        told: 'two instances of v1',
-        edits: detectCrashesWrongOldestOnly,
-      },
-      {
-        title: 'Stop instances before the routes change',
-        told: 'routes to change first',
-        edits: detectCrashesWrongStopFirst,
-      },
-      {
-        title: 'Assume that the first two instances are stable',
-        told: 'Expected',
-        edits: detectCrashesWrongFixedStablePool,
-      },
-    ],
   }),
 
   exercise({
@@ -515,28 +378,5 @@ Why does stopping at the first significant result increase the rate of false pos
       (run) => findWrongResult(run) ?? findFalsePositives(run),
       { id: 'valid-results', role: 'invariant' },
     ),
-    solution: oneLookSolution,
-    alternatives: [
-      { title: 'Look ten times with a higher threshold', edits: oneLookAlternativeSequential },
-    ],
-    wrong: [
-      {
-        title: 'Look five times',
-        told: 'A/A tests reported a winner',
-        edits: oneLookWrongFiveLooks,
-      },
-      {
-        title: 'Stop at the first look',
-        told: 'planned visitors',
-        edits: oneLookWrongStopAtFirstLook,
-      },
-      {
-        title: 'Raise the threshold of a single look',
-        told: 'between 1% and 10%',
-        edits: oneLookWrongHighThreshold,
-      },
-      { title: 'Never report a winner', told: 'Expected a winner', edits: oneLookWrongNoWinner },
-      { title: 'Hard-code the sample size', told: 'visitors', edits: oneLookWrongFixedSize },
-    ],
   }),
 ]

@@ -17,43 +17,6 @@ import {
   formatResult,
   getEvent,
 } from './checks.ts'
-import likesPendingIds from './exercises/a-number/alternative-pending-ids.patch'
-import likesSolution from './exercises/a-number/solution.patch'
-import likesAddTotals from './exercises/a-number/wrong-add-totals.patch'
-import likesAlwaysStale from './exercises/a-number/wrong-always-stale.patch'
-import likesCachedPeerCount from './exercises/a-number/wrong-cached-peer-count.patch'
-import likesFixedTimeout from './exercises/a-number/wrong-fixed-timeout.patch'
-import likesLargerTotal from './exercises/a-number/wrong-larger-total.patch'
-import likesNeverStale from './exercises/a-number/wrong-never-stale.patch'
-import likesOnlyOwnLikes from './exercises/a-number/wrong-only-own-likes.patch'
-import likesOnlyTimeouts from './exercises/a-number/wrong-only-timeouts.patch'
-import likesReadLocalFirst from './exercises/a-number/wrong-read-local-first.patch'
-import likesRejectRepeated from './exercises/a-number/wrong-reject-repeated-like.patch'
-import likesStoredPeerCount from './exercises/a-number/wrong-stored-peer-count.patch'
-import escrowNumberedLamps from './exercises/both-sell/alternative-numbered-lamps.patch'
-import escrowSolution from './exercises/both-sell/solution.patch'
-import escrowBalanceShares from './exercises/both-sell/wrong-balance-shares.patch'
-import escrowCountOutsideTransaction from './exercises/both-sell/wrong-count-outside-transaction.patch'
-import escrowFixedTimeout from './exercises/both-sell/wrong-fixed-purchase-timeout.patch'
-import escrowForwardRetries from './exercises/both-sell/wrong-forward-retries.patch'
-import escrowNoForwarding from './exercises/both-sell/wrong-no-forwarding.patch'
-import escrowRememberSoldOut from './exercises/both-sell/wrong-remember-sold-out.patch'
-import escrowRoundDown from './exercises/both-sell/wrong-round-down.patch'
-import escrowSaySoldOut from './exercises/both-sell/wrong-say-sold-out.patch'
-import escrowSellFromReplica from './exercises/both-sell/wrong-sell-from-replica.patch'
-import escrowSmallEastShare from './exercises/both-sell/wrong-small-east-share.patch'
-import escrowSoldOutOnTimeout from './exercises/both-sell/wrong-sold-out-on-timeout.patch'
-import leaderProxy from './exercises/one-decides/alternative-proxy.patch'
-import leaderSolution from './exercises/one-decides/solution.patch'
-import leaderFixedTimeout from './exercises/one-decides/wrong-fixed-timeout.patch'
-import leaderLocalReads from './exercises/one-decides/wrong-local-reads.patch'
-import leaderNoTimeout from './exercises/one-decides/wrong-no-timeout.patch'
-import leaderRememberSoldOut from './exercises/one-decides/wrong-remember-sold-out.patch'
-import leaderRequireBothNodes from './exercises/one-decides/wrong-require-both-nodes.patch'
-import leaderSellOnTimeout from './exercises/one-decides/wrong-sell-on-timeout.patch'
-import leaderShortTimeout from './exercises/one-decides/wrong-short-timeout.patch'
-import leaderSoldOutOnTimeout from './exercises/one-decides/wrong-sold-out-on-timeout.patch'
-import leaderTakeOverAfterCrash from './exercises/one-decides/wrong-take-over-after-crash.patch'
 import { isOk, listOrders, listRequests } from './lab.ts'
 
 const restart = { restartAfterMs: 250 }
@@ -240,47 +203,6 @@ Why can the east node not take over when the west node stops responding?`,
     ),
     trials: stockTrials,
     skip: skipLikes,
-    solution: leaderSolution,
-    alternatives: [{ title: 'Run the east node as a proxy', edits: leaderProxy }],
-    wrong: [
-      {
-        title: 'Forward purchases, but read the local replica',
-        told: 'not linearizable',
-        edits: leaderLocalReads,
-      },
-      {
-        title: 'Sell from the local replica after a timeout',
-        told: 'not linearizable',
-        edits: leaderSellOnTimeout,
-      },
-      {
-        title: 'Report a timeout as sold out',
-        told: 'not linearizable',
-        edits: leaderSoldOutOnTimeout,
-      },
-      {
-        title: 'Sell from the local replica if the connection is refused',
-        told: 'not linearizable',
-        edits: leaderTakeOverAfterCrash,
-      },
-      { title: 'Wait until the partition ends', told: 'waited', edits: leaderNoTimeout },
-      { title: 'Ignore `patienceMs`', told: 'could respond in time', edits: leaderFixedTimeout },
-      {
-        title: 'Time out before `patienceMs` has elapsed',
-        told: 'could respond in time',
-        edits: leaderShortTimeout,
-      },
-      {
-        title: 'Sell only if both nodes respond',
-        told: 'that node was running',
-        edits: leaderRequireBothNodes,
-      },
-      {
-        title: 'Stop forwarding orders after the leader responds "sold out"',
-        told: 'but it is in `sales`',
-        edits: leaderRememberSoldOut,
-      },
-    ],
   }),
 
   exercise({
@@ -332,57 +254,6 @@ Does this design contradict the CAP theorem?`,
       ...stockTrials,
     ],
     skip: skipLikes,
-    solution: escrowSolution,
-    alternatives: [{ title: 'Assign numbered lamps to each node', edits: escrowNumberedLamps }],
-    wrong: [
-      {
-        title: 'Respond "sold out" whenever the leader is unreachable',
-        told: 'used the other share',
-        edits: escrowSaySoldOut,
-      },
-      {
-        title: 'Sell from the local replica after a timeout',
-        told: 'but the stock was',
-        edits: escrowSellFromReplica,
-      },
-      {
-        title: 'Respond "sold out" when the local share is empty',
-        told: 'not linearizable',
-        edits: escrowNoForwarding,
-      },
-      {
-        title: 'Assume that an unreachable peer is sold out',
-        told: 'not linearizable',
-        edits: escrowSoldOutOnTimeout,
-      },
-      { title: 'Round both shares down', told: 'not linearizable', edits: escrowRoundDown },
-      {
-        title: 'Ignore `patienceMs` for forwarded purchases',
-        told: 'could respond in time',
-        edits: escrowFixedTimeout,
-      },
-      { title: 'Limit the east node to seven lamps', told: 'share', edits: escrowSmallEastShare },
-      {
-        title: 'Count and insert without a transaction',
-        told: 'but the stock was',
-        edits: escrowCountOutsideTransaction,
-      },
-      {
-        title: 'Use the other share early to keep the shares balanced',
-        told: 'used the other share',
-        edits: escrowBalanceShares,
-      },
-      {
-        title: 'Forward every order, including retries, after the local share is sold',
-        told: 'but it is in `sales`',
-        edits: escrowForwardRetries,
-      },
-      {
-        title: 'Stop forwarding orders after the peer responds "sold out"',
-        told: 'but it is in `sales`',
-        edits: escrowRememberSoldOut,
-      },
-    ],
   }),
 
   exercise({
@@ -427,58 +298,5 @@ Which choices does this design make in terms of PACELC?`,
       createReorderingTrial('shop#1', 'shop#2'),
     ],
     skip: { scenarios: { lamps: 'This scenario has no likes.' } },
-    solution: likesSolution,
-    alternatives: [
-      { title: 'Fetch the likes that are not replicated yet', edits: likesPendingIds },
-    ],
-    wrong: [
-      {
-        title: 'Return the larger of the two totals',
-        told: 'expected at least',
-        edits: likesLargerTotal,
-      },
-      {
-        title: 'Read the local replica before fetching the likes that are not replicated yet',
-        told: 'expected at least',
-        edits: likesReadLocalFirst,
-      },
-      { title: 'Add the two totals', told: 'expected at most', edits: likesAddTotals },
-      {
-        title: 'Fail a repeated like',
-        told: 'that node was running',
-        edits: likesRejectRepeated,
-      },
-      {
-        title: 'Mark every count as stale',
-        told: 'expected `stale: false`',
-        edits: likesAlwaysStale,
-      },
-      {
-        title: 'Do not mark the fallback as stale',
-        told: 'expected at least',
-        edits: likesNeverStale,
-      },
-      {
-        title: 'Omit the replicated likes from the fallback',
-        told: 'expected at least',
-        edits: likesOnlyOwnLikes,
-      },
-      {
-        title: "Fall back to the peer's last count instead of the local replica",
-        told: 'expected at least',
-        edits: likesCachedPeerCount,
-      },
-      {
-        title: "Store the peer's last count in the database and fall back to it",
-        told: 'in its local replica',
-        edits: likesStoredPeerCount,
-      },
-      { title: 'Ignore `patienceMs`', told: 'expected `stale: false`', edits: likesFixedTimeout },
-      {
-        title: 'Handle a timeout, but not a refused connection',
-        told: 'that node was running',
-        edits: likesOnlyTimeouts,
-      },
-    ],
   }),
 ]

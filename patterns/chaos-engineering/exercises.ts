@@ -22,42 +22,6 @@ import {
   maxAbortDelayMs,
   staysBelowThreshold,
 } from './checks.ts'
-import timers from './exercises/add-abort-condition/alternative-timers.patch'
-import abortSolution from './exercises/add-abort-condition/solution.patch'
-import abortStart from './exercises/add-abort-condition/start.patch'
-import abortAtFirstError from './exercises/add-abort-condition/wrong-abort-at-first-error.patch'
-import abortAtThreshold from './exercises/add-abort-condition/wrong-abort-at-threshold.patch'
-import abortOnce from './exercises/add-abort-condition/wrong-abort-once.patch'
-import alwaysCompleted from './exercises/add-abort-condition/wrong-always-completed.patch'
-import cappedThreshold from './exercises/add-abort-condition/wrong-capped-threshold.patch'
-import fixedPrecondition from './exercises/add-abort-condition/wrong-fixed-precondition.patch'
-import fixedThreshold from './exercises/add-abort-condition/wrong-fixed-threshold.patch'
-import ignoreMissingMetric from './exercises/add-abort-condition/wrong-ignore-missing-metric.patch'
-import instantTimeout from './exercises/add-abort-condition/wrong-instant-timeout.patch'
-import monitorFirstSecond from './exercises/add-abort-condition/wrong-monitor-first-second.patch'
-import neverStart from './exercises/add-abort-condition/wrong-never-start.patch'
-import noPrecondition from './exercises/add-abort-condition/wrong-no-precondition.patch'
-import noHealthTimeout from './exercises/add-abort-condition/wrong-no-timeout.patch'
-import pollEverySecond from './exercises/add-abort-condition/wrong-poll-every-second.patch'
-import slowDetection from './exercises/add-abort-condition/wrong-slow-detection.patch'
-import leastRequests from './exercises/avoid-unresponsive-servers/alternative-least-requests.patch'
-import ejectionSolution from './exercises/avoid-unresponsive-servers/solution.patch'
-import ejectForever from './exercises/avoid-unresponsive-servers/wrong-eject-forever.patch'
-import ejectOnce from './exercises/avoid-unresponsive-servers/wrong-eject-once.patch'
-import longEjection from './exercises/avoid-unresponsive-servers/wrong-long-ejection.patch'
-import noLastResort from './exercises/avoid-unresponsive-servers/wrong-no-last-resort.patch'
-import shorterTimeout from './exercises/avoid-unresponsive-servers/wrong-shorter-timeout.patch'
-import randomRetry from './exercises/try-every-server/alternative-random-retry.patch'
-import randomStart from './exercises/try-every-server/alternative-random-start.patch'
-import failoverSolution from './exercises/try-every-server/solution.patch'
-import alwaysFirstServer from './exercises/try-every-server/wrong-always-first-server.patch'
-import longTimeout from './exercises/try-every-server/wrong-long-timeout.patch'
-import noTimeout from './exercises/try-every-server/wrong-no-timeout.patch'
-import retryForever from './exercises/try-every-server/wrong-retry-forever.patch'
-import sendToAll from './exercises/try-every-server/wrong-send-to-all.patch'
-import shortTimeout from './exercises/try-every-server/wrong-short-timeout.patch'
-import skipNeighbor from './exercises/try-every-server/wrong-skip-neighbor.patch'
-import threeAttempts from './exercises/try-every-server/wrong-three-attempts.patch'
 import { servers } from './lab.ts'
 
 function findUnservedRequest(run: Run): Witness | undefined {
@@ -306,21 +270,6 @@ Why would a fifth server not have fixed the original code?`,
     check: always('Requests succeed while any server is available', findRoutingError, {
       role: 'performance',
     }),
-    solution: failoverSolution,
-    alternatives: [
-      { title: 'Retry on a random untried server', edits: randomRetry },
-      { title: 'Start at a random server', edits: randomStart },
-    ],
-    wrong: [
-      { title: 'Try three servers', told: 'Expected a page within 1 s', edits: threeAttempts },
-      { title: 'Skip the adjacent server', told: 'A request failed', edits: skipNeighbor },
-      { title: 'Omit the timeout', told: 'A request waited', edits: noTimeout },
-      { title: 'Time out after 30 ms', told: 'A request failed', edits: shortTimeout },
-      { title: 'Time out after 330 ms', told: 'A request waited', edits: longTimeout },
-      { title: 'Retry forever', told: 'the same server twice', edits: retryForever },
-      { title: 'Call all servers in parallel', told: 'Expected no extra call', edits: sendToAll },
-      { title: 'Always start with server#1', told: 'at least 10%', edits: alwaysFirstServer },
-    ],
   }),
 
   exercise({
@@ -354,7 +303,6 @@ Why does the abort condition use the success rate and not the number of running 
     variant: 'naive',
     scenario: 'guarded',
     editable: ['lib/guardrails.ts'],
-    start: abortStart,
     suspends: ['steady-state', 'every-server-tried'],
     skip: {
       failedRequests: 'The task limits the time until an abort instead of the number of failures.',
@@ -424,37 +372,6 @@ Why does the abort condition use the success rate and not the number of running 
       scenarios: ['guarded'],
       role: 'performance',
     }),
-    solution: abortSolution,
-    alternatives: [{ title: 'Use a deadline timer and a polling timer', edits: timers }],
-    wrong: [
-      { title: 'Abort at the first error', told: 'no health check', edits: abortAtFirstError },
-      { title: 'Abort only one experiment', told: 'Expected an abort', edits: abortOnce },
-      { title: 'Hard-code the threshold', told: 'no health check', edits: fixedThreshold },
-      { title: 'Abort at the threshold', told: 'no health check', edits: abortAtThreshold },
-      { title: 'Limit the threshold to 90%', told: 'below 95%', edits: cappedThreshold },
-      { title: 'Require 90% to start', told: 'lasted 0 ms', edits: fixedPrecondition },
-      { title: 'Report an abort as completed', told: "Expected 'aborted'", edits: alwaysCompleted },
-      { title: 'Poll once per second', told: 'An experiment of 500 ms', edits: pollEverySecond },
-      {
-        title: 'Poll every 250 ms with a 200 ms timeout',
-        told: 'unreadable',
-        edits: slowDetection,
-      },
-      {
-        title: 'Monitor only the first second',
-        told: 'Expected an abort',
-        edits: monitorFirstSecond,
-      },
-      { title: 'Continue without a metric', told: 'unreadable', edits: ignoreMissingMetric },
-      { title: 'Read the metric without a timeout', told: 'unreadable', edits: noHealthTimeout },
-      { title: 'Start during an incident', told: 'to be skipped', edits: noPrecondition },
-      {
-        title: 'Time out before the balancer can respond',
-        told: 'lasted 0 ms',
-        edits: instantTimeout,
-      },
-      { title: 'Skip every experiment', told: 'lasted 0 ms', edits: neverStart },
-    ],
   }),
 
   exercise({
@@ -493,14 +410,5 @@ Why did the experiments with crashes not reveal this cost?`,
       (run) => findRoutingError(run) ?? findWastedCalls(run),
       { role: 'performance' },
     ),
-    solution: ejectionSolution,
-    alternatives: [{ title: 'Prefer the fewest calls in flight', edits: leastRequests }],
-    wrong: [
-      { title: 'Eject a server permanently', told: 'at least 10%', edits: ejectForever },
-      { title: 'Eject a server for 2 s', told: 'at least 10%', edits: longEjection },
-      { title: 'Never call an ejected server', told: 'A request failed', edits: noLastResort },
-      { title: 'Only shorten the timeout', told: 'during one pause', edits: shorterTimeout },
-      { title: 'Eject only after the first failure', told: 'during one pause', edits: ejectOnce },
-    ],
   }),
 ]

@@ -16,40 +16,6 @@ import {
   listJobs,
   listSkills,
 } from './checks.ts'
-import upcast from './exercises/read-both/alternative-upcast.patch'
-import parserSolution from './exercises/read-both/solution.patch'
-import copyVersion from './exercises/read-both/wrong-copy-version.patch'
-import firstDocument from './exercises/read-both/wrong-first-document.patch'
-import parserIgnoresError from './exercises/read-both/wrong-ignore-publish-error.patch'
-import ignoreVersion from './exercises/read-both/wrong-ignore-version.patch'
-import joinTexts from './exercises/read-both/wrong-join-texts.patch'
-import newVersionOnly from './exercises/read-both/wrong-new-version-only.patch'
-import rejectEmptyList from './exercises/read-both/wrong-reject-empty-list.patch'
-import laterVersionsOnly from './exercises/read-both/wrong-reject-later-versions.patch'
-import repeatSkills from './exercises/read-both/wrong-repeat-skills.patch'
-import retryUnknownVersion from './exercises/read-both/wrong-retry-unknown-version.patch'
-import pendingRow from './exercises/send-once/alternative-pending-row.patch'
-import mailSolution from './exercises/send-once/solution.patch'
-import mailStart from './exercises/send-once/start.patch'
-import ignoreErrors from './exercises/send-once/wrong-ignore-errors.patch'
-import ignoreTimeout from './exercises/send-once/wrong-ignore-timeout.patch'
-import keyByAddress from './exercises/send-once/wrong-key-by-address.patch'
-import keyForWelcomeOnly from './exercises/send-once/wrong-key-for-welcome-only.patch'
-import keyOnly from './exercises/send-once/wrong-key-only.patch'
-import noKey from './exercises/send-once/wrong-no-key.patch'
-import permanentErrors from './exercises/send-once/wrong-permanent-errors.patch'
-import recordFirst from './exercises/send-once/wrong-record-first.patch'
-import recordInMemory from './exercises/send-once/wrong-record-in-memory.patch'
-import repeatWelcomeCall from './exercises/send-once/wrong-repeat-welcome-call.patch'
-import subscribeDirectly from './exercises/who-has-few-jobs/alternative-subscribe.patch'
-import coachSolution from './exercises/who-has-few-jobs/solution.patch'
-import countSkills from './exercises/who-has-few-jobs/wrong-count-skills.patch'
-import coachIgnoresError from './exercises/who-has-few-jobs/wrong-ignore-publish-error.patch'
-import includeThree from './exercises/who-has-few-jobs/wrong-include-three.patch'
-import newCorrelationId from './exercises/who-has-few-jobs/wrong-new-correlation-id.patch'
-import noMessageId from './exercises/who-has-few-jobs/wrong-no-message-id.patch'
-import predictJobs from './exercises/who-has-few-jobs/wrong-predict-jobs.patch'
-import skipEmpty from './exercises/who-has-few-jobs/wrong-skip-empty.patch'
 
 /** Each trial loses one message to the broker, which is a publication or an acknowledgment. */
 const loseMessages = (service: string): Trial[] =>
@@ -150,21 +116,6 @@ export default [
       ],
       { id: 'offers-follow-jobs', role: 'invariant' },
     ),
-    solution: coachSolution,
-    alternatives: [{ title: 'Use the broker API directly', edits: subscribeDirectly }],
-    wrong: [
-      { title: 'Count skills instead of jobs', told: 'expected none', edits: countSkills },
-      { title: 'Include candidates with three jobs', told: 'expected none', edits: includeThree },
-      { title: 'Skip candidates without jobs', told: 'has no offer', edits: skipEmpty },
-      { title: 'Omit the message ID', told: 'another message ID', edits: noMessageId },
-      { title: 'Create a new correlation ID', told: 'carries', edits: newCorrelationId },
-      { title: 'Ignore a failed publication', told: 'has no offer', edits: coachIgnoresError },
-      {
-        title: 'Predict the result of the job search',
-        told: 'before the job search',
-        edits: predictJobs,
-      },
-    ],
   }),
 
   exercise({
@@ -195,32 +146,6 @@ export default [
         scenarios: ['new-form', 'parser-away'],
       },
     ),
-    solution: parserSolution,
-    alternatives: [{ title: 'Convert version 1 to version 2 first', edits: upcast }],
-    wrong: [
-      { title: 'Read only the first document', told: 'has the skills', edits: firstDocument },
-      { title: 'Accept every version', told: 'only a dead letter', edits: ignoreVersion },
-      {
-        title: 'Copy the version of the input',
-        told: 'has version 2; expected 1',
-        edits: copyVersion,
-      },
-      { title: 'Reject an empty list', told: 'expected it to be parsed', edits: rejectEmptyList },
-      {
-        title: 'Retry an unknown version',
-        told: 'expected no retries',
-        edits: retryUnknownVersion,
-      },
-      { title: 'Accept only version 2', told: 'the version 1 event', edits: newVersionOnly },
-      { title: 'Report a skill for each document', told: 'has the skills', edits: repeatSkills },
-      { title: 'Ignore a failed publication', told: '0 jobs emails', edits: parserIgnoresError },
-      { title: 'Join the texts without a separator', told: 'has the skills', edits: joinTexts },
-      {
-        title: 'Reject only later versions',
-        told: 'only a dead letter',
-        edits: laterVersionsOnly,
-      },
-    ],
   }),
 
   exercise({
@@ -232,7 +157,6 @@ export default [
       'The call and the local record cannot commit together. If the record comes first, a crash loses the email, and if it comes second, a crash repeats the call. An idempotency key makes that repeated call harmless. However, real providers keep keys for a limited time, so only the local record protects against an event that is replayed days later.',
     scenario: 'repeated',
     editable: ['mail.ts'],
-    start: mailStart,
     trials: [
       ...[
         [crash('provider').at(590, { restartAfterMs: 2_000 })],
@@ -262,35 +186,5 @@ export default [
       id: 'emails-are-sent-once',
       role: 'invariant',
     }),
-    solution: mailSolution,
-    alternatives: [{ title: 'Store a random key before the call', edits: pendingRow }],
-    wrong: [
-      { title: 'Omit the idempotency key', told: 'emails; expected 1', edits: noKey },
-      { title: 'Rely on the key alone', told: 'called the provider again', edits: keyOnly },
-      {
-        title: 'Record the email before the call',
-        told: 'is not dead-lettered',
-        edits: recordFirst,
-      },
-      {
-        title: 'Record emails in memory',
-        told: 'called the provider again',
-        edits: recordInMemory,
-      },
-      {
-        title: 'Skip only recorded job emails',
-        told: 'called the provider again',
-        edits: repeatWelcomeCall,
-      },
-      {
-        title: 'Use a key only for welcome emails',
-        told: 'jobs emails; expected 1',
-        edits: keyForWelcomeOnly,
-      },
-      { title: 'Ignore provider errors', told: 'is not dead-lettered', edits: ignoreErrors },
-      { title: 'Identify an email by its address', told: 'candidates share', edits: keyByAddress },
-      { title: 'Treat a timeout as a success', told: 'received 0', edits: ignoreTimeout },
-      { title: 'Never retry an error response', told: 'received 0', edits: permanentErrors },
-    ],
   }),
 ]

@@ -24,34 +24,6 @@ import {
   listAttempts,
   traceBreaker,
 } from './checks.ts'
-import retryInConsumer from './exercises/accept-and-charge-later/alternative-retry-in-consumer.patch'
-import fallbackSolution from './exercises/accept-and-charge-later/solution.patch'
-import bypassBreaker from './exercises/accept-and-charge-later/wrong-bypass-breaker.patch'
-import deferEveryOrder from './exercises/accept-and-charge-later/wrong-defer-every-order.patch'
-import deferOnlyRejections from './exercises/accept-and-charge-later/wrong-defer-only-rejections.patch'
-import discardAfterAttempts from './exercises/accept-and-charge-later/wrong-discard-after-attempts.patch'
-import limitDeliveries from './exercises/accept-and-charge-later/wrong-limit-deliveries.patch'
-import noTimeout from './exercises/accept-and-charge-later/wrong-no-timeout.patch'
-import queueInMemory from './exercises/accept-and-charge-later/wrong-queue-in-memory.patch'
-import respondBeforeStoring from './exercises/accept-and-charge-later/wrong-respond-before-storing.patch'
-import storeDuration from './exercises/ask-less-often/alternative-store-duration.patch'
-import backoffSolution from './exercises/ask-less-often/solution.patch'
-import compareStates from './exercises/ask-less-often/wrong-compare-states.patch'
-import lateSuccessResets from './exercises/ask-less-often/wrong-count-late-successes.patch'
-import linearBackoff from './exercises/ask-less-often/wrong-linear-backoff.patch'
-import noLimit from './exercises/ask-less-often/wrong-no-limit.patch'
-import noReset from './exercises/ask-less-often/wrong-no-reset.patch'
-import bulkhead from './exercises/notice-sooner/alternative-bulkhead.patch'
-import detectionSolution from './exercises/notice-sooner/solution.patch'
-import stayOpen from './exercises/notice-sooner/wrong-stay-open.patch'
-import thresholdOfOne from './exercises/notice-sooner/wrong-threshold-of-one.patch'
-import timeoutTooShort from './exercises/notice-sooner/wrong-timeout-too-short.patch'
-import reopenWithoutDelay from './exercises/three-good-trials/alternative-reopen-without-delay.patch'
-import probesSolution from './exercises/three-good-trials/solution.patch'
-import concurrentProbes from './exercises/three-good-trials/wrong-concurrent-probes.patch'
-import lateSuccessAsProbe from './exercises/three-good-trials/wrong-count-late-successes.patch'
-import keepCountAfterFailure from './exercises/three-good-trials/wrong-keep-count-after-failure.patch'
-import waitBetweenProbes from './exercises/three-good-trials/wrong-wait-between-probes.patch'
 
 const stateMachineChecks = [
   'closed-below-threshold',
@@ -218,38 +190,10 @@ Why is it safe to defer an order whose call timed out, and what new risk does th
         findFallbackError(run),
       { id: 'deferred-orders-charged', role: 'invariant' },
     ),
-    solution: fallbackSolution,
-    alternatives: [{ title: 'Retry inside the consumer', edits: retryInConsumer }],
     equivalentMutants: {
       'checkout.ts swallow-error consume(unpaid-orders)':
         'This consumer catches every error and retries until it succeeds, so it never throws.',
     },
-    wrong: [
-      { title: 'Keep deferred orders in memory', told: 'never charged', edits: queueInMemory },
-      {
-        title: 'Respond before the order is stored',
-        told: 'never charged',
-        edits: respondBeforeStoring,
-      },
-      {
-        title: 'Defer only the calls that the breaker rejects',
-        told: 'requests failed',
-        edits: deferOnlyRejections,
-      },
-      {
-        title: 'Bypass the breaker in the consumer',
-        told: 'Expected no calls',
-        edits: bypassBreaker,
-      },
-      { title: 'Defer every order', told: 'to be closed', edits: deferEveryOrder },
-      {
-        title: 'Discard a deferred order after three failed attempts',
-        told: 'never charged',
-        edits: discardAfterAttempts,
-      },
-      { title: 'Stop after eight deliveries', told: 'never charged', edits: limitDeliveries },
-      { title: 'Omit the timeout in the consumer', told: 'Expected a timeout', edits: noTimeout },
-    ],
   }),
 
   exercise({
@@ -294,27 +238,6 @@ What does this backoff cost when payments recovers?`,
         }),
       { id: 'open-duration-doubles', role: 'invariant' },
     ),
-    solution: backoffSolution,
-    alternatives: [{ title: 'Store the current duration', edits: storeDuration }],
-    wrong: [
-      { title: 'Never reset the duration', told: 'Expected a probe after', edits: noReset },
-      { title: 'Double without a limit', told: 'Expected a probe after 1600 ms', edits: noLimit },
-      {
-        title: 'Increase the duration linearly',
-        told: 'Expected no calls for 800 ms',
-        edits: linearBackoff,
-      },
-      {
-        title: 'Count late successes',
-        told: 'while a probe was in flight',
-        edits: lateSuccessResets,
-      },
-      {
-        title: 'Compare states instead of generations',
-        told: 'Expected the breaker to be closed',
-        edits: compareStates,
-      },
-    ],
   }),
 
   exercise({
@@ -353,30 +276,6 @@ Why does the breaker still open and close repeatedly in the scenario *Payments i
       (run) => findBreakerError(run, { probesToClose: 3 }),
       { id: 'three-probes', role: 'invariant' },
     ),
-    solution: probesSolution,
-    alternatives: [{ title: 'Return to the open state between probes', edits: reopenWithoutDelay }],
-    wrong: [
-      {
-        title: 'Admit every call while half-open',
-        told: 'while a probe was in flight',
-        edits: concurrentProbes,
-      },
-      {
-        title: 'Keep the count after a failed probe',
-        told: 'while a probe was in flight',
-        edits: keepCountAfterFailure,
-      },
-      {
-        title: 'Wait for the open duration between probes',
-        told: 'to become the next probe',
-        edits: waitBetweenProbes,
-      },
-      {
-        title: 'Count late successes as probes',
-        told: 'while a probe was in flight',
-        edits: lateSuccessAsProbe,
-      },
-    ],
   }),
 
   exercise({
@@ -435,12 +334,5 @@ Why does a failure threshold of 1 help so little?`,
       },
       { id: 'short-waits', role: 'performance', scenarios: ['outage'] },
     ),
-    solution: detectionSolution,
-    alternatives: [{ title: 'Limit the calls in flight with a bulkhead', edits: bulkhead }],
-    wrong: [
-      { title: 'Open after one failure', told: 'The total latency', edits: thresholdOfOne },
-      { title: 'Use a 50 ms timeout', told: 'payments was healthy', edits: timeoutTooShort },
-      { title: 'Stay open for 7 s', told: 'payments was healthy', edits: stayOpen },
-    ],
   }),
 ]

@@ -20,44 +20,6 @@ import {
   findOverlappingLeases,
   maxLeadMs,
 } from './checks.ts'
-import withRowLock from './exercises/fence-writes/alternative-row-lock.patch'
-import fenceWritesSolution from './exercises/fence-writes/solution.patch'
-import acceptStaleReads from './exercises/fence-writes/wrong-accept-stale-reads.patch'
-import checkThenWrite from './exercises/fence-writes/wrong-check-then-write.patch'
-import fenceOnlyWrites from './exercises/fence-writes/wrong-fence-only-writes.patch'
-import lowerToken from './exercises/fence-writes/wrong-lower-token.patch'
-import readThenRecord from './exercises/fence-writes/wrong-read-then-record.patch'
-import rejectRepeatedRead from './exercises/fence-writes/wrong-reject-repeated-read.patch'
-import tokenInMemory from './exercises/fence-writes/wrong-token-in-memory.patch'
-import withTimer from './exercises/one-holder/alternative-timer.patch'
-import oneHolderSolution from './exercises/one-holder/solution.patch'
-import oneHolderStart from './exercises/one-holder/start.patch'
-import fixedDuration from './exercises/one-holder/wrong-fixed-duration.patch'
-import ignoreRelease from './exercises/one-holder/wrong-ignore-release.patch'
-import neverExpire from './exercises/one-holder/wrong-never-expire.patch'
-import noWaitAfterRestart from './exercises/one-holder/wrong-no-wait-after-restart.patch'
-import releaseAnyLease from './exercises/one-holder/wrong-release-any-lease.patch'
-import storedExpiry from './exercises/one-holder/wrong-stored-expiry.patch'
-import withNextMillisecond from './exercises/order-replies/alternative-next-millisecond.patch'
-import orderRepliesSolution from './exercises/order-replies/solution.patch'
-import advanceBeforeRejecting from './exercises/order-replies/wrong-advance-before-rejecting.patch'
-import alwaysAdoptParent from './exercises/order-replies/wrong-always-adopt-parent.patch'
-import fixedLimit from './exercises/order-replies/wrong-fixed-limit.patch'
-import ignoreParentCounter from './exercises/order-replies/wrong-ignore-parent-counter.patch'
-import limitOnlyNewerParents from './exercises/order-replies/wrong-limit-only-newer-parents.patch'
-import noLimit from './exercises/order-replies/wrong-no-limit.patch'
-import waitForParent from './exercises/order-replies/wrong-wait-for-parent.patch'
-import withTickBlocks from './exercises/unique-ids/alternative-tick-blocks.patch'
-import uniqueIdsSolution from './exercises/unique-ids/solution.patch'
-import ignoreFailedReservation from './exercises/unique-ids/wrong-ignore-failed-reservation.patch'
-import joinReservation from './exercises/unique-ids/wrong-join-reservation.patch'
-import markBeforeWrite from './exercises/unique-ids/wrong-mark-before-write.patch'
-import memoryOnly from './exercises/unique-ids/wrong-memory-only.patch'
-import reserveAnHour from './exercises/unique-ids/wrong-reserve-an-hour.patch'
-import startWithoutDatabase from './exercises/unique-ids/wrong-start-without-database.patch'
-import waitForClock from './exercises/unique-ids/wrong-wait-for-clock.patch'
-import wrapCounter from './exercises/unique-ids/wrong-wrap-counter.patch'
-import writeEveryTimestamp from './exercises/unique-ids/wrong-write-every-timestamp.patch'
 import { idScenarios, leaseScenarios, listLeases, listSuccesses } from './lab.ts'
 
 const maxLatencyMs = 50
@@ -284,44 +246,6 @@ export default [
       id: 'cheap-increasing-ids',
       role: 'performance',
     }),
-    solution: uniqueIdsSolution,
-    alternatives: [
-      {
-        title: 'Combine timestamp and counter, and generate one ID at a time',
-        edits: withTickBlocks,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Remember the last timestamp only in memory',
-        edits: memoryOnly,
-        told: 'expected an ID above',
-      },
-      { title: 'Wait until the clock catches up', edits: waitForClock, told: 'a post took' },
-      { title: 'Let the counter wrap around', edits: wrapCounter, told: 'expected a' },
-      { title: 'Store every timestamp', edits: writeEveryTimestamp, told: 'SQL statements' },
-      { title: 'Reserve an hour of timestamps', edits: reserveAnHour, told: 'with the timestamp' },
-      {
-        title: 'Continue if a reservation fails',
-        edits: ignoreFailedReservation,
-        told: 'expected an ID above',
-      },
-      {
-        title: 'Use a reservation before it is durable',
-        edits: markBeforeWrite,
-        told: 'expected an ID above',
-      },
-      {
-        title: 'Start without the reservation if the database is down',
-        edits: startWithoutDatabase,
-        told: 'expected an ID above',
-      },
-      {
-        title: 'Assume that a running reservation covers the timestamp',
-        edits: joinReservation,
-        told: 'expected an ID above',
-      },
-    ],
   }),
 
   exercise({
@@ -385,39 +309,6 @@ export default [
       id: 'fast-causal-order',
       role: 'performance',
     }),
-    solution: orderRepliesSolution,
-    alternatives: [
-      { title: 'Start a reply in the millisecond after its parent', edits: withNextMillisecond },
-    ],
-    wrong: [
-      {
-        title: 'Ignore the counter of the parent',
-        edits: ignoreParentCounter,
-        told: 'before its parent',
-      },
-      {
-        title: 'Adopt the parent even if it is older',
-        edits: alwaysAdoptParent,
-        told: 'expected a',
-      },
-      { title: 'Accept any parent', edits: noLimit, told: 'accepted a parent' },
-      {
-        title: 'Apply the limit only to parents above the last ID',
-        edits: limitOnlyNewerParents,
-        told: 'accepted a parent',
-      },
-      { title: 'Hard-code the maximum offset', edits: fixedLimit, told: 'accepted a parent' },
-      {
-        title: 'Adopt the parent before checking it',
-        edits: advanceBeforeRejecting,
-        told: 'with the timestamp',
-      },
-      {
-        title: 'Wait until the wall clock passes the parent',
-        edits: waitForParent,
-        told: 'a post took',
-      },
-    ],
   }),
 
   exercise({
@@ -443,7 +334,6 @@ export default [
       'can be delayed, until after its lease has expired. Only the store can reject that write.',
     scenario: 'lease-clock-step',
     variant: 'wall-clock-lease',
-    start: oneHolderStart,
     editable: ['lock.ts'],
     suspends: ['no-lost-updates', 'fenced-write'],
     skip: { scenarios: skipAllBut(...leaseScenarios) },
@@ -488,20 +378,6 @@ export default [
       ],
       { id: 'exclusive-and-available', role: 'performance' },
     ),
-    solution: oneHolderSolution,
-    alternatives: [{ title: 'End each lease with a timer', edits: withTimer }],
-    wrong: [
-      {
-        title: 'Grant the lease right after a restart',
-        edits: noWaitAfterRestart,
-        told: 'two holders',
-      },
-      { title: 'Restore the expiry from the wall clock', edits: storedExpiry, told: 'two holders' },
-      { title: 'Release the lease for any token', edits: releaseAnyLease, told: 'two holders' },
-      { title: 'Keep a lease until it is released', edits: neverExpire, told: 'was free' },
-      { title: 'Hard-code the lease duration', edits: fixedDuration, told: 'was free' },
-      { title: 'Let every lease expire', edits: ignoreRelease, told: 'was free' },
-    ],
   }),
 
   exercise({
@@ -588,28 +464,5 @@ export default [
       ],
       { id: 'stale-tokens-rejected', role: 'invariant' },
     ),
-    solution: fenceWritesSolution,
-    alternatives: [{ title: 'Lock the row in a transaction', edits: withRowLock }],
-    wrong: [
-      { title: 'Compare tokens only for writes', edits: fenceOnlyWrites, told: 'is missing' },
-      {
-        title: 'Accept reads with a stale token',
-        edits: acceptStaleReads,
-        told: 'accepted a read',
-      },
-      {
-        title: 'Compare and write in separate statements',
-        edits: checkThenWrite,
-        told: 'is missing',
-      },
-      {
-        title: 'Read the list before recording the token',
-        edits: readThenRecord,
-        told: 'is missing',
-      },
-      { title: 'Let an overlapping read lower the token', edits: lowerToken, told: 'is missing' },
-      { title: 'Reject a repeated read', edits: rejectRepeatedRead, told: 'no higher token' },
-      { title: 'Keep the highest token in memory', edits: tokenInMemory, told: 'is missing' },
-    ],
   }),
 ]

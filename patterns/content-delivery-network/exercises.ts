@@ -31,54 +31,6 @@ import {
   readTtl,
   wasCleared,
 } from './checks.ts'
-import purgeRounds from './exercises/a-new-logo/alternative-rounds.patch'
-import purgeSolution from './exercises/a-new-logo/solution.patch'
-import purgeFiveAttempts from './exercises/a-new-logo/wrong-five-attempts.patch'
-import purgeFixedEdges from './exercises/a-new-logo/wrong-fixed-edges.patch'
-import purgeIgnoreFailure from './exercises/a-new-logo/wrong-ignore-failure.patch'
-import purgeIgnoreMissingFile from './exercises/a-new-logo/wrong-ignore-missing-file.patch'
-import purgeLateDeadline from './exercises/a-new-logo/wrong-late-deadline.patch'
-import purgeNoWait from './exercises/a-new-logo/wrong-no-wait.patch'
-import purgeOnlyLogo from './exercises/a-new-logo/wrong-only-logo.patch'
-import purgePurgeEverything from './exercises/a-new-logo/wrong-purge-everything.patch'
-import purgePurgeFirst from './exercises/a-new-logo/wrong-purge-first.patch'
-import purgeRetryForever from './exercises/a-new-logo/wrong-retry-forever.patch'
-import purgeSequential from './exercises/a-new-logo/wrong-sequential.patch'
-import purgeSingleAttempt from './exercises/a-new-logo/wrong-single-attempt.patch'
-import purgeSkipUnchanged from './exercises/a-new-logo/wrong-skip-unchanged.patch'
-import purgeSwallowDatabaseError from './exercises/a-new-logo/wrong-swallow-database-error.patch'
-import jitterRotate from './exercises/not-all-at-once/alternative-rotate.patch'
-import jitterSolution from './exercises/not-all-at-once/solution.patch'
-import jitterStart from './exercises/not-all-at-once/start.patch'
-import jitterDrawOnce from './exercises/not-all-at-once/wrong-draw-once.patch'
-import jitterDropStaleIfError from './exercises/not-all-at-once/wrong-drop-stale-if-error.patch'
-import jitterFixedRange from './exercises/not-all-at-once/wrong-fixed-range.patch'
-import jitterFixedSpread from './exercises/not-all-at-once/wrong-fixed-spread.patch'
-import jitterFractionalSeconds from './exercises/not-all-at-once/wrong-fractional-seconds.patch'
-import jitterNarrowJitter from './exercises/not-all-at-once/wrong-narrow-jitter.patch'
-import jitterSymmetricJitter from './exercises/not-all-at-once/wrong-symmetric-jitter.patch'
-import collapseMapByUrl from './exercises/one-fetch-for-all/alternative-map-by-url.patch'
-import collapseSolution from './exercises/one-fetch-for-all/solution.patch'
-import collapseDropHeaders from './exercises/one-fetch-for-all/wrong-drop-headers.patch'
-import collapseExemptCart from './exercises/one-fetch-for-all/wrong-exempt-cart.patch'
-import collapseForgetNewerFetch from './exercises/one-fetch-for-all/wrong-forget-newer-fetch.patch'
-import collapseGlobalLock from './exercises/one-fetch-for-all/wrong-global-lock.patch'
-import collapseJoinAcrossPurge from './exercises/one-fetch-for-all/wrong-join-across-purge.patch'
-import collapseKeepFailure from './exercises/one-fetch-for-all/wrong-keep-failure.patch'
-import collapseKeepGeneration from './exercises/one-fetch-for-all/wrong-keep-generation.patch'
-import collapseNoAuthorization from './exercises/one-fetch-for-all/wrong-no-authorization.patch'
-import collapseNoRevalidation from './exercises/one-fetch-for-all/wrong-no-revalidation.patch'
-import collapseNoStaleOnTimeout from './exercises/one-fetch-for-all/wrong-no-stale-on-timeout.patch'
-import collapseQueuePrivate from './exercises/one-fetch-for-all/wrong-queue-private.patch'
-import collapseRefetchPrivate from './exercises/one-fetch-for-all/wrong-refetch-private.patch'
-import collapseRejectOthers from './exercises/one-fetch-for-all/wrong-reject-others.patch'
-import collapseResetAge from './exercises/one-fetch-for-all/wrong-reset-age.patch'
-import collapseRetryAfterFailure from './exercises/one-fetch-for-all/wrong-retry-after-failure.patch'
-import collapseServeExpired from './exercises/one-fetch-for-all/wrong-serve-expired.patch'
-import collapseSharePrivate from './exercises/one-fetch-for-all/wrong-share-private.patch'
-import collapseStaleAsHit from './exercises/one-fetch-for-all/wrong-stale-as-hit.patch'
-import collapseUncheckedPush from './exercises/one-fetch-for-all/wrong-unchecked-push.patch'
-import collapseUnlimitedStale from './exercises/one-fetch-for-all/wrong-unlimited-stale.patch'
 
 /** Checks the Cache-Control header of every file that the origin pushed or returned. */
 function findInvalidPolicies(run: Run): Witness[] {
@@ -402,7 +354,6 @@ Why does the peak fall although the total number of requests to the origin does 
     scenario: 'release',
     variant: 'no-purge',
     editable: ['lib/cache-policy.ts'],
-    start: jitterStart,
     trials: [
       { knobs: { ttlMs: 9_000, staleSeconds: 30 }, seeds: 1 },
       { knobs: { ttlMs: 14_000, rate: 30, staleSeconds: 0 }, seeds: 1 },
@@ -433,29 +384,6 @@ Why does the peak fall although the total number of requests to the origin does 
       ],
       { id: 'spread-expiry', role: 'performance', scenarios: ['release', 'origin-dies'] },
     ),
-    solution: jitterSolution,
-    alternatives: [{ title: 'Rotate through the permitted TTLs', edits: jitterRotate }],
-    wrong: [
-      {
-        title: 'Vary the TTL by 15% in both directions',
-        told: 'expected a TTL from',
-        edits: jitterSymmetricJitter,
-      },
-      {
-        title: 'Shorten the TTL by at most 10%',
-        told: 'within one second',
-        edits: jitterNarrowJitter,
-      },
-      { title: 'Send a fractional max-age', told: 'whole seconds', edits: jitterFractionalSeconds },
-      { title: 'Draw one random TTL at startup', told: 'within one second', edits: jitterDrawOnce },
-      { title: 'Hard-code the range', told: 'expected a TTL from', edits: jitterFixedRange },
-      {
-        title: 'Subtract up to four seconds',
-        told: 'expected a TTL from',
-        edits: jitterFixedSpread,
-      },
-      { title: 'Omit stale-if-error', told: 'to include', edits: jitterDropStaleIfError },
-    ],
   }),
 
   exercise({
@@ -543,48 +471,6 @@ What does a versioned URL such as \`logo.3f9a.svg\` achieve that this solution c
       'lib/uploads.ts remove-sleep sleep(100)': backoffReason,
       'lib/uploads.ts remove-sleep sleep(200)': backoffReason,
     },
-    solution: purgeSolution,
-    alternatives: [{ title: 'Retry the unconfirmed edge servers in rounds', edits: purgeRounds }],
-    wrong: [
-      { title: 'Purge in the background', told: 'served the old', edits: purgeNoWait },
-      { title: 'Give up after one attempt', told: '204 after a retry', edits: purgeSingleAttempt },
-      {
-        title: 'Report success although a purge failed',
-        told: 'expected 503',
-        edits: purgeIgnoreFailure,
-      },
-      { title: 'Purge before the write', told: 'served the old', edits: purgePurgeFirst },
-      {
-        title: 'Purge one edge server after another',
-        told: 'had not reached the healthy',
-        edits: purgeSequential,
-      },
-      {
-        title: 'Give up after five attempts',
-        told: '503 after at least',
-        edits: purgeFiveAttempts,
-      },
-      { title: 'Retry without a deadline', told: 'a response within', edits: purgeRetryForever },
-      {
-        title: 'Leave no time for a slow write',
-        told: 'a response within',
-        edits: purgeLateDeadline,
-      },
-      { title: 'Purge only the logo', told: 'served the old', edits: purgeOnlyLogo },
-      { title: 'Purge every file', told: 'file requests; expected', edits: purgePurgeEverything },
-      {
-        title: 'Confirm the upload of an unknown file',
-        told: 'expected 404',
-        edits: purgeIgnoreMissingFile,
-      },
-      { title: 'Ignore a failed write', told: 'served the old', edits: purgeSwallowDatabaseError },
-      {
-        title: 'Skip the purge for a repeated upload',
-        told: 'served the old',
-        edits: purgeSkipUnchanged,
-      },
-      { title: 'Hard-code the edge servers', told: 'expected 204', edits: purgeFixedEdges },
-    ],
   }),
 
   exercise({
@@ -669,77 +555,5 @@ Why does request collapsing not prevent the stampede in the release scenario?`,
       ],
       { id: 'collapse-misses', role: 'performance' },
     ),
-    solution: collapseSolution,
-    alternatives: [{ title: 'Track the fetches in a separate map', edits: collapseMapByUrl }],
-    wrong: [
-      {
-        title: 'Share a fetch that started before a purge',
-        told: 'served the old',
-        edits: collapseJoinAcrossPurge,
-      },
-      {
-        title: 'Return an error to the other visitors',
-        told: 'no fetch failed',
-        edits: collapseRejectOthers,
-      },
-      { title: 'Share every response', told: 'received the cart of', edits: collapseSharePrivate },
-      {
-        title: 'Queue private requests again',
-        told: 'cart request queued',
-        edits: collapseQueuePrivate,
-      },
-      {
-        title: 'Clear the promise only after a success',
-        told: 'no fetch failed',
-        edits: collapseKeepFailure,
-      },
-      {
-        title: 'Serve the expired copy during the fetch',
-        told: 'after it expired',
-        edits: collapseServeExpired,
-      },
-      {
-        title: 'Let every waiting request retry',
-        told: 'times concurrently',
-        edits: collapseRetryAfterFailure,
-      },
-      { title: 'Exempt only the cart', told: 'not shareable', edits: collapseExemptCart },
-      {
-        title: 'Let an old fetch remove the record of a newer one',
-        told: 'times concurrently',
-        edits: collapseForgetNewerFetch,
-      },
-      {
-        title: 'Accept a push from before a purge',
-        told: 'served the old',
-        edits: collapseKeepGeneration,
-      },
-      { title: 'Use one lock for all URLs', told: 'delayed a request', edits: collapseGlobalLock },
-      {
-        title: 'Serve a stale copy of any age',
-        told: 'after it expired',
-        edits: collapseUnlimitedStale,
-      },
-      { title: 'Remove the token check', told: 'expected 401', edits: collapseNoAuthorization },
-      { title: 'Fetch without the ETag', told: 'If-None-Match', edits: collapseNoRevalidation },
-      { title: 'Share only the body', told: 'without the header', edits: collapseDropHeaders },
-      {
-        title: 'Discard every private response',
-        told: 'a second fetch',
-        edits: collapseRefetchPrivate,
-      },
-      { title: 'Report an age of zero', told: 'the age of its copy', edits: collapseResetAge },
-      {
-        title: 'Report a stale copy as a hit',
-        told: 'expected `STALE`',
-        edits: collapseStaleAsHit,
-      },
-      {
-        title: 'Ignore the stale copy after a timeout',
-        told: 'it had a stale copy',
-        edits: collapseNoStaleOnTimeout,
-      },
-      { title: 'Accept a private push', told: 'expected 400', edits: collapseUncheckedPush },
-    ],
   }),
 ]

@@ -1,33 +1,5 @@
 import { always, crash, delay, eventually, exercise, type Fault, partition, start } from 'orrery'
 import { countTransactions, findFinalDifferences, hasFaults } from './checks.ts'
-import oneTransaction from './exercises/backfill-view/alternative-one-transaction.patch'
-import backfillSolution from './exercises/backfill-view/solution.patch'
-import bindAfterFirstPage from './exercises/backfill-view/wrong-bind-after-first-page.patch'
-import bindLast from './exercises/backfill-view/wrong-bind-last.patch'
-import checkpointFirst from './exercises/backfill-view/wrong-checkpoint-first.patch'
-import compareCursorOnly from './exercises/backfill-view/wrong-compare-cursor-only.patch'
-import doneFirst from './exercises/backfill-view/wrong-done-first.patch'
-import firstPage from './exercises/backfill-view/wrong-first-page.patch'
-import flagInMemory from './exercises/backfill-view/wrong-flag-in-memory.patch'
-import noRunId from './exercises/backfill-view/wrong-no-run-id.patch'
-import reloadForever from './exercises/backfill-view/wrong-reload-forever.patch'
-import timeoutAsEnd from './exercises/backfill-view/wrong-timeout-as-end.patch'
-import unguardedCheckpoint from './exercises/backfill-view/wrong-unguarded-checkpoint.patch'
-import recount from './exercises/counted-once/alternative-recount.patch'
-import countedOnceSolution from './exercises/counted-once/solution.patch'
-import distinctStars from './exercises/counted-once/wrong-distinct-stars.patch'
-import idsInMemory from './exercises/counted-once/wrong-ids-in-memory.patch'
-import noVersionCheck from './exercises/counted-once/wrong-no-version-check.patch'
-import requireCourse from './exercises/counted-once/wrong-require-course.patch'
-import versionsInMemory from './exercises/counted-once/wrong-versions-in-memory.patch'
-import sharedPromise from './exercises/fewer-writes/alternative-shared-promise.patch'
-import batchSolution from './exercises/fewer-writes/solution.patch'
-import acknowledgeCoursesEarly from './exercises/fewer-writes/wrong-acknowledge-courses-early.patch'
-import acknowledgeEarly from './exercises/fewer-writes/wrong-acknowledge-early.patch'
-import clearAfterWrite from './exercises/fewer-writes/wrong-clear-after-write.patch'
-import ignoreFailure from './exercises/fewer-writes/wrong-ignore-failure.patch'
-import limitFirst from './exercises/fewer-writes/wrong-limit-first.patch'
-import longInterval from './exercises/fewer-writes/wrong-long-interval.patch'
 
 const maxTransactions = 50
 const maxExportCalls = 60
@@ -58,19 +30,6 @@ export default [
       id: 'view-converges',
       role: 'invariant',
     }),
-    solution: countedOnceSolution,
-    alternatives: [{ title: 'Lock the course and recount its reviews', edits: recount }],
-    wrong: [
-      { title: 'Keep the review IDs in memory', told: 'expected', edits: idsInMemory },
-      { title: 'Ignore course versions', told: 'the final price', edits: noVersionCheck },
-      {
-        title: 'Keep the course versions in memory',
-        told: 'the final price',
-        edits: versionsInMemory,
-      },
-      { title: 'Ignore reviews of unknown courses', told: 'course-', edits: requireCourse },
-      { title: 'Treat equal ratings as duplicates', told: 'course-', edits: distinctStars },
-    ],
   }),
 
   exercise({
@@ -132,33 +91,6 @@ export default [
       },
       { id: 'view-is-loaded', role: 'invariant' },
     ),
-    solution: backfillSolution,
-    alternatives: [{ title: 'Store all pages in one transaction', edits: oneTransaction }],
-    wrong: [
-      { title: 'Load only the first page', told: 'expected', edits: firstPage },
-      {
-        title: 'Bind the queue after the first page',
-        told: 'the final',
-        edits: bindAfterFirstPage,
-      },
-      { title: 'Bind the queue after the load', told: 'the final', edits: bindLast },
-      {
-        title: 'Remember completion in memory',
-        told: 'the final searches failed',
-        edits: flagInMemory,
-      },
-      { title: 'Mark the source as done first', told: 'expected', edits: doneFirst },
-      { title: 'Reload everything on every call', told: 'export calls', edits: reloadForever },
-      {
-        title: 'Continue a load in a replaced database',
-        told: 'expected',
-        edits: unguardedCheckpoint,
-      },
-      { title: 'Complete the load of another instance', told: 'reviews; expected', edits: noRunId },
-      { title: 'Identify a load by its cursor', told: 'the final', edits: compareCursorOnly },
-      { title: 'Commit the checkpoint before its page', told: 'expected', edits: checkpointFirst },
-      { title: 'Treat a timeout as the last page', told: 'expected', edits: timeoutAsEnd },
-    ],
   }),
 
   exercise({
@@ -190,21 +122,5 @@ export default [
       },
       { id: 'few-transactions', role: 'performance', scenarios: ['evening'] },
     ),
-    solution: batchSolution,
-    alternatives: [
-      { title: 'Share one promise and one statement per batch', edits: sharedPromise },
-    ],
-    wrong: [
-      { title: 'Acknowledge before the write', told: 'the final', edits: acknowledgeEarly },
-      {
-        title: 'Acknowledge courses before the write',
-        told: 'the final price',
-        edits: acknowledgeCoursesEarly,
-      },
-      { title: 'Clear the buffer after the write', told: 'the final', edits: clearAfterWrite },
-      { title: 'Write every 900 ms', told: 'more than 500 ms old', edits: longInterval },
-      { title: 'Acknowledge a failed batch', told: 'the final', edits: ignoreFailure },
-      { title: 'Apply the limit before sorting', told: 'a search omits', edits: limitFirst },
-    ],
   }),
 ]

@@ -20,37 +20,6 @@ import {
   measureExtraWaitMs,
   waitLimits,
 } from './checks.ts'
-import backOff from './exercises/read-your-writes/alternative-backoff.patch'
-import waitSolution from './exercises/read-your-writes/solution.patch'
-import waitStart from './exercises/read-your-writes/start.patch'
-import exactVersion from './exercises/read-your-writes/wrong-exact-version.patch'
-import fixedDelay from './exercises/read-your-writes/wrong-fixed-delay.patch'
-import memoryOnly from './exercises/read-your-writes/wrong-memory-only.patch'
-import noDeadline from './exercises/read-your-writes/wrong-no-deadline.patch'
-import staleAfterDeadline from './exercises/read-your-writes/wrong-stale-after-deadline.patch'
-import conditionalWrite from './exercises/reject-stale-commands/alternative-conditional-write.patch'
-import conflictSolution from './exercises/reject-stale-commands/solution.patch'
-import conflictStart from './exercises/reject-stale-commands/start.patch'
-import checkBeforeTransaction from './exercises/reject-stale-commands/wrong-check-before-transaction.patch'
-import conflictFirst from './exercises/reject-stale-commands/wrong-conflict-first.patch'
-import editsOnly from './exercises/reject-stale-commands/wrong-edits-only.patch'
-import eventAfterCommit from './exercises/reject-stale-commands/wrong-event-after-commit.patch'
-import rejectRetries from './exercises/reject-stale-commands/wrong-reject-retries.patch'
-import repeatWithdrawal from './exercises/reject-stale-commands/wrong-repeat-withdrawal.patch'
-import republishRetries from './exercises/reject-stale-commands/wrong-republish-retries.patch'
-import retryBeforeBuyer from './exercises/reject-stale-commands/wrong-retry-before-buyer.patch'
-import retryByContent from './exercises/reject-stale-commands/wrong-retry-by-content.patch'
-import retryByVersion from './exercises/reject-stale-commands/wrong-retry-by-version.patch'
-import versionsInMemory from './exercises/reject-stale-commands/wrong-versions-in-memory.patch'
-import countsTable from './exercises/stars-apart/alternative-counts-table.patch'
-import histogramSolution from './exercises/stars-apart/solution.patch'
-import countPerQuery from './exercises/stars-apart/wrong-count-per-query.patch'
-import incrementOnly from './exercises/stars-apart/wrong-increment-only.patch'
-import keepExisting from './exercises/stars-apart/wrong-keep-withdrawn-existing.patch'
-import newRatingsOnly from './exercises/stars-apart/wrong-new-ratings-only.patch'
-import noBackfill from './exercises/stars-apart/wrong-no-backfill.patch'
-import noFirstReview from './exercises/stars-apart/wrong-no-first-review.patch'
-import restoreWithdrawn from './exercises/stars-apart/wrong-restore-withdrawn.patch'
 
 const maxDatabasePages = 15
 
@@ -159,21 +128,6 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: histogramSolution,
-    alternatives: [{ title: 'Store one row per product and rating', edits: countsTable }],
-    wrong: [
-      { title: 'Count the reviews in each query', told: 'database pages', edits: countPerQuery },
-      { title: 'Start the counts at zero', told: 'has the stars', edits: noBackfill },
-      { title: 'Keep the previous rating', told: 'has the stars', edits: incrementOnly },
-      { title: 'Update only existing counts', told: 'has the stars', edits: noFirstReview },
-      { title: 'Withdraw only new ratings', told: 'has the stars', edits: keepExisting },
-      { title: 'Let a late event undo a withdrawal', told: 'the final', edits: restoreWithdrawn },
-      {
-        title: 'Subtract only the ratings that came from events',
-        told: 'has the stars',
-        edits: newRatingsOnly,
-      },
-    ],
   }),
 
   exercise({
@@ -186,7 +140,6 @@ export default [
     scenario: 'sale',
     knobs: lightTraffic,
     editable: ['products.ts'],
-    start: waitStart,
     trials: [
       { knobs: { pollMs: 500 }, seeds: 2 },
       { knobs: { pollMs: 230 }, seeds: 1 },
@@ -230,19 +183,6 @@ export default [
       ],
       { id: 'authors-see-changes', role: 'invariant' },
     ),
-    solution: waitSolution,
-    alternatives: [{ title: 'Filter in SQL and retry with backoff', edits: backOff }],
-    wrong: [
-      { title: 'Wait for a fixed time', told: 'after its event', edits: fixedDelay },
-      { title: 'Wait without a deadline', told: 'expected at most 400 ms', edits: noDeadline },
-      { title: 'Require the exact version', told: 'after its event', edits: exactVersion },
-      { title: 'Answer only from memory', told: 'the final query', edits: memoryOnly },
-      {
-        title: 'Return the old review at the deadline',
-        told: 'returned version 1',
-        edits: staleAfterDeadline,
-      },
-    ],
   }),
 
   exercise({
@@ -255,7 +195,6 @@ export default [
     scenario: 'sale',
     knobs: lightTraffic,
     editable: ['reviews.ts'],
-    start: conflictStart,
     trials: [
       { faults: [crash('reviews').at(800, { restartAfterMs: 5 })], seeds: 2 },
       { faults: [crash('reviews').before('commit', 2)], seeds: 1 },
@@ -275,36 +214,5 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: conflictSolution,
-    alternatives: [{ title: 'Put the version in a conditional write', edits: conditionalWrite }],
-    wrong: [
-      { title: 'Treat a retry as a conflict', told: 'expected {"version"', edits: rejectRetries },
-      {
-        title: 'Recognize a retry by its version alone',
-        told: 'expected {"rejected"',
-        edits: retryByVersion,
-      },
-      { title: 'Check only edits', told: 'withdrawReview for order', edits: editsOnly },
-      { title: 'Keep the versions in memory', told: 'for order', edits: versionsInMemory },
-      {
-        title: 'Recognize a retry by its content alone',
-        told: 'expected {"rejected":"not-found"',
-        edits: retryByContent,
-      },
-      { title: 'Accept a retry from any user', told: 'not-the-buyer', edits: retryBeforeBuyer },
-      {
-        title: 'Treat every repeated withdrawal as a retry',
-        told: 'withdrawReview for order',
-        edits: repeatWithdrawal,
-      },
-      { title: 'Record an event for a retry', told: 'events; expected 1', edits: republishRetries },
-      { title: 'Record the event after the commit', told: 'the final', edits: eventAfterCommit },
-      { title: 'Report a conflict first', told: 'not-found', edits: conflictFirst },
-      {
-        title: 'Compare before the transaction',
-        told: 'editReview for order',
-        edits: checkBeforeTransaction,
-      },
-    ],
   }),
 ]

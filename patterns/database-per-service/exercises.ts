@@ -19,31 +19,6 @@ import {
   measureStalenessMs,
   type Order,
 } from './checks.ts'
-import mapOnOutput from './exercises/a-new-name-for-all/alternative-map-on-output.patch'
-import addPriceSolution from './exercises/a-new-name-for-all/solution.patch'
-import eventsOnly from './exercises/a-new-name-for-all/wrong-events-only.patch'
-import ignorePublishError from './exercises/a-new-name-for-all/wrong-ignore-publish-error.patch'
-import replaceField from './exercises/a-new-name-for-all/wrong-replace-field.patch'
-import selectNewColumn from './exercises/a-new-name-for-all/wrong-select-new-column.patch'
-import pagePerTick from './exercises/load-existing-orders/alternative-page-per-tick.patch'
-import loadSolution from './exercises/load-existing-orders/solution.patch'
-import loadStart from './exercises/load-existing-orders/start.patch'
-import cursorBeforePage from './exercises/load-existing-orders/wrong-cursor-before-page.patch'
-import doneBeforeLastPage from './exercises/load-existing-orders/wrong-done-before-last-page.patch'
-import limitDeliveries from './exercises/load-existing-orders/wrong-limit-deliveries.patch'
-import loadFirst from './exercises/load-existing-orders/wrong-load-first.patch'
-import noRetry from './exercises/load-existing-orders/wrong-no-retry.patch'
-import noTimeout from './exercises/load-existing-orders/wrong-no-timeout.patch'
-import startOver from './exercises/load-existing-orders/wrong-start-over.patch'
-import stopOnHandlerError from './exercises/load-existing-orders/wrong-stop-on-handler-error.patch'
-import narrowCopy from './exercises/survive-the-rename/alternative-narrow-copy.patch'
-import renameSolution from './exercises/survive-the-rename/solution.patch'
-import renameStart from './exercises/survive-the-rename/start.patch'
-import addWithoutId from './exercises/survive-the-rename/wrong-add-without-id.patch'
-import alwaysLoaded from './exercises/survive-the-rename/wrong-always-loaded.patch'
-import columnsByPosition from './exercises/survive-the-rename/wrong-columns-by-position.patch'
-import flagAfterTotals from './exercises/survive-the-rename/wrong-flag-after-totals.patch'
-import totalsInMemory from './exercises/survive-the-rename/wrong-totals-in-memory.patch'
 
 const maxFailedCalls = 20
 
@@ -136,7 +111,6 @@ export default [
       'A primary key on the order ID does. With `INSERT … ON CONFLICT DO NOTHING`, the second transaction waits for the first and inserts nothing if the first commits. Any total must change in the same transaction and only for the inserted rows. A `SELECT` followed by an unconditional update is unsafe at READ COMMITTED, because both transactions can see the order as new. The embedded database runs one transaction at a time, so grading cannot detect that mistake. A report must also call `isLoaded` before it reads the totals. Otherwise, the load can finish between the two queries, and incomplete totals are marked as loaded.',
     scenario: 'rename',
     editable: ['reports.ts'],
-    start: renameStart,
     suspends: ['checkout-table-is-private', 'schema-access-denied'],
     check: always('each report has the flag `loaded` and one row per item', findMalformedReports),
     targets: [
@@ -164,27 +138,6 @@ export default [
         seeds: 1,
       },
     ],
-    solution: renameSolution,
-    alternatives: [{ title: 'Sum a narrow private copy for each report', edits: narrowCopy }],
-    wrong: [
-      {
-        title: 'Add to the totals without storing IDs',
-        told: 'expected at most',
-        edits: addWithoutId,
-      },
-      {
-        title: 'Read the shared columns by position',
-        told: 'P95 latency',
-        edits: columnsByPosition,
-      },
-      { title: 'Mark every report as loaded', told: 'expected at least', edits: alwaysLoaded },
-      { title: 'Keep the orders in memory', told: 'expected at least', edits: totalsInMemory },
-      {
-        title: 'Read the flag after the totals',
-        told: 'expected at least',
-        edits: flagAfterTotals,
-      },
-    ],
   }),
 
   exercise({
@@ -196,7 +149,6 @@ export default [
       'An order can commit behind the cursor. Here, the IDs are random. Sequence numbers have the same problem, because overlapping transactions can commit out of order. If the broker confirms the subscription first, each order that the load misses commits after that confirmation, so its event reaches the queue. Orders that arrive both ways are deduplicated by ID.',
     scenario: 'own',
     editable: ['lib/order-feed.ts'],
-    start: loadStart,
     check: always('the load resumes after a crash and waits between retries', findWastedCalls),
     trials: [
       { scenario: 'initial-load', knobs: { orders: 750 }, seeds: 2 },
@@ -228,38 +180,6 @@ export default [
       // The crash falls between the writes for the last page, which is not empty.
       { knobs: { orders: 150 }, faults: [crash('reports').after('query', 4)], seeds: 1 },
     ],
-    solution: loadSolution,
-    alternatives: [{ title: 'Load one page per timer tick', edits: pagePerTick }],
-    wrong: [
-      { title: 'Load first, and then subscribe', told: 'expected at least', edits: loadFirst },
-      {
-        title: 'Save the cursor before its page',
-        told: 'expected at least',
-        edits: cursorBeforePage,
-      },
-      { title: 'Stop at the first error', told: 'not marked as loaded', edits: noRetry },
-      { title: 'Call without a timeout', told: 'not marked as loaded', edits: noTimeout },
-      {
-        title: 'Start from the first page after a crash',
-        told: 'repeated pages',
-        edits: startOver,
-      },
-      {
-        title: 'Retry only network errors',
-        told: 'not marked as loaded',
-        edits: stopOnHandlerError,
-      },
-      {
-        title: 'Mark the load as finished before storing the last page',
-        told: 'expected at least',
-        edits: doneBeforeLastPage,
-      },
-      {
-        title: 'Give up on an event after five deliveries',
-        told: 'expected at least',
-        edits: limitDeliveries,
-      },
-    ],
   }),
 
   exercise({
@@ -289,18 +209,6 @@ export default [
       { faults: [crash('checkout').before('publish', 3)], seeds: 1 },
       interruptStatement('checkout', 20, 150),
       interruptStatement('checkout', 950, 1_200),
-    ],
-    solution: addPriceSolution,
-    alternatives: [{ title: 'Add the field as each order leaves the service', edits: mapOnOutput }],
-    wrong: [
-      { title: 'Replace the old field', told: 'for `amount`', edits: replaceField },
-      { title: 'Change only the events', told: 'listOrders has no value', edits: eventsOnly },
-      {
-        title: 'Query a column that does not exist yet',
-        told: 'out of date',
-        edits: selectNewColumn,
-      },
-      { title: 'Ignore a failed publish', told: 'expected at least', edits: ignorePublishError },
     ],
   }),
 ]

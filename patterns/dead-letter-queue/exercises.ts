@@ -22,37 +22,6 @@ import {
   listValidOrders,
   measureWaitMs,
 } from './checks.ts'
-import brokerDelay from './exercises/let-others-pass/alternative-broker-delay.patch'
-import retryQueue from './exercises/let-others-pass/alternative-retry-queue.patch'
-import concurrencySolution from './exercises/let-others-pass/solution.patch'
-import acknowledgeFirst from './exercises/let-others-pass/wrong-acknowledge-first.patch'
-import fixedDelay from './exercises/let-others-pass/wrong-fixed-delay.patch'
-import concurrentIgnoreInsertErrors from './exercises/let-others-pass/wrong-ignore-insert-errors.patch'
-import nonpersistentRetries from './exercises/let-others-pass/wrong-nonpersistent-retries.patch'
-import retryImmediately from './exercises/let-others-pass/wrong-retry-immediately.patch'
-import twoSlots from './exercises/let-others-pass/wrong-two-slots.patch'
-import waitForDatabase from './exercises/let-others-pass/wrong-wait-for-database.patch'
-import enqueueDeadLetter from './exercises/no-hope-no-retry/alternative-enqueue-dead-letter.patch'
-import nackSolution from './exercises/no-hope-no-retry/solution.patch'
-import discardOrder from './exercises/no-hope-no-retry/wrong-discard-order.patch'
-import fixedAttemptCount from './exercises/no-hope-no-retry/wrong-fixed-attempt-count.patch'
-import longerBackoff from './exercises/no-hope-no-retry/wrong-longer-backoff.patch'
-import rejectCarrierErrors from './exercises/no-hope-no-retry/wrong-reject-carrier-errors.patch'
-import rejectLostCalls from './exercises/no-hope-no-retry/wrong-reject-lost-calls.patch'
-import retryInMemory from './exercises/no-hope-no-retry/wrong-retry-in-memory.patch'
-import singleAttempt from './exercises/no-hope-no-retry/wrong-single-attempt.patch'
-import unlimitedCarrierRetries from './exercises/no-hope-no-retry/wrong-unlimited-carrier-retries.patch'
-import unlimitedDatabaseRetries from './exercises/no-hope-no-retry/wrong-unlimited-database-retries.patch'
-import storedKey from './exercises/one-label-per-order/alternative-stored-key.patch'
-import deduplicationSolution from './exercises/one-label-per-order/solution.patch'
-import deduplicationStart from './exercises/one-label-per-order/start.patch'
-import firstAttemptLookup from './exercises/one-label-per-order/wrong-first-attempt-lookup.patch'
-import ignoreInsertErrors from './exercises/one-label-per-order/wrong-ignore-insert-errors.patch'
-import ignoreLookupErrors from './exercises/one-label-per-order/wrong-ignore-lookup-errors.patch'
-import keyOnly from './exercises/one-label-per-order/wrong-key-only.patch'
-import lookupOnly from './exercises/one-label-per-order/wrong-lookup-only.patch'
-import messageIdAsKey from './exercises/one-label-per-order/wrong-message-id-as-key.patch'
-import setInMemory from './exercises/one-label-per-order/wrong-set-in-memory.patch'
 import { listDelaysMs, totalBackoffMs } from './lab.ts'
 
 const maxWaitMs = 150
@@ -204,45 +173,6 @@ export default [
       ],
       { id: 'permanent-failures-are-not-retried', role: 'demonstration' },
     ),
-    solution: nackSolution,
-    alternatives: [
-      { title: 'Enqueue the dead letter from the consumer', edits: enqueueDeadLetter },
-    ],
-    wrong: [
-      {
-        title: 'Allow one attempt for all orders',
-        told: 'was dead-lettered after',
-        edits: singleAttempt,
-      },
-      { title: 'Log the error and return', told: 'has 0 dead letters', edits: discardOrder },
-      {
-        title: 'Treat every error from the carrier as permanent',
-        told: 'expected retries for at least',
-        edits: rejectCarrierErrors,
-      },
-      {
-        title: 'Treat a broken connection as permanent',
-        told: 'expected retries for at least',
-        edits: rejectLostCalls,
-      },
-      {
-        title: 'Retry database errors without a limit',
-        told: 'no order was dead-lettered',
-        edits: unlimitedDatabaseRetries,
-      },
-      { title: 'Double the backoff', told: 'expected a delay of about', edits: longerBackoff },
-      {
-        title: 'Count the attempts in memory',
-        told: 'expected at most 5 attempts',
-        edits: retryInMemory,
-      },
-      { title: 'Always report one attempt', told: 'records 1 attempts', edits: fixedAttemptCount },
-      {
-        title: 'Retry refused connections without a limit',
-        told: 'no order was dead-lettered',
-        edits: unlimitedCarrierRetries,
-      },
-    ],
   }),
 
   exercise({
@@ -280,36 +210,6 @@ export default [
       (run) => (hasFaults(run) ? findUnlimitedRetries(run) : findSlowOrders(run, maxWaitMs)),
       { id: 'valid-orders-do-not-wait', role: 'performance' },
     ),
-    solution: concurrencySolution,
-    alternatives: [
-      { title: 'Move failed orders to a retry queue', edits: retryQueue },
-      { title: 'Let the broker delay each retry', edits: brokerDelay },
-    ],
-    wrong: [
-      { title: 'Retry without a delay', told: 'expected a delay of', edits: retryImmediately },
-      { title: 'Process two messages concurrently', told: 'at most 150 ms', edits: twoSlots },
-      {
-        title: 'Acknowledge the message and retry in memory',
-        told: 'has no parcel and no dead letter',
-        edits: acknowledgeFirst,
-      },
-      {
-        title: 'Send nonpersistent messages to a retry queue',
-        told: 'has no parcel and no dead letter',
-        edits: nonpersistentRetries,
-      },
-      { title: 'Wait for a fixed time', told: 'expected a delay of at least', edits: fixedDelay },
-      {
-        title: 'Wait until the database is available',
-        told: 'no order was dead-lettered',
-        edits: waitForDatabase,
-      },
-      {
-        title: 'Treat a failed insert as a duplicate',
-        told: 'has no parcel and no dead letter',
-        edits: concurrentIgnoreInsertErrors,
-      },
-    ],
   }),
 
   exercise({
@@ -321,7 +221,6 @@ export default [
       'The call and the insert are not atomic. After a timeout or a crash, the carrier can have a label for which no parcel exists, so the lookup finds nothing. Only the carrier can recognize the repeated request, and it needs an idempotency key that stays the same across retries and redrives. The lookup is still useful, because it saves calls and because real providers keep keys only for a limited time.',
     scenario: 'carrier-outage',
     editable: ['fulfilment.ts'],
-    start: deduplicationStart,
     trials: [
       consumerCrashes,
       databaseOutages,
@@ -342,24 +241,5 @@ export default [
       ],
       { id: 'shipping-is-idempotent', role: 'invariant' },
     ),
-    solution: deduplicationSolution,
-    alternatives: [{ title: 'Store a random key before the call', edits: storedKey }],
-    wrong: [
-      { title: 'Only look up the parcel', told: 'labels for', edits: lookupOnly },
-      { title: 'Only send an idempotency key', told: 'already shipped', edits: keyOnly },
-      { title: 'Use the message ID as the key', told: 'labels for', edits: messageIdAsKey },
-      { title: 'Remember shipped orders in memory', told: 'already shipped', edits: setInMemory },
-      { title: 'Continue if the lookup fails', told: 'already shipped', edits: ignoreLookupErrors },
-      {
-        title: 'Look up the parcel only on the first attempt',
-        told: 'already shipped',
-        edits: firstAttemptLookup,
-      },
-      {
-        title: 'Treat a failed insert as a duplicate',
-        told: 'has no parcel and no dead letter',
-        edits: ignoreInsertErrors,
-      },
-    ],
   }),
 ]

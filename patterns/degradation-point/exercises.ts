@@ -11,43 +11,6 @@ import {
   type Witness,
 } from 'orrery'
 import { createPageTime, findLowGoodput, getPageRequests, measureGoodputPercent } from './checks.ts'
-import latencyAlternativeBackgroundPolling from './exercises/at-the-door/alternative-background-polling.patch'
-import latencySolution from './exercises/at-the-door/solution.patch'
-import latencyWrongArrivalRate from './exercises/at-the-door/wrong-arrival-rate.patch'
-import latencyWrongCachedFallback from './exercises/at-the-door/wrong-cached-fallback.patch'
-import latencyWrongConfiguredCapacity from './exercises/at-the-door/wrong-configured-capacity.patch'
-import latencyWrongConfiguredCost from './exercises/at-the-door/wrong-configured-cost.patch'
-import latencyWrongConfiguredMinimum from './exercises/at-the-door/wrong-configured-minimum.patch'
-import latencyWrongCountsRejections from './exercises/at-the-door/wrong-counts-rejections.patch'
-import latencyWrongFirstMeasurement from './exercises/at-the-door/wrong-first-measurement.patch'
-import latencyWrongForgetsCapacity from './exercises/at-the-door/wrong-forgets-capacity.patch'
-import latencyWrongFrozenCapacity from './exercises/at-the-door/wrong-frozen-capacity.patch'
-import latencyWrongIgnoresBacklog from './exercises/at-the-door/wrong-ignores-backlog.patch'
-import latencyWrongNoTimeout from './exercises/at-the-door/wrong-no-timeout.patch'
-import latencyWrongStaleReport from './exercises/at-the-door/wrong-stale-report.patch'
-import latencyWrongStopsAfterRestart from './exercises/at-the-door/wrong-stops-after-restart.patch'
-import capacityAlternativeSlidingWindow from './exercises/before-the-rush/alternative-sliding-window.patch'
-import capacitySolution from './exercises/before-the-rush/solution.patch'
-import capacityWrongConfiguredCost from './exercises/before-the-rush/wrong-configured-cost.patch'
-import capacityWrongForgetsInOutage from './exercises/before-the-rush/wrong-forgets-in-outage.patch'
-import capacityWrongForgetsWhenIdle from './exercises/before-the-rush/wrong-forgets-when-idle.patch'
-import capacityWrongIdleLatency from './exercises/before-the-rush/wrong-idle-latency.patch'
-import capacityWrongIgnoresBacklog from './exercises/before-the-rush/wrong-ignores-backlog.patch'
-import capacityWrongInverseLatency from './exercises/before-the-rush/wrong-inverse-latency.patch'
-import capacityWrongLatencyFailsInOutage from './exercises/before-the-rush/wrong-latency-fails-in-outage.patch'
-import capacityWrongLifetimeAverage from './exercises/before-the-rush/wrong-lifetime-average.patch'
-import capacityWrongNoTimeout from './exercises/before-the-rush/wrong-no-timeout.patch'
-import capacityWrongPeakThroughput from './exercises/before-the-rush/wrong-peak-throughput.patch'
-import capacityWrongProbePages from './exercises/before-the-rush/wrong-probe-pages.patch'
-import capacityWrongStaleLatency from './exercises/before-the-rush/wrong-stale-latency.patch'
-import sheddingAlternativeAdaptiveLimit from './exercises/some-of-them/alternative-adaptive-limit.patch'
-import sheddingSolution from './exercises/some-of-them/solution.patch'
-import sheddingWrongConfiguredMinimum from './exercises/some-of-them/wrong-configured-minimum.patch'
-import sheddingWrongFixedLimit from './exercises/some-of-them/wrong-fixed-limit.patch'
-import sheddingWrongLimitOnlyFalls from './exercises/some-of-them/wrong-limit-only-falls.patch'
-import sheddingWrongLongQueueTimeout from './exercises/some-of-them/wrong-long-queue-timeout.patch'
-import sheddingWrongSmallLimit from './exercises/some-of-them/wrong-small-limit.patch'
-import sheddingWrongTimeoutWithoutCancellation from './exercises/some-of-them/wrong-timeout-without-cancellation.patch'
 
 interface Period {
   fromMs: number
@@ -374,75 +337,6 @@ Why do you still need a load test to confirm such an estimate?`,
       (run) => findDashboardProblem(run) ?? findWrongCapacity(run) ?? findWrongP95(run),
       { id: 'capacity-without-saturation', role: 'performance' },
     ),
-    solution: capacitySolution,
-    alternatives: [
-      {
-        title: 'Divide the counters over a sliding window',
-        edits: capacityAlternativeSlidingWindow,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Compute the capacity from the configured CPU time',
-        told: 'The capacity estimate was',
-        edits: capacityWrongConfiguredCost,
-      },
-      {
-        title: 'Report the highest throughput so far',
-        told: 'The capacity estimate was',
-        edits: capacityWrongPeakThroughput,
-      },
-      {
-        title: 'Divide one second by the P95 latency',
-        told: 'The capacity estimate was',
-        edits: capacityWrongInverseLatency,
-      },
-      {
-        title: 'Average over the whole run',
-        told: 'The capacity estimate was',
-        edits: capacityWrongLifetimeAverage,
-      },
-      {
-        title: 'Discard the estimate when the shop is idle',
-        told: 'The capacity estimate was',
-        edits: capacityWrongForgetsWhenIdle,
-      },
-      {
-        title: 'Discard the estimate when the shop is unreachable',
-        told: 'The capacity estimate was',
-        edits: capacityWrongForgetsInOutage,
-      },
-      {
-        title: 'Poll without a timeout',
-        told: 'The capacity estimate was',
-        edits: capacityWrongNoTimeout,
-      },
-      {
-        title: 'Request pages to obtain samples',
-        told: 'Expected only calls',
-        edits: capacityWrongProbePages,
-      },
-      {
-        title: 'Keep the last latency during an outage',
-        told: 'Expected null',
-        edits: capacityWrongStaleLatency,
-      },
-      {
-        title: 'Keep the last latency while the shop is idle',
-        told: 'completed no page',
-        edits: capacityWrongIdleLatency,
-      },
-      {
-        title: 'Read the latency from the shop without handling an outage',
-        told: 'Expected a response within',
-        edits: capacityWrongLatencyFailsInOutage,
-      },
-      {
-        title: 'Measure only while requests arrive',
-        told: 'The capacity estimate was',
-        edits: capacityWrongIgnoresBacklog,
-      },
-    ],
     equivalentMutants: rethrowMutant,
   }),
 
@@ -506,80 +400,6 @@ Why is the latency of recently completed pages a poor prediction under overload?
         findDashboardProblem(run) ?? findWrongPrediction(run) ?? findWrongSaturatedCapacity(run),
       { id: 'latency-is-predicted', role: 'performance' },
     ),
-    solution: latencySolution,
-    alternatives: [
-      {
-        title: 'Poll frequently and keep a moving average',
-        edits: latencyAlternativeBackgroundPolling,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Divide the queue length by the arrival rate',
-        told: 'The predicted latency was',
-        edits: latencyWrongArrivalRate,
-      },
-      {
-        title: 'Multiply the queue length by the configured CPU time',
-        told: 'The predicted latency was',
-        edits: latencyWrongConfiguredCost,
-      },
-      {
-        title: 'Measure the CPU time only once',
-        told: 'The predicted latency was',
-        edits: latencyWrongFirstMeasurement,
-      },
-      {
-        title: 'Use the report of the last periodic poll',
-        told: 'The predicted latency was',
-        edits: latencyWrongStaleReport,
-      },
-      {
-        title: 'Count rejected requests as part of the queue',
-        told: 'The predicted latency was',
-        edits: latencyWrongCountsRejections,
-      },
-      {
-        title: 'Request a report without a timeout',
-        told: 'Expected a response within',
-        edits: latencyWrongNoTimeout,
-      },
-      {
-        title: 'Use an old report during an outage',
-        told: 'Expected null',
-        edits: latencyWrongCachedFallback,
-      },
-      {
-        title: 'Stop updating the capacity after the first estimate',
-        told: 'after 5 s of saturation',
-        edits: latencyWrongFrozenCapacity,
-      },
-      {
-        title: 'Hide the capacity during an outage',
-        told: 'keep its last estimate',
-        edits: latencyWrongForgetsCapacity,
-      },
-      {
-        title: 'Return the configured capacity while the shop is idle',
-        told: 'after 5 s of saturation',
-        edits: latencyWrongConfiguredCapacity,
-      },
-      {
-        title: 'Assume that a page takes at least the configured CPU time',
-        told: 'The predicted latency was',
-        edits: latencyWrongConfiguredMinimum,
-      },
-      {
-        title: 'Stop measuring after the shop restarts',
-        told: 'The predicted latency was',
-        edits: latencyWrongStopsAfterRestart,
-      },
-      {
-        title: 'Measure only while requests arrive',
-        told: 'The predicted latency was',
-        edits: latencyWrongIgnoresBacklog,
-      },
-    ],
     equivalentMutants: {
       ...rethrowMutant,
       'dashboard.ts swallow-error handle(latency)':
@@ -642,44 +462,5 @@ Why does rejecting requests increase the number of visitors who receive a page?`
       id: 'adaptive-shedding',
       role: 'performance',
     }),
-    solution: sheddingSolution,
-    alternatives: [
-      {
-        title: 'Adapt a concurrency limit to the measured CPU time',
-        edits: sheddingAlternativeAdaptiveLimit,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Derive a fixed limit from the configured CPU time',
-        told: 'Goodput under overload',
-        edits: sheddingWrongFixedLimit,
-      },
-      {
-        title: 'Use a limit that is safe at the lowest speed',
-        told: 'Expected it to succeed',
-        edits: sheddingWrongSmallLimit,
-      },
-      {
-        title: 'Lower the limit but never raise it',
-        told: 'Expected it to succeed',
-        edits: sheddingWrongLimitOnlyFalls,
-      },
-      {
-        title: 'Leave too little time for the slowest page',
-        told: 'Expected at most 500 ms',
-        edits: sheddingWrongLongQueueTimeout,
-      },
-      {
-        title: 'Time out the response but keep the work queued',
-        told: 'Goodput under overload',
-        edits: sheddingWrongTimeoutWithoutCancellation,
-      },
-      {
-        title: 'Assume that a page takes at least the configured CPU time',
-        told: 'Expected it to succeed',
-        edits: sheddingWrongConfiguredMinimum,
-      },
-    ],
   }),
 ]

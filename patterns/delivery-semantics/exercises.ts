@@ -20,40 +20,6 @@ import {
   listDeadLetters,
   listEvents,
 } from './checks.ts'
-import chargeStoredKey from './exercises/charge-once/alternative-stored-key.patch'
-import chargeSolution from './exercises/charge-once/solution.patch'
-import chargeStart from './exercises/charge-once/start.patch'
-import chargeIdsInMemory from './exercises/charge-once/wrong-ids-in-memory.patch'
-import chargeIgnoreLookupErrors from './exercises/charge-once/wrong-ignore-lookup-errors.patch'
-import chargeInstanceKey from './exercises/charge-once/wrong-instance-key.patch'
-import chargeKeyOnly from './exercises/charge-once/wrong-key-only.patch'
-import chargeLookupOnly from './exercises/charge-once/wrong-lookup-only.patch'
-import chargeNewKey from './exercises/charge-once/wrong-new-key.patch'
-import chargeRecordFirst from './exercises/charge-once/wrong-record-first.patch'
-import chargeRejectUncertain from './exercises/charge-once/wrong-reject-uncertain.patch'
-import chargeUnlimitedDeliveries from './exercises/charge-once/wrong-unlimited-deliveries.patch'
-import votesOneAtATime from './exercises/count-votes-once/alternative-one-at-a-time.patch'
-import votesUniqueBallot from './exercises/count-votes-once/alternative-unique-ballot.patch'
-import votesSolution from './exercises/count-votes-once/solution.patch'
-import votesExpireIds from './exercises/count-votes-once/wrong-expire-ids.patch'
-import votesFailCopies from './exercises/count-votes-once/wrong-fail-copies.patch'
-import votesFewerDeliveries from './exercises/count-votes-once/wrong-fewer-deliveries.patch'
-import votesIdsInMemory from './exercises/count-votes-once/wrong-ids-in-memory.patch'
-import votesIgnoreErrors from './exercises/count-votes-once/wrong-ignore-errors.patch'
-import votesLookupFirst from './exercises/count-votes-once/wrong-lookup-first.patch'
-import votesSeparateCommit from './exercises/count-votes-once/wrong-separate-commit.patch'
-import votesShorterDelay from './exercises/count-votes-once/wrong-shorter-delay.patch'
-import retryConfirmedIds from './exercises/give-up-honestly/alternative-confirmed-ids.patch'
-import retryDelayTable from './exercises/give-up-honestly/alternative-delay-table.patch'
-import retrySolution from './exercises/give-up-honestly/solution.patch'
-import retryStart from './exercises/give-up-honestly/start.patch'
-import retryDeadlineOnly from './exercises/give-up-honestly/wrong-deadline-only.patch'
-import retryNewId from './exercises/give-up-honestly/wrong-new-id.patch'
-import retryNoDelay from './exercises/give-up-honestly/wrong-no-delay.patch'
-import retryReportSuccess from './exercises/give-up-honestly/wrong-report-success.patch'
-import retryShortDelay from './exercises/give-up-honestly/wrong-short-delay.patch'
-import retryVotesQueue from './exercises/give-up-honestly/wrong-votes-queue.patch'
-import retryWaitFirst from './exercises/give-up-honestly/wrong-wait-first.patch'
 
 const retryLimits = { minPauseMs: 25, minTotalMs: 700, responseMs: 3_000 }
 const redelivery = { delayMs: 300, toleranceMs: 10 }
@@ -186,37 +152,6 @@ export default [
       (run) => [...findDuplicateVotes(run), ...findDeadLetterErrors(run), ...findLostVotes(run)],
       { id: 'one-ballot-per-vote', role: 'invariant' },
     ),
-    solution: votesSolution,
-    alternatives: [
-      { title: 'Add a unique constraint to the ballots', edits: votesUniqueBallot },
-      { title: 'Process one vote at a time', edits: votesOneAtATime },
-    ],
-    wrong: [
-      { title: 'Keep the IDs in memory', told: 'ballots; expected 1', edits: votesIdsInMemory },
-      {
-        title: 'Look for the ballot before the transaction',
-        told: 'ballots; expected 1',
-        edits: votesLookupFirst,
-      },
-      { title: 'Commit the ID before the vote', told: 'has 0 ballots', edits: votesSeparateCommit },
-      {
-        title: 'Treat every error as a duplicate',
-        told: 'has 0 ballots',
-        edits: votesIgnoreErrors,
-      },
-      {
-        title: 'Lower the delivery limit',
-        told: 'at delivery 15 of 20',
-        edits: votesFewerDeliveries,
-      },
-      { title: 'Shorten the retry delay', told: 'expected 300 ms', edits: votesShorterDelay },
-      { title: 'Delete the IDs after 3 s', told: 'ballots; expected 1', edits: votesExpireIds },
-      {
-        title: 'Let copies fail on a unique constraint',
-        told: 'expected an acknowledgment',
-        edits: votesFailCopies,
-      },
-    ],
   }),
 
   exercise({
@@ -229,7 +164,6 @@ export default [
     scenario: 'provider-timeout',
     variant: 'pattern',
     editable: ['billing.ts'],
-    start: chargeStart,
     trials: [
       { faults: [crash('billing').at(2_000)], seeds: 1 },
       // The database fails after the second payment is made and before billing records it.
@@ -271,47 +205,6 @@ export default [
       ],
       { id: 'one-payment-per-charge', role: 'invariant' },
     ),
-    solution: chargeSolution,
-    alternatives: [{ title: 'Store a random key before the call', edits: chargeStoredKey }],
-    wrong: [
-      {
-        title: 'Rely only on the idempotency key',
-        told: 'after it was acknowledged',
-        edits: chargeKeyOnly,
-      },
-      { title: 'Rely only on the local lookup', told: '2 payments', edits: chargeLookupOnly },
-      { title: 'Create a new key for each call', told: '2 payments', edits: chargeNewKey },
-      {
-        title: 'Include the instance name in the key',
-        told: '2 payments',
-        edits: chargeInstanceKey,
-      },
-      {
-        title: 'Mark the charge as done before the call',
-        told: 'is null',
-        edits: chargeRecordFirst,
-      },
-      {
-        title: 'Dead-letter a charge whose outcome is unknown',
-        told: 'is null',
-        edits: chargeRejectUncertain,
-      },
-      {
-        title: 'Keep the completed IDs in memory',
-        told: 'after it was acknowledged',
-        edits: chargeIdsInMemory,
-      },
-      {
-        title: 'Treat a failed lookup as a new charge',
-        told: 'after it was acknowledged',
-        edits: chargeIgnoreLookupErrors,
-      },
-      {
-        title: 'Remove the delivery limit',
-        told: 'has 0 payments',
-        edits: chargeUnlimitedDeliveries,
-      },
-    ],
   }),
 
   exercise({
@@ -324,7 +217,6 @@ export default [
     scenario: 'lost-messages',
     variant: 'pattern',
     editable: ['sender.ts'],
-    start: retryStart,
     trials: [
       { scenario: 'quiet', faults: [crash('broker').at(500, { restartAfterMs: 400 })], seeds: 1 },
       {
@@ -359,47 +251,9 @@ export default [
       id: 'sender-retry-limits',
       role: 'performance',
     }),
-    solution: retrySolution,
     equivalentMutants: {
       'sender.ts remove-write confirmedIds.add(key)':
         'The sender then sends a repeated request again, which the task allows.',
     },
-    alternatives: [
-      { title: 'Use a table of delays', edits: retryDelayTable },
-      { title: 'Remember the confirmed IDs', edits: retryConfirmedIds },
-    ],
-    wrong: [
-      {
-        title: 'Report success after the last attempt',
-        told: 'with 0 confirmations',
-        edits: retryReportSuccess,
-      },
-      { title: 'Retry without a delay', told: 'expected a pause', edits: retryNoDelay },
-      {
-        title: 'Use up all attempts quickly',
-        told: 'expected at least 700 ms',
-        edits: retryShortDelay,
-      },
-      {
-        title: 'Wait before a single attempt',
-        told: 'expected at least 700 ms',
-        edits: retryWaitFirst,
-      },
-      {
-        title: 'Let the broker generate the IDs',
-        told: "expected the request's ID",
-        edits: retryNewId,
-      },
-      {
-        title: 'Add a deadline but keep retrying',
-        told: 'expected at most 5',
-        edits: retryDeadlineOnly,
-      },
-      {
-        title: 'Send every retry to the votes queue',
-        told: 'has 0 payments',
-        edits: retryVotesQueue,
-      },
-    ],
   }),
 ]

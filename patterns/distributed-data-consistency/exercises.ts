@@ -9,38 +9,8 @@ import {
   type Witness,
 } from 'orrery'
 import { findStaleCopies, listAcknowledgedChanges, subscribers } from './checks.ts'
-import backfillOnTimer from './exercises/backfill/alternative-timer.patch'
-import backfillSolution from './exercises/backfill/solution.patch'
 import addExport from './exercises/backfill/start-customers.patch'
 import emptyLoans from './exercises/backfill/start-loans.patch'
-import assumeInitialRows from './exercises/backfill/wrong-assume-initial-rows.patch'
-import fallBackToInitialRows from './exercises/backfill/wrong-fall-back-to-initial-rows.patch'
-import overwrite from './exercises/backfill/wrong-overwrite.patch'
-import repeatExport from './exercises/backfill/wrong-repeat-export.patch'
-import retryRapidly from './exercises/backfill/wrong-retry-rapidly.patch'
-import singleAttempt from './exercises/backfill/wrong-single-attempt.patch'
-import skipIfNotEmpty from './exercises/backfill/wrong-skip-if-not-empty.patch'
-import subscribeLast from './exercises/backfill/wrong-subscribe-last.patch'
-import subscribeOnly from './exercises/backfill/wrong-subscribe-only.patch'
-import trackVersions from './exercises/compare/alternative-track-versions.patch'
-import reconcileSolution from './exercises/compare/solution.patch'
-import acceptUnknown from './exercises/compare/wrong-accept-unknown.patch'
-import clearPendingFlag from './exercises/compare/wrong-clear-pending-flag.patch'
-import omitSubscriber from './exercises/compare/wrong-omit-subscriber.patch'
-import previousVersion from './exercises/compare/wrong-previous-version.patch'
-import reconcileRarely from './exercises/compare/wrong-reconcile-rarely.patch'
-import recordFailures from './exercises/compare/wrong-record-failures.patch'
-import resendAtStartup from './exercises/compare/wrong-resend-at-startup.patch'
-import resendConstantly from './exercises/compare/wrong-resend-constantly.patch'
-import retryInMemory from './exercises/compare/wrong-retry-in-memory.patch'
-import lockRow from './exercises/newest/alternative-lock-row.patch'
-import versionSolution from './exercises/newest/solution.patch'
-import acknowledgeEarly from './exercises/newest/wrong-acknowledge-early.patch'
-import compareNumbers from './exercises/newest/wrong-compare-numbers.patch'
-import nextVersionOnly from './exercises/newest/wrong-next-version-only.patch'
-import readThenWrite from './exercises/newest/wrong-read-then-write.patch'
-import versionsInMemory from './exercises/newest/wrong-versions-in-memory.patch'
-import waitForGap from './exercises/newest/wrong-wait-for-gap.patch'
 
 const skipPayments = {
   'bill-payment': 'The exercise does not change how payments work.',
@@ -126,16 +96,6 @@ export default [
       { ...outage('database/accounts', 1_590, 1_200), scenario: 'cards-away', knobs: { loans: 1 } },
     ],
     skip: { scenarios: skipPayments },
-    solution: versionSolution,
-    alternatives: [{ title: 'Lock the row and compare in code', edits: lockRow }],
-    wrong: [
-      { title: 'Accept only the next version', told: 'loans has', edits: nextVersionOnly },
-      { title: 'Remember versions in memory', told: 'loans has', edits: versionsInMemory },
-      { title: 'Read the version without a lock', told: 'loans has', edits: readThenWrite },
-      { title: 'Keep the higher mobile number', told: 'but the current', edits: compareNumbers },
-      { title: 'Acknowledge before the write', told: 'loans has', edits: acknowledgeEarly },
-      { title: 'Wait for a missing version', told: 'but the current', edits: waitForGap },
-    ],
   }),
 
   exercise({
@@ -212,23 +172,6 @@ export default [
       'customers.ts respond-early await Promise.all(subscribers.map((service) => n':
         'The change is already stored, and reconciliation repairs a failed call, so the response need not wait for the subscribers.',
     },
-    solution: reconcileSolution,
-    alternatives: [{ title: 'Resend only unconfirmed versions', edits: trackVersions }],
-    wrong: [
-      { title: 'Retry from memory', told: 'cards has', edits: retryInMemory },
-      { title: 'Resend everything constantly', told: 'the limit is 200', edits: resendConstantly },
-      { title: 'Reconcile too rarely', told: 'still lacked', edits: reconcileRarely },
-      { title: 'Reconcile only two subscribers', told: 'loans has', edits: omitSubscriber },
-      { title: 'Reconcile only at startup', told: 'but the current', edits: resendAtStartup },
-      { title: 'Return the previous version', told: 'was not stored', edits: previousVersion },
-      { title: 'Clear a flag without a version', told: 'cards has', edits: clearPendingFlag },
-      { title: 'Accept an unknown customer', told: 'was not stored', edits: acceptUnknown },
-      {
-        title: 'Record an update only after it fails',
-        told: 'accounts has',
-        edits: recordFailures,
-      },
-    ],
   }),
 
   exercise({
@@ -267,26 +210,5 @@ export default [
       { faults: [pause('customers').from(1_590).until(2_590)], scenario: 'cards-away', seeds: 1 },
     ],
     skip: { scenarios: skipPayments },
-    solution: backfillSolution,
-    alternatives: [{ title: 'Retry on a timer and insert in bulk', edits: backfillOnTimer }],
-    wrong: [
-      { title: 'Subscribe without a backfill', told: 'loans has no number', edits: subscribeOnly },
-      { title: 'Assume the initial numbers', told: 'loans has 555-', edits: assumeInitialRows },
-      {
-        title: 'Keep the initial numbers if the export fails',
-        told: 'loans has 555-',
-        edits: fallBackToInitialRows,
-      },
-      { title: 'Subscribe after the backfill', told: 'loans has', edits: subscribeLast },
-      { title: 'Let the export overwrite events', told: 'loans has', edits: overwrite },
-      { title: 'Try the export only once', told: 'loans has no number', edits: singleAttempt },
-      { title: 'Retry without backoff', told: 'the limit is', edits: retryRapidly },
-      { title: 'Repeat the export and ignore events', told: 'loans has', edits: repeatExport },
-      {
-        title: 'Skip the backfill if any row exists',
-        told: 'loans has no number',
-        edits: skipIfNotEmpty,
-      },
-    ],
   }),
 ]

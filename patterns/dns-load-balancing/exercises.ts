@@ -18,40 +18,6 @@ import {
   hasFailed,
   hasNoBalancer,
 } from './checks.ts'
-import healthAlternative from './exercises/a-name-service-that-looks/alternative-last-response.patch'
-import healthSolution from './exercises/a-name-service-that-looks/solution.patch'
-import wrongAllInstances from './exercises/a-name-service-that-looks/wrong-all-instances.patch'
-import wrongEmptyAnswer from './exercises/a-name-service-that-looks/wrong-empty-answer.patch'
-import wrongGiveUp from './exercises/a-name-service-that-looks/wrong-give-up.patch'
-import wrongLastHealthy from './exercises/a-name-service-that-looks/wrong-last-healthy.patch'
-import wrongLongTtl from './exercises/a-name-service-that-looks/wrong-long-ttl.patch'
-import wrongNoBalancers from './exercises/a-name-service-that-looks/wrong-no-balancers.patch'
-import wrongNoCheckTimeout from './exercises/a-name-service-that-looks/wrong-no-check-timeout.patch'
-import wrongNoRecovery from './exercises/a-name-service-that-looks/wrong-no-recovery.patch'
-import wrongNoReplace from './exercises/a-name-service-that-looks/wrong-no-replace.patch'
-import wrongNoRotation from './exercises/a-name-service-that-looks/wrong-no-rotation.patch'
-import wrongTinyTtl from './exercises/a-name-service-that-looks/wrong-tiny-ttl.patch'
-import drainAlternative from './exercises/move-quietly/alternative-computed-wait.patch'
-import drainSolution from './exercises/move-quietly/solution.patch'
-import wrongIdleOnly from './exercises/move-quietly/wrong-idle-only.patch'
-import wrongLongestHold from './exercises/move-quietly/wrong-longest-hold.patch'
-import wrongRemoveFails from './exercises/move-quietly/wrong-remove-fails.patch'
-import wrongRemoveStops from './exercises/move-quietly/wrong-remove-stops.patch'
-import wrongShortQuietPeriod from './exercises/move-quietly/wrong-short-quiet-period.patch'
-import wrongSilenceIsIdle from './exercises/move-quietly/wrong-silence-is-idle.patch'
-import wrongTtlOnly from './exercises/move-quietly/wrong-ttl-only.patch'
-import failoverAlternative from './exercises/the-next-address/alternative-remember-failures.patch'
-import failoverSolution from './exercises/the-next-address/solution.patch'
-import failoverStart from './exercises/the-next-address/start.patch'
-import wrongAllAtOnce from './exercises/the-next-address/wrong-all-at-once.patch'
-import wrongBypassCache from './exercises/the-next-address/wrong-bypass-cache.patch'
-import wrongChangedResponse from './exercises/the-next-address/wrong-changed-response.patch'
-import wrongExtraQuery from './exercises/the-next-address/wrong-extra-query.patch'
-import wrongFixedAddresses from './exercises/the-next-address/wrong-fixed-addresses.patch'
-import wrongNoTimeout from './exercises/the-next-address/wrong-no-timeout.patch'
-import wrongSameAddress from './exercises/the-next-address/wrong-same-address.patch'
-import wrongSortedAddresses from './exercises/the-next-address/wrong-sorted-addresses.patch'
-import wrongTwoAddresses from './exercises/the-next-address/wrong-two-addresses.patch'
 
 const initialRecords = ['server#1', 'server#2', 'server#3']
 
@@ -332,7 +298,6 @@ Why does the crashed server still receive connection attempts after the errors a
     scenario: 'server-dies',
     variant: 'naive',
     editable: ['browser.ts'],
-    start: failoverStart,
     trials: [
       { faults: [pause('server#3').from(2_500).until(5_200)], seeds: 1 },
       {
@@ -358,19 +323,6 @@ Why does the crashed server still receive connection attempts after the errors a
       'browser.ts remove-write failedAtMs.set(address, performance.now())':
         'The task allows the browser to avoid a failed address but does not require it.',
     },
-    solution: failoverSolution,
-    alternatives: [{ title: 'Try recently failed addresses last', edits: failoverAlternative }],
-    wrong: [
-      { title: 'Retry the same address', told: 'try every address', edits: wrongSameAddress },
-      { title: 'Fail over without a timeout', told: 'within 2 s', edits: wrongNoTimeout },
-      { title: 'Try only two addresses', told: 'try every address', edits: wrongTwoAddresses },
-      { title: 'Call all addresses concurrently', told: 'for 300 ms', edits: wrongAllAtOnce },
-      { title: 'Sort the addresses', told: 'the first address', edits: wrongSortedAddresses },
-      { title: 'Bypass the DNS cache', told: 'DNS queries', edits: wrongBypassCache },
-      { title: 'Fall back to a fixed list', told: 'Expected one of', edits: wrongFixedAddresses },
-      { title: 'Add a field to the response', told: 'unchanged', edits: wrongChangedResponse },
-      { title: 'Query DNS after a failure', told: 'DNS queries', edits: wrongExtraQuery },
-    ],
   }),
 
   exercise({
@@ -431,29 +383,6 @@ Why is neither a fixed wait nor an idle server sufficient by itself?`,
       'admin.ts respond-early await platform.stop(from, { drainMs: 1_000 })':
         'The server is idle, so it stops before the response reaches the operator.',
     },
-    solution: drainSolution,
-    alternatives: [{ title: 'Compute the time of the next check', edits: drainAlternative }],
-    wrong: [
-      { title: 'Wait only for the TTL', told: 'Expected a page', edits: wrongTtlOnly },
-      {
-        title: 'Wait only until the server is idle',
-        told: 'Expected a page',
-        edits: wrongIdleOnly,
-      },
-      { title: 'Wait for the worst possible client', told: 'at most 3 s', edits: wrongLongestHold },
-      {
-        title: 'Require 300 ms of idle time',
-        told: 'Expected a page',
-        edits: wrongShortQuietPeriod,
-      },
-      { title: 'Treat a failed call as idle', told: 'Expected a page', edits: wrongSilenceIsIdle },
-      {
-        title: 'Stop the server in `remove`',
-        told: 'only the DNS record',
-        edits: wrongRemoveStops,
-      },
-      { title: 'Break `remove`', told: 'succeed without waiting', edits: wrongRemoveFails },
-    ],
   }),
 
   exercise({
@@ -526,20 +455,5 @@ Why can DNS not reduce the number of failed requests to zero?`,
       'dns.ts return-constant handle(replace)': affectsLaterCommands,
       'dns.ts respond-early handle(replace)': affectsLaterCommands,
     },
-    solution: healthSolution,
-    alternatives: [{ title: 'Track the last response of each server', edits: healthAlternative }],
-    wrong: [
-      { title: 'Keep the TTL at 3 s', told: 'no failures after 2 s', edits: wrongLongTtl },
-      { title: 'Use a TTL of 10 ms', told: 'queries per second', edits: wrongTinyTtl },
-      { title: 'Never restore a server', told: 'it to list', edits: wrongNoRecovery },
-      { title: 'Check without a timeout', told: 'it to omit', edits: wrongNoCheckTimeout },
-      { title: 'Return an empty answer', told: 'at least one address', edits: wrongEmptyAnswer },
-      { title: 'Stop rotating the addresses', told: 'to rotate', edits: wrongNoRotation },
-      { title: 'Keep the last healthy servers', told: 'it to list', edits: wrongLastHealthy },
-      { title: 'Fall back to all instances', told: 'not a configured', edits: wrongAllInstances },
-      { title: 'Stop checking after a long outage', told: 'it to list', edits: wrongGiveUp },
-      { title: 'Ignore the load balancers', told: 'the load balancers', edits: wrongNoBalancers },
-      { title: 'Drop the `replace` handler', told: 'change the record', edits: wrongNoReplace },
-    ],
   }),
 ]

@@ -9,36 +9,6 @@ import {
   listEntities,
   readStream,
 } from './checks.ts'
-import separateUpdate from './exercises/a-new-question/alternative-separate-update.patch'
-import largestDebitSolution from './exercises/a-new-question/solution.patch'
-import anyDecrease from './exercises/a-new-question/wrong-any-decrease.patch'
-import maximumInMemory from './exercises/a-new-question/wrong-maximum-in-memory.patch'
-import readLastEvents from './exercises/a-rule-over-history/alternative-read-last-events.patch'
-import withdrawalRuleSolution from './exercises/a-rule-over-history/solution.patch'
-import acceptReusedId from './exercises/a-rule-over-history/wrong-accept-reused-id.patch'
-import cachePerInstance from './exercises/a-rule-over-history/wrong-cache-per-instance.patch'
-import countInMemory from './exercises/a-rule-over-history/wrong-count-in-memory.patch'
-import countSales from './exercises/a-rule-over-history/wrong-count-sales.patch'
-import firstAttemptOnly from './exercises/a-rule-over-history/wrong-first-attempt-only.patch'
-import ignoreDecreases from './exercises/a-rule-over-history/wrong-ignore-decreases.patch'
-import limitSales from './exercises/a-rule-over-history/wrong-limit-sales.patch'
-import neverReset from './exercises/a-rule-over-history/wrong-never-reset.patch'
-import noSnapshots from './exercises/a-rule-over-history/wrong-no-snapshots.patch'
-import returnState from './exercises/a-rule-over-history/wrong-return-state.patch'
-import ruleBeforeIdLookup from './exercises/a-rule-over-history/wrong-rule-before-id-lookup.patch'
-import idFromVersion from './exercises/correct-by-appending/alternative-id-from-version.patch'
-import reversalSolution from './exercises/correct-by-appending/solution.patch'
-import reversalStart from './exercises/correct-by-appending/start.patch'
-import alwaysSubtract from './exercises/correct-by-appending/wrong-always-subtract.patch'
-import balanceFirst from './exercises/correct-by-appending/wrong-balance-first.patch'
-import currentState from './exercises/correct-by-appending/wrong-current-state.patch'
-import idFromAmount from './exercises/correct-by-appending/wrong-id-from-amount.patch'
-import idsInMemory from './exercises/correct-by-appending/wrong-ids-in-memory.patch'
-import lockInMemory from './exercises/correct-by-appending/wrong-lock-in-memory.patch'
-import randomId from './exercises/correct-by-appending/wrong-random-id.patch'
-import refuseOnError from './exercises/correct-by-appending/wrong-refuse-on-error.patch'
-import unreservedId from './exercises/correct-by-appending/wrong-unreserved-id.patch'
-import validateOnce from './exercises/correct-by-appending/wrong-validate-once.patch'
 
 const endsWithWithdrawals = (history: EventRow[], count: number): boolean =>
   history.length >= count && history.slice(-count).every(({ type }) => type === 'withdrawn')
@@ -119,12 +89,6 @@ export default [
       id: 'largest-debit',
       role: 'invariant',
     }),
-    solution: largestDebitSolution,
-    alternatives: [{ title: 'Raise the maximum in a second statement', edits: separateUpdate }],
-    wrong: [
-      { title: 'Count every decrease of the balance', told: '`largest` for', edits: anyDecrease },
-      { title: 'Keep the maximum in memory', told: '`largest` for', edits: maximumInMemory },
-    ],
   }),
 
   exercise({
@@ -136,7 +100,6 @@ export default [
       'It returns the balance that the ledger had recorded at that time, including the mistake, because the reversal has a later timestamp. To also report the corrected history, store the time at which each event takes effect in addition to the time at which it was recorded. Such a model is called bitemporal. Note that searching for an earlier reversal and then appending is unsafe by itself, because two overlapping requests can both find none. The unique event ID prevents that race. Give that ID the prefix `internal:`, which the ledger refuses from clients, so that no other command can take it.',
     scenario: 'rewrite',
     editable: ['lib/reversal.ts'],
-    start: reversalStart,
     trials: [
       { faults: [{ kind: 'start', service: 'ledger', atMs: 100 }], seeds: 2 },
       { faults: [crash('ledger').at(1_250, { restartAfterMs: 20 })], seeds: 1 },
@@ -162,52 +125,6 @@ export default [
       ],
       { id: 'valid-reversals-succeed', role: 'invariant' },
     ),
-    solution: reversalSolution,
-    alternatives: [{ title: 'Compute the amount in SQL', edits: idFromVersion }],
-    wrong: [
-      { title: 'Give each reversal a random ID', told: 'appended twice', edits: randomId },
-      { title: 'Remember the reversals in memory', told: 'appended twice', edits: idsInMemory },
-      {
-        title: 'Search for a reversal under an in-process lock',
-        told: 'appended twice',
-        edits: lockInMemory,
-      },
-      {
-        title: 'Always subtract the amount',
-        told: 'the reversal of version 3 of account:savings',
-        edits: alwaysSubtract,
-      },
-      {
-        title: 'Derive the ID from the amount',
-        told: 'expected its own event',
-        edits: idFromAmount,
-      },
-      {
-        title: 'Return the current state for a repeated request',
-        told: 'the reversal of version',
-        edits: currentState,
-      },
-      {
-        title: 'Check the balance before the ID',
-        told: 'expected the first result',
-        edits: balanceFirst,
-      },
-      {
-        title: 'Retry the append without checking the balance again',
-        told: 'expected at least 0',
-        edits: validateOnce,
-      },
-      {
-        title: 'Use an ID that a client can also send',
-        told: 'which a client could use',
-        edits: unreservedId,
-      },
-      {
-        title: 'Report a database error as a refusal',
-        told: 'expected it to succeed',
-        edits: refuseOnError,
-      },
-    ],
   }),
 
   exercise({
@@ -258,56 +175,5 @@ export default [
       'lib/commands.ts remove-sleep sleep(random.integer(0, Math.min(100, 2 ** attem':
         'The backoff only reduces conflicts. The version check enforces the rule without it.',
     },
-    solution: withdrawalRuleSolution,
-    alternatives: [{ title: 'Read the last two events in each attempt', edits: readLastEvents }],
-    wrong: [
-      {
-        title: 'Check the rule only in the first attempt',
-        told: 'third consecutive withdrawal',
-        edits: firstAttemptOnly,
-      },
-      { title: 'Never reset the count', told: 'expected it to succeed', edits: neverReset },
-      {
-        title: 'Count withdrawals in memory',
-        told: 'third consecutive withdrawal',
-        edits: countInMemory,
-      },
-      {
-        title: 'Check the rule before the command ID',
-        told: 'expected the first result',
-        edits: ruleBeforeIdLookup,
-      },
-      {
-        title: 'Apply the rule to every decrease',
-        told: 'expected it to succeed',
-        edits: limitSales,
-      },
-      { title: 'Count sales as withdrawals', told: 'expected it to succeed', edits: countSales },
-      {
-        title: 'Reset the count only when the balance grows',
-        told: 'expected it to succeed',
-        edits: ignoreDecreases,
-      },
-      {
-        title: 'Replay the whole stream for every command',
-        told: 'no snapshot covers',
-        edits: noSnapshots,
-      },
-      {
-        title: 'Cache the last two events in each instance',
-        told: 'third consecutive withdrawal',
-        edits: cachePerInstance,
-      },
-      {
-        title: 'Return the whole state to the client',
-        told: 'expected only amount and version',
-        edits: returnState,
-      },
-      {
-        title: 'Treat every known ID as a repeated command',
-        told: 'the ID of another command',
-        edits: acceptReusedId,
-      },
-    ],
   }),
 ]

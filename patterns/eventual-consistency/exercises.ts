@@ -10,28 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 import { findDivergence, findSessionViolations, listPeerCalls } from './checks.ts'
-import pushWithDependencies from './exercises/at-once/alternative-push-with-dependencies.patch'
-import pushSolution from './exercises/at-once/solution.patch'
-import ignoreDependencies from './exercises/at-once/wrong-ignore-dependencies.patch'
-import ignoreGaps from './exercises/at-once/wrong-ignore-gaps.patch'
-import noTimer from './exercises/at-once/wrong-no-timer.patch'
-import pullAtStartup from './exercises/at-once/wrong-pull-at-startup.patch'
-import rejectReads from './exercises/at-once/wrong-reject-reads.patch'
-import shortInterval from './exercises/at-once/wrong-short-interval.patch'
-import waitForPush from './exercises/at-once/wrong-wait-for-push.patch'
-import emptyWrite from './exercises/delete-comment/alternative-empty-write.patch'
-import deleteSolution from './exercises/delete-comment/solution.patch'
-import deleteStart from './exercises/delete-comment/start.patch'
-import applyOnce from './exercises/delete-comment/wrong-apply-once.patch'
-import rememberInMemory from './exercises/delete-comment/wrong-remember-in-memory.patch'
-import updateInPlace from './exercises/delete-comment/wrong-update-in-place.patch'
-import pullFromOrigins from './exercises/session-guarantees/alternative-pull-from-origins.patch'
-import sessionSolution from './exercises/session-guarantees/solution.patch'
-import sessionStart from './exercises/session-guarantees/start.patch'
-import alwaysPull from './exercises/session-guarantees/wrong-always-pull.patch'
-import postAnyway from './exercises/session-guarantees/wrong-post-anyway.patch'
-import readsOnly from './exercises/session-guarantees/wrong-reads-only.patch'
-import serveStale from './exercises/session-guarantees/wrong-serve-stale.patch'
 
 const limits = { slowReads: 4, peerCalls: 120 }
 
@@ -124,7 +102,6 @@ export default [
       'If a replica stored a reply before it had the original comment, it could show the reply alone and pass it on to its peers. Waiting for the token stores every dependency first, and atomic batches preserve that order at the other replicas. If no peer can supply the dependencies, the replica must fail the request, because responding anyway would break the guarantee.',
     scenario: 'replies',
     editable: ['replica.ts'],
-    start: sessionStart,
     check: always('every page satisfies the four session guarantees', findSessionViolations, {
       role: 'invariant',
     }),
@@ -134,16 +111,6 @@ export default [
       'replica.ts respond-early await catchUp(token) #2':
         'The task orders only posts. A tombstone hides its comment whichever of them arrives first.',
     },
-    solution: sessionSolution,
-    alternatives: [
-      { title: 'Pull from the origins of the missing writes', edits: pullFromOrigins },
-    ],
-    wrong: [
-      { title: 'Enforce the token only for reads', told: 'should already have', edits: readsOnly },
-      { title: 'Respond even if the pulls fail', told: 'the page from', edits: serveStale },
-      { title: 'Pull whenever there is a token', told: 'needed no other', edits: alwaysPull },
-      { title: 'Accept a post if the pulls fail', told: 'because the author', edits: postAnyway },
-    ],
   }),
 
   exercise({
@@ -192,21 +159,6 @@ export default [
       'replica.ts respond-early await storeWrites([write])':
         'The sender ignores the response, and anti-entropy repairs a push that fails.',
     },
-    solution: pushSolution,
-    alternatives: [{ title: 'Push one write with its dependencies', edits: pushWithDependencies }],
-    wrong: [
-      { title: 'Replace anti-entropy with pushes', told: 'at the end', edits: noTimer },
-      { title: 'Store pushed writes despite gaps', told: 'the page from', edits: ignoreGaps },
-      {
-        title: 'Push a write without its dependencies',
-        told: 'the page from',
-        edits: ignoreDependencies,
-      },
-      { title: 'Synchronize every 10 ms', told: 'calls between replicas', edits: shortInterval },
-      { title: 'Wait for the pushes', told: 'needed no other', edits: waitForPush },
-      { title: 'Reject reads instead of waiting', told: 'failed reads', edits: rejectReads },
-      { title: 'Pull only after a restart', told: 'at the end', edits: pullAtStartup },
-    ],
   }),
 
   exercise({
@@ -218,18 +170,10 @@ export default [
       'Record the deletion as a new write, called a tombstone, and hide every comment that has one. Look for the tombstone on each read, because a delayed copy of the post can arrive after it. A replica can discard the tombstone only when every replica has applied it and no delayed copy or retry of the post can still arrive. It must then store its vector separately, so that removing rows does not lower it. Number the tombstone with the locked counter, because `max(sequence) + 1` gives overlapping transactions the same number.',
     scenario: 'replies',
     editable: ['lib/store.ts'],
-    start: deleteStart,
     check: eventually('deleted comments are absent from every replica', findDivergence, {
       role: 'invariant',
     }),
     trials: [restartAllReplicas, isolateReplica, storePostsLate],
     suspends,
-    solution: deleteSolution,
-    alternatives: [{ title: 'Append a write without text', edits: emptyWrite }],
-    wrong: [
-      { title: 'Mark the existing row as deleted', told: 'deleted', edits: updateInPlace },
-      { title: 'Keep the deleted IDs in memory', told: 'still shows', edits: rememberInMemory },
-      { title: 'Hide only the rows that already exist', told: 'deleted', edits: applyOnce },
-    ],
   }),
 ]

@@ -19,52 +19,6 @@ import {
   listQueues,
   listShopRequests,
 } from './checks.ts'
-import translateError from './exercises/ask-for-returns/alternative-translate-error.patch'
-import mandatorySolution from './exercises/ask-for-returns/solution.patch'
-import changeResponse from './exercises/ask-for-returns/wrong-change-response.patch'
-import logError from './exercises/ask-for-returns/wrong-log-error.patch'
-import longerTimeout from './exercises/ask-for-returns/wrong-longer-timeout.patch'
-import omitMessageId from './exercises/ask-for-returns/wrong-omit-message-id.patch'
-import onlyReturns from './exercises/ask-for-returns/wrong-only-returns.patch'
-import publishTwice from './exercises/ask-for-returns/wrong-publish-twice.patch'
-import rejectByType from './exercises/ask-for-returns/wrong-reject-by-type.patch'
-import rememberRoutableKeys from './exercises/ask-for-returns/wrong-remember-routable-keys.patch'
-import shortTimeout from './exercises/ask-for-returns/wrong-short-timeout.patch'
-import trustOrderEvents from './exercises/ask-for-returns/wrong-trust-order-events.patch'
-import concurrentHandlers from './exercises/enough-in-hand/alternative-concurrent-handlers.patch'
-import prefetchSolution from './exercises/enough-in-hand/solution.patch'
-import prefetchStart from './exercises/enough-in-hand/start.patch'
-import acknowledgeEarly from './exercises/enough-in-hand/wrong-acknowledge-early.patch'
-import coarseSteps from './exercises/enough-in-hand/wrong-coarse-steps.patch'
-import deduplicateInMemory from './exercises/enough-in-hand/wrong-deduplicate-in-memory.patch'
-import firstInstanceOnly from './exercises/enough-in-hand/wrong-first-instance-only.patch'
-import fixedPrefetch from './exercises/enough-in-hand/wrong-fixed-prefetch.patch'
-import highConcurrency from './exercises/enough-in-hand/wrong-high-concurrency.patch'
-import prefetchOne from './exercises/enough-in-hand/wrong-prefetch-one.patch'
-import stepTooEarly from './exercises/enough-in-hand/wrong-step-too-early.patch'
-import topicAlternate from './exercises/lost-property/alternative-topic-exchange.patch'
-import alternateSolution from './exercises/lost-property/solution.patch'
-import alternateStart from './exercises/lost-property/start.patch'
-import autoDeleteQueue from './exercises/lost-property/wrong-auto-delete-queue.patch'
-import bindEverything from './exercises/lost-property/wrong-bind-everything.patch'
-import bindReturns from './exercises/lost-property/wrong-bind-returns.patch'
-import directAlternate from './exercises/lost-property/wrong-direct-exchange.patch'
-import limitKeyLength from './exercises/lost-property/wrong-limit-key-length.patch'
-import listFeatures from './exercises/lost-property/wrong-list-features.patch'
-import requireOneWord from './exercises/lost-property/wrong-require-one-word.patch'
-import requireTwoWords from './exercises/lost-property/wrong-require-two-words.patch'
-import transientQueue from './exercises/lost-property/wrong-transient-queue.patch'
-import twoBindings from './exercises/orders-and-nothing-else/alternative-two-bindings.patch'
-import bindingSolution from './exercises/orders-and-nothing-else/solution.patch'
-import anyCreatedEvent from './exercises/orders-and-nothing-else/wrong-any-created-event.patch'
-import anyPrefix from './exercises/orders-and-nothing-else/wrong-any-prefix.patch'
-import limitAttempts from './exercises/orders-and-nothing-else/wrong-limit-attempts.patch'
-import limitRegionLength from './exercises/orders-and-nothing-else/wrong-limit-region-length.patch'
-import listRegions from './exercises/orders-and-nothing-else/wrong-list-regions.patch'
-import oneWordRegion from './exercises/orders-and-nothing-else/wrong-one-word-region.patch'
-import raisePrefetch from './exercises/orders-and-nothing-else/wrong-raise-prefetch.patch'
-import removeValidation from './exercises/orders-and-nothing-else/wrong-remove-validation.patch'
-import starForRegion from './exercises/orders-and-nothing-else/wrong-star-for-region.patch'
 
 const batchSize = 16
 const allLatenciesMs = Array.from({ length: 20 }, (_, index) => index + 1)
@@ -195,31 +149,6 @@ export default [
       id: 'accounting-receives-only-orders',
       role: 'invariant',
     }),
-    solution: bindingSolution,
-    alternatives: [{ title: 'Bind domestic and regional orders separately', edits: twoBindings }],
-    wrong: [
-      { title: 'List the known regions', told: 'matched no binding', edits: listRegions },
-      { title: 'Match the region with *', told: 'matched no binding', edits: starForRegion },
-      { title: 'Allow zero or one region word', told: 'matched no binding', edits: oneWordRegion },
-      {
-        title: 'Allow up to three region words',
-        told: 'matched no binding',
-        edits: limitRegionLength,
-      },
-      {
-        title: 'Allow words before the event type',
-        told: 'expected only order.created events',
-        edits: anyPrefix,
-      },
-      {
-        title: 'Match every created event',
-        told: 'expected only order.created events',
-        edits: anyCreatedEvent,
-      },
-      { title: 'Remove the validation', told: 'malformed', edits: removeValidation },
-      { title: 'Limit the delivery attempts', told: 'has 0 invoices', edits: limitAttempts },
-      { title: 'Raise the prefetch count', told: 'orders waited', edits: raisePrefetch },
-    ],
   }),
 
   exercise({
@@ -263,28 +192,6 @@ export default [
       ],
       { id: 'unroutable-requests-fail', role: 'invariant' },
     ),
-    solution: mandatorySolution,
-    alternatives: [{ title: 'Name the routing key in the error', edits: translateError }],
-    wrong: [
-      { title: 'Catch the error and log it', told: 'expected an error', edits: logError },
-      { title: 'Wait longer for the confirm', told: 'expected an error', edits: longerTimeout },
-      { title: 'Check only returns', told: 'expected an error', edits: onlyReturns },
-      {
-        title: 'Assume that order events are routable',
-        told: 'expected an error',
-        edits: trustOrderEvents,
-      },
-      { title: 'Omit the message ID', told: 'the original payload', edits: omitMessageId },
-      { title: 'Publish again to test the route', told: 'published 2 times', edits: publishTwice },
-      { title: 'Shorten the timeout', told: 'expected success', edits: shortTimeout },
-      { title: 'Remember routable keys', told: 'expected an error', edits: rememberRoutableKeys },
-      { title: 'Add a field to the response', told: 'the response is', edits: changeResponse },
-      {
-        title: 'Reject every type except order events',
-        told: 'without a broker error',
-        edits: rejectByType,
-      },
-    ],
   }),
 
   exercise({
@@ -296,7 +203,6 @@ export default [
       'It is better if the client cannot correct the problem and the event can be processed later. An operator can add the missing binding and republish the stored events. Alert on the length of the queue, because the publisher receives no error: a message that an alternate exchange routes counts as routed, even with the `mandatory` flag. RabbitMQ rejects a declaration that adds an alternate exchange to an existing exchange, so use a policy on a broker that already has `events`.',
     scenario: 'changes',
     editable: ['lib/events.ts'],
-    start: alternateStart,
     trials: [
       brokerCrash(1_400),
       brokerCrash(2_800),
@@ -309,23 +215,6 @@ export default [
       id: 'unroutable-events-kept',
       role: 'invariant',
     }),
-    solution: alternateSolution,
-    alternatives: [{ title: 'Use a topic exchange with a # binding', edits: topicAlternate }],
-    wrong: [
-      { title: 'Bind the queue to every event', told: 'reached unclaimed', edits: bindEverything },
-      { title: 'Bind the queue to returns', told: 'admin read 0 copies', edits: bindReturns },
-      { title: 'Use a direct exchange', told: 'admin read 0 copies', edits: directAlternate },
-      { title: 'Use a transient queue', told: 'admin read 0 copies', edits: transientQueue },
-      { title: 'Use an auto-delete queue', told: 'admin read 0 copies', edits: autoDeleteQueue },
-      { title: 'Allow up to six words', told: 'admin read 0 copies', edits: limitKeyLength },
-      { title: 'Require one word in the key', told: 'an empty key', edits: requireOneWord },
-      { title: 'List the known features', told: 'admin read 0 copies', edits: listFeatures },
-      {
-        title: 'Require two words in the key',
-        told: 'admin read 0 copies',
-        edits: requireTwoWords,
-      },
-    ],
   }),
 
   exercise({
@@ -337,7 +226,6 @@ export default [
       'An instance needs one message to process and enough buffered messages to last for one round trip, which is about 1 + 2*L*/6 in total. With that count, it is never idle, so its processing time limits the throughput. Additional messages only wait in its buffer, where no other instance can process them.',
     scenario: 'stuck',
     editable: ['accounting.ts'],
-    start: prefetchStart,
     trials: [
       ...allLatenciesMs.map((brokerLatencyMs) => ({ knobs: { brokerLatencyMs }, seeds: 1 })),
       ...accountingOutages,
@@ -358,29 +246,5 @@ export default [
       role: 'performance',
       scenarios: ['stuck'],
     }),
-    solution: prefetchSolution,
-    alternatives: [{ title: 'Run one handler for each message', edits: concurrentHandlers }],
-    wrong: [
-      { title: 'Prefetch one message', told: 'the time for 16 orders', edits: prefetchOne },
-      { title: 'Ignore the latency', told: 'the time for 16 orders', edits: fixedPrefetch },
-      {
-        title: 'Raise the count in coarse steps',
-        told: 'the time for 16 orders',
-        edits: coarseSteps,
-      },
-      {
-        title: 'Process ten messages concurrently',
-        told: 'the number of delayed orders',
-        edits: highConcurrency,
-      },
-      { title: 'Raise the count too early', told: 'delayed orders is', edits: stepTooEarly },
-      { title: 'Acknowledge before the commit', told: 'has 0 invoices', edits: acknowledgeEarly },
-      {
-        title: 'Consume on one instance only',
-        told: 'the number of delayed orders',
-        edits: firstInstanceOnly,
-      },
-      { title: 'Deduplicate in memory', told: 'has 2 invoices', edits: deduplicateInMemory },
-    ],
   }),
 ]

@@ -10,44 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 import { type Backend, backends, indexCalls, measureSuccessPercent } from './checks.ts'
-import retryAlternativeBackoff from './exercises/a-bad-day/alternative-backoff.patch'
-import retryAlternativeFailFast from './exercises/a-bad-day/alternative-fail-fast.patch'
-import retryAlternativeHedge from './exercises/a-bad-day/alternative-hedge.patch'
-import retrySolution from './exercises/a-bad-day/solution.patch'
-import retryStart from './exercises/a-bad-day/start.patch'
-import retryWrongAlwaysTwice from './exercises/a-bad-day/wrong-always-twice.patch'
-import retryWrongEarlyCutoff from './exercises/a-bad-day/wrong-early-cutoff.patch'
-import retryWrongFixedBackoff from './exercises/a-bad-day/wrong-fixed-backoff.patch'
-import retryWrongHandlerErrorsOnly from './exercises/a-bad-day/wrong-handler-errors-only.patch'
-import retryWrongLateRetry from './exercises/a-bad-day/wrong-late-retry.patch'
-import retryWrongRetryEverything from './exercises/a-bad-day/wrong-retry-everything.patch'
-import retryWrongShortRetry from './exercises/a-bad-day/wrong-short-retry.patch'
-import retryWrongSplitDeadline from './exercises/a-bad-day/wrong-split-deadline.patch'
-import retryWrongStalePrice from './exercises/a-bad-day/wrong-stale-price.patch'
-import retryWrongThirdTimeout from './exercises/a-bad-day/wrong-third-timeout.patch'
-import retryWrongTimeoutPerAttempt from './exercises/a-bad-day/wrong-timeout-per-attempt.patch'
-import retryWrongUnlimitedRetries from './exercises/a-bad-day/wrong-unlimited-retries.patch'
-import partialAlternativeAllSettled from './exercises/each-alone/alternative-all-settled.patch'
-import partialSolution from './exercises/each-alone/solution.patch'
-import partialWrongCachedPrice from './exercises/each-alone/wrong-cached-price.patch'
-import partialWrongDefaultPrice from './exercises/each-alone/wrong-default-price.patch'
-import partialWrongFixedTimeout from './exercises/each-alone/wrong-fixed-timeout.patch'
-import partialWrongInvalidRequest from './exercises/each-alone/wrong-invalid-request.patch'
-import partialWrongMergeResponses from './exercises/each-alone/wrong-merge-responses.patch'
-import partialWrongPriceFirst from './exercises/each-alone/wrong-price-first.patch'
-import partialWrongSoldOutIsUnknown from './exercises/each-alone/wrong-sold-out-is-unknown.patch'
-import partialWrongStaleReviews from './exercises/each-alone/wrong-stale-reviews.patch'
-import partialWrongStockRequired from './exercises/each-alone/wrong-stock-required.patch'
-import partialWrongUnknownIsSoldOut from './exercises/each-alone/wrong-unknown-is-sold-out.patch'
-import dependentAlternativeRemainingTime from './exercises/one-needs-another/alternative-remaining-time.patch'
-import dependentSolution from './exercises/one-needs-another/solution.patch'
-import dependentStart from './exercises/one-needs-another/start.patch'
-import dependentWrongCallWithoutModel from './exercises/one-needs-another/wrong-call-without-model.patch'
-import dependentWrongDiscardStock from './exercises/one-needs-another/wrong-discard-stock.patch'
-import dependentWrongModelWithoutId from './exercises/one-needs-another/wrong-model-without-id.patch'
-import dependentWrongSplitTimeout from './exercises/one-needs-another/wrong-split-timeout.patch'
-import dependentWrongTimeoutPerCall from './exercises/one-needs-another/wrong-timeout-per-call.patch'
-import dependentWrongTwoStages from './exercises/one-needs-another/wrong-two-stages.patch'
 
 const toleranceMs = 5
 /** The one-way latency between the phone and the gateway. */
@@ -315,65 +277,6 @@ Why is a default value not an acceptable fallback for the price?`,
         findViolation(run, [...commonRules, callsImmediately('reviews'), callsAtMost('price', 1)]),
       { id: 'optional-data', role: 'performance' },
     ),
-    solution: partialSolution,
-    alternatives: [
-      {
-        title: 'Race the calls against one timer and inspect each result',
-        edits: partialAlternativeAllSettled,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Use 0 if the price is unavailable',
-        told: 'Expected an error',
-        edits: partialWrongDefaultPrice,
-      },
-      {
-        title: 'Make only the reviews optional',
-        told: 'Expected a page',
-        edits: partialWrongStockRequired,
-      },
-      {
-        title: 'Report unavailable stock as 0',
-        told: 'Expected null',
-        edits: partialWrongUnknownIsSoldOut,
-      },
-      {
-        title: 'Report a stock of 0 as unavailable',
-        told: 'although the service responded',
-        edits: partialWrongSoldOutIsUnknown,
-      },
-      {
-        title: 'Limit the timeout to 150 ms',
-        told: 'stopped waiting',
-        edits: partialWrongFixedTimeout,
-      },
-      {
-        title: 'Wait for the price before the other calls',
-        told: 'Expected the call',
-        edits: partialWrongPriceFirst,
-      },
-      {
-        title: 'Fall back to cached reviews',
-        told: 'Expected null',
-        edits: partialWrongStaleReviews,
-      },
-      {
-        title: 'Send an invalid stock request and ignore the error',
-        told: 'Expected a call of `get`',
-        edits: partialWrongInvalidRequest,
-      },
-      {
-        title: 'Copy every field of the responses into the page',
-        told: 'Expected only',
-        edits: partialWrongMergeResponses,
-      },
-      {
-        title: 'Keep the first price of each product',
-        told: 'has `price:',
-        edits: partialWrongCachedPrice,
-      },
-    ],
   }),
 
   exercise({
@@ -395,7 +298,6 @@ Which response times now determine the latency of a page?`,
       'The longest path of dependent calls, called the critical path, determines the latency: max(price, stock + reviews), plus the network time. With the default parameters, stock and reviews take 22 + 62 = 84 ms at the gateway, and the 32 ms of the price call overlap with them. The dependency also reduces availability, because a stock failure now removes the reviews too.',
     scenario: 'side-by-side',
     editable,
-    start: dependentStart,
     trials,
     skip,
     suspends: ['parts-asked-once-take', 'no-failed-pages'],
@@ -404,45 +306,6 @@ Which response times now determine the latency of a page?`,
       (run) => findViolation(run, [passesModel, ...commonRules, callsAtMost('price', 1)]),
       { id: 'dependent-call', role: 'performance' },
     ),
-    solution: dependentSolution,
-    alternatives: [
-      {
-        title: 'Load stock and reviews in one branch with the remaining time',
-        edits: dependentAlternativeRemainingTime,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Wait for price and stock, and then call reviews',
-        told: 'Expected the call',
-        edits: dependentWrongTwoStages,
-      },
-      {
-        title: 'Give each call the full timeout',
-        told: 'Expected at most',
-        edits: dependentWrongTimeoutPerCall,
-      },
-      {
-        title: 'Give each call half of the timeout',
-        told: 'stopped waiting',
-        edits: dependentWrongSplitTimeout,
-      },
-      {
-        title: 'Discard the stock if reviews fail',
-        told: 'although the service responded',
-        edits: dependentWrongDiscardStock,
-      },
-      {
-        title: 'Call reviews even if stock failed',
-        told: 'without the model',
-        edits: dependentWrongCallWithoutModel,
-      },
-      {
-        title: 'Send the model without the product ID',
-        told: 'Expected a call of `get`',
-        edits: dependentWrongModelWithoutId,
-      },
-    ],
   }),
 
   exercise({
@@ -465,7 +328,6 @@ Why is it a poor choice to retry every call with a new timeout?`,
       'If a service hangs, a retry with a new timeout doubles the wait, even for data that the page does not need. Retries also multiply the load on a service that is already failing. One retry of the required call reduces independent failures from 5% to 0.25% and adds only about 0.05 calls per page. It is safe because the call only reads data. A shorter timeout for each attempt keeps the deadline, but it discards slow responses that would have arrived in time.',
     scenario: 'bad-day',
     editable,
-    start: retryStart,
     trials: [...trials, latePriceErrors, errorsBeforeCutoff, slowPriceErrors],
     skip: {
       ...skip,
@@ -493,76 +355,9 @@ Why is it a poor choice to retry every call with a new timeout?`,
         ]) ?? findMissedTarget(run),
       { id: 'bounded-retry', role: 'performance' },
     ),
-    solution: retrySolution,
     equivalentMutants: {
       'lib/product-page.ts remove-sleep sleep(backoffMs)':
         'The task limits the number of attempts but does not require a delay between them.',
     },
-    alternatives: [
-      { title: 'Make up to three attempts with backoff', edits: retryAlternativeBackoff },
-      {
-        title: 'Send a second request after an error or a slow response',
-        edits: retryAlternativeHedge,
-      },
-      { title: 'Skip the retry if little time remains', edits: retryAlternativeFailFast },
-    ],
-    wrong: [
-      {
-        title: 'Give the retry a new timeout',
-        told: 'Expected at most',
-        edits: retryWrongTimeoutPerAttempt,
-      },
-      { title: 'Retry every service', told: 'times for product', edits: retryWrongRetryEverything },
-      {
-        title: 'Always send two price requests',
-        told: 'calls per page',
-        edits: retryWrongAlwaysTwice,
-      },
-      {
-        title: 'Retry until the deadline',
-        told: 'times for product',
-        edits: retryWrongUnlimitedRetries,
-      },
-      {
-        title: 'Do not retry connection errors',
-        told: 'Expected a retry',
-        edits: retryWrongHandlerErrorsOnly,
-      },
-      {
-        title: 'Fall back to a cached price',
-        told: 'Expected an error',
-        edits: retryWrongStalePrice,
-      },
-      {
-        title: 'Wait before the retry regardless of the deadline',
-        told: 'Expected at most',
-        edits: retryWrongFixedBackoff,
-      },
-      {
-        title: 'Limit the retry to 400 ms',
-        told: 'stopped waiting',
-        edits: retryWrongShortRetry,
-      },
-      {
-        title: 'Skip the retry in the last 75 ms',
-        told: 'Expected a retry',
-        edits: retryWrongEarlyCutoff,
-      },
-      {
-        title: 'Retry a connection error only just before the deadline',
-        told: 'Expected a retry within',
-        edits: retryWrongLateRetry,
-      },
-      {
-        title: 'Divide the deadline among three attempts',
-        told: 'stopped waiting',
-        edits: retryWrongSplitDeadline,
-      },
-      {
-        title: 'Give the third attempt a new timeout',
-        told: 'Expected at most',
-        edits: retryWrongThirdTimeout,
-      },
-    ],
   }),
 ]

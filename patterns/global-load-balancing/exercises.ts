@@ -26,54 +26,6 @@ import {
   regions,
   regionsByDistance,
 } from './checks.ts'
-import thresholdLastResponse from './exercises/false-alarm/alternative-last-response.patch'
-import thresholdSolution from './exercises/false-alarm/solution.patch'
-import thresholdFixedGrace from './exercises/false-alarm/wrong-fixed-grace-period.patch'
-import thresholdFrequentChecks from './exercises/false-alarm/wrong-frequent-checks.patch'
-import thresholdHighThreshold from './exercises/false-alarm/wrong-high-threshold.patch'
-import thresholdImmediateRetry from './exercises/false-alarm/wrong-immediate-retry.patch'
-import thresholdLongerTimeout from './exercises/false-alarm/wrong-longer-timeout.patch'
-import thresholdNoStartupCheck from './exercises/false-alarm/wrong-no-startup-check.patch'
-import thresholdThreeFailures from './exercises/false-alarm/wrong-three-failures.patch'
-import thresholdTotalFailures from './exercises/false-alarm/wrong-total-failures.patch'
-import failoverLastResponse from './exercises/lead-away/alternative-last-response.patch'
-import failoverSolution from './exercises/lead-away/solution.patch'
-import failoverFailClosed from './exercises/lead-away/wrong-fail-closed.patch'
-import failoverFixedInterval from './exercises/lead-away/wrong-fixed-interval.patch'
-import failoverHoldDown from './exercises/lead-away/wrong-hold-down.patch'
-import failoverNoFailback from './exercises/lead-away/wrong-no-failback.patch'
-import failoverNoTimeout from './exercises/lead-away/wrong-no-timeout.patch'
-import failoverOneBackup from './exercises/lead-away/wrong-one-backup.patch'
-import failoverOnlyTimeouts from './exercises/lead-away/wrong-only-timeouts.patch'
-import failoverPreviousRegion from './exercises/lead-away/wrong-previous-region.patch'
-import failoverShortTtl from './exercises/lead-away/wrong-short-ttl.patch'
-import failoverStopsChecking from './exercises/lead-away/wrong-stops-checking.patch'
-import failoverThreeSuccesses from './exercises/lead-away/wrong-three-successes.patch'
-import serversActiveChecks from './exercises/server-failures/alternative-active-checks.patch'
-import serversTestPage from './exercises/server-failures/alternative-test-page.patch'
-import serversSolution from './exercises/server-failures/solution.patch'
-import serversStart from './exercises/server-failures/start.patch'
-import serversChangedResponse from './exercises/server-failures/wrong-changed-response.patch'
-import serversLongTimeout from './exercises/server-failures/wrong-long-timeout.patch'
-import serversNoEjection from './exercises/server-failures/wrong-no-ejection.patch'
-import serversNoTimeout from './exercises/server-failures/wrong-no-timeout.patch'
-import serversOnlyTrials from './exercises/server-failures/wrong-only-trial-requests.patch'
-import serversPermanentEjection from './exercises/server-failures/wrong-permanent-ejection.patch'
-import serversRequiresAllServers from './exercises/server-failures/wrong-requires-all-servers.patch'
-import serversSendsToBoth from './exercises/server-failures/wrong-sends-to-both.patch'
-import serversShallowCheck from './exercises/server-failures/wrong-shallow-check.patch'
-import serversShortTimeout from './exercises/server-failures/wrong-short-timeout.patch'
-import serversStaleHealth from './exercises/server-failures/wrong-stale-health.patch'
-import serversUnlimitedBackoff from './exercises/server-failures/wrong-unlimited-backoff.patch'
-import capacityByNetwork from './exercises/the-second-disaster/alternative-by-network.patch'
-import capacitySolution from './exercises/the-second-disaster/solution.patch'
-import capacityFarthestRegion from './exercises/the-second-disaster/wrong-farthest-region.patch'
-import capacityImmediateRetry from './exercises/the-second-disaster/wrong-immediate-retry.patch'
-import capacityNoStartupCheck from './exercises/the-second-disaster/wrong-no-startup-check.patch'
-import capacityOnlyBerlin from './exercises/the-second-disaster/wrong-only-berlin.patch'
-import capacitySpreadAllCities from './exercises/the-second-disaster/wrong-spread-all-cities.patch'
-import capacityUncheckedBackups from './exercises/the-second-disaster/wrong-unchecked-backups.patch'
-import capacityFallback from './exercises/the-second-disaster/wrong-unchecked-fallback.patch'
 
 const maxP95Ms = 600
 const startupMs = 500
@@ -334,33 +286,6 @@ Why do some requests still fail after the DNS server has detected the outage?`,
       scenarios: { 'check-is-lost': 'The next exercise handles a lost health check.' },
       failedRequests: skipFailedRequests,
     },
-    solution: failoverSolution,
-    alternatives: [{ title: 'Track the time of the last response', edits: failoverLastResponse }],
-    wrong: [
-      { title: 'Shorten the TTL', told: 'a TTL of', edits: failoverShortTtl },
-      { title: 'Check without a timeout', told: 'failover time', edits: failoverNoTimeout },
-      { title: 'Never fail back', told: 'nearer and healthy', edits: failoverNoFailback },
-      { title: 'Count only timeouts', told: 'failover time', edits: failoverOnlyTimeouts },
-      { title: 'Use only one backup region', told: 'failover time', edits: failoverOneBackup },
-      { title: 'Fail if no region is healthy', told: 'with an address', edits: failoverFailClosed },
-      { title: 'Hard-code the interval', told: 'health checks', edits: failoverFixedInterval },
-      { title: 'Suspend checks for 3 s', told: 'nearer and healthy', edits: failoverHoldDown },
-      {
-        title: 'Fail back after three successes',
-        told: 'nearer and healthy',
-        edits: failoverThreeSuccesses,
-      },
-      {
-        title: 'Keep the previous region if all checks fail',
-        told: 'All health checks',
-        edits: failoverPreviousRegion,
-      },
-      {
-        title: 'Stop checking if all checks fail',
-        told: 'failover time',
-        edits: failoverStopsChecking,
-      },
-    ],
   }),
 
   exercise({
@@ -393,18 +318,6 @@ What does this tolerance cost?`,
       restartDuringOutage,
     ],
     skip: { failedRequests: skipFailedRequests },
-    solution: thresholdSolution,
-    alternatives: [{ title: 'Track the time of the last response', edits: thresholdLastResponse }],
-    wrong: [
-      { title: 'Require five failures', told: 'failover time', edits: thresholdHighThreshold },
-      { title: 'Require three failures', told: 'failover time', edits: thresholdThreeFailures },
-      { title: 'Lengthen the timeout', told: 'nearer and healthy', edits: thresholdLongerTimeout },
-      { title: 'Count all failures', told: 'nearer and healthy', edits: thresholdTotalFailures },
-      { title: 'Retry immediately', told: 'nearer and healthy', edits: thresholdImmediateRetry },
-      { title: 'Check every 100 ms', told: 'health checks', edits: thresholdFrequentChecks },
-      { title: 'Hard-code a grace period', told: 'nearer and healthy', edits: thresholdFixedGrace },
-      { title: 'Serve before checking', told: 'still down', edits: thresholdNoStartupCheck },
-    ],
   }),
 
   exercise({
@@ -458,25 +371,6 @@ How high can utilization be before an outage with your design?`,
       failedRequests: skipFailedRequests,
       duplicate: 'A duplicated lookup or health check does not affect capacity.',
     },
-    solution: capacitySolution,
-    alternatives: [{ title: 'Assign a backup region to each network', edits: capacityByNetwork }],
-    wrong: [
-      { title: 'Spread all cities', told: 'nearer and healthy', edits: capacitySpreadAllCities },
-      { title: 'Use the farthest region', told: 'P95 latency', edits: capacityFarthestRegion },
-      { title: 'Spread only Berlin', told: 'P95 latency', edits: capacityOnlyBerlin },
-      {
-        title: 'Retry a check immediately',
-        told: 'nearer and healthy',
-        edits: capacityImmediateRetry,
-      },
-      { title: 'Assume healthy backups', told: 'failover time', edits: capacityUncheckedBackups },
-      {
-        title: 'Use an unchecked fallback',
-        told: 'failover time',
-        edits: capacityFallback,
-      },
-      { title: 'Serve before checking', told: 'still down', edits: capacityNoStartupCheck },
-    ],
   }),
 
   exercise({
@@ -494,7 +388,6 @@ Why should \`health\` succeed while one server is down?`,
       'The remaining server can still serve the region, and the regional load balancer can switch to it for each request. Failing the whole region would discard working capacity, add latency for its clients, and increase the load on another region. If the remaining servers cannot carry the load, the check should require a minimum number of them.',
     scenario: 'region-burns',
     editable: ['gate.ts'],
-    start: serversStart,
     knobs: { outage: 'one-server' },
     check: always(
       'the load balancer uses the working servers of its region',
@@ -550,32 +443,5 @@ Why should \`health\` succeed while one server is down?`,
       },
     ],
     skip: { failedRequests: skipFailedRequests },
-    solution: serversSolution,
-    alternatives: [
-      { title: 'Ping the servers in the background', edits: serversActiveChecks },
-      { title: 'Also render a test page', edits: serversTestPage },
-    ],
-    wrong: [
-      { title: 'Keep the shallow check', told: 'failover time', edits: serversShallowCheck },
-      { title: 'Ping every 2 s', told: 'failover time', edits: serversStaleHealth },
-      {
-        title: 'Require all servers',
-        told: 'nearer and healthy',
-        edits: serversRequiresAllServers,
-      },
-      { title: 'Retry without a timeout', told: 'had a working server', edits: serversNoTimeout },
-      { title: 'Retry without ejecting', told: 'at most a third', edits: serversNoEjection },
-      { title: 'Eject permanently', told: 'used again', edits: serversPermanentEjection },
-      { title: 'Send to both servers', told: 'one call per request', edits: serversSendsToBoth },
-      { title: 'Add a field to responses', told: 'unchanged', edits: serversChangedResponse },
-      { title: 'Time out after 80 ms', told: 'one call per request', edits: serversShortTimeout },
-      { title: 'Time out after 850 ms', told: 'had a working server', edits: serversLongTimeout },
-      { title: 'Back off without a limit', told: 'used again', edits: serversUnlimitedBackoff },
-      {
-        title: 'Send only trial requests after a recovery',
-        told: 'at least 15%',
-        edits: serversOnlyTrials,
-      },
-    ],
   }),
 ]

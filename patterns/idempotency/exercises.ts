@@ -22,56 +22,6 @@ import {
   hasFaults,
   listTopUps,
 } from './checks.ts'
-import requestFingerprint from './exercises/another-amount/alternative-request-fingerprint.patch'
-import reusedKeySolution from './exercises/another-amount/solution.patch'
-import reusedKeyStart from './exercises/another-amount/start.patch'
-import amountInStoredKey from './exercises/another-amount/wrong-amount-in-key.patch'
-import amountsInMemory from './exercises/another-amount/wrong-amounts-in-memory.patch'
-import compareBeforeTransaction from './exercises/another-amount/wrong-compare-before-transaction.patch'
-import globalKeys from './exercises/another-amount/wrong-global-keys.patch'
-import reusedKeyPartialValidation from './exercises/another-amount/wrong-partial-validation.patch'
-import rejectEveryDuplicate from './exercises/another-amount/wrong-reject-every-duplicate.patch'
-import rejectLargerAmounts from './exercises/another-amount/wrong-reject-larger-amounts.patch'
-import retryableError from './exercises/another-amount/wrong-retryable-error.patch'
-import reclaimExpiredKey from './exercises/forget-keys/alternative-reclaim.patch'
-import waitForOldestKey from './exercises/forget-keys/alternative-wait-for-oldest-key.patch'
-import expirySolution from './exercises/forget-keys/solution.patch'
-import expiryStart from './exercises/forget-keys/start.patch'
-import deleteAllKeys from './exercises/forget-keys/wrong-delete-all-keys.patch'
-import deleteOnRequest from './exercises/forget-keys/wrong-delete-on-request.patch'
-import hardCodedRetention from './exercises/forget-keys/wrong-hard-coded-retention.patch'
-import keepOldTimestamp from './exercises/forget-keys/wrong-keep-old-timestamp.patch'
-import pollTooOften from './exercises/forget-keys/wrong-poll-too-often.patch'
-import pollTooRarely from './exercises/forget-keys/wrong-poll-too-rarely.patch'
-import rejectDuringOutage from './exercises/forget-keys/wrong-reject-database-errors.patch'
-import stopAfterError from './exercises/forget-keys/wrong-stop-after-error.patch'
-import timerPerKey from './exercises/forget-keys/wrong-timer-per-key.patch'
-import uniqueViolation from './exercises/store-key-atomically/alternative-unique-violation.patch'
-import atomicSolution from './exercises/store-key-atomically/solution.patch'
-import atomicStart from './exercises/store-key-atomically/start.patch'
-import commitKeyFirst from './exercises/store-key-atomically/wrong-commit-key-first.patch'
-import currentBalance from './exercises/store-key-atomically/wrong-current-balance.patch'
-import failConcurrentDuplicate from './exercises/store-key-atomically/wrong-fail-concurrent-duplicate.patch'
-import ignoreConflict from './exercises/store-key-atomically/wrong-ignore-conflict.patch'
-import atomicPartialValidation from './exercises/store-key-atomically/wrong-partial-validation.patch'
-import processLock from './exercises/store-key-atomically/wrong-process-lock.patch'
-import rejectDatabaseErrors from './exercises/store-key-atomically/wrong-reject-database-errors.patch'
-import wrapErrors from './exercises/store-key-atomically/wrong-wrap-errors.patch'
-import hashedKey from './exercises/tapped-twice/alternative-hashed-key.patch'
-import resubmissionSolution from './exercises/tapped-twice/solution.patch'
-import resubmissionStart from './exercises/tapped-twice/start.patch'
-import amountInKey from './exercises/tapped-twice/wrong-amount-in-key.patch'
-import compareInMemory from './exercises/tapped-twice/wrong-amounts-in-memory.patch'
-import cacheFailures from './exercises/tapped-twice/wrong-cache-failures.patch'
-import dateInKey from './exercises/tapped-twice/wrong-date-in-key.patch'
-import keyFromAmount from './exercises/tapped-twice/wrong-key-from-amount.patch'
-import keysInMemory from './exercises/tapped-twice/wrong-keys-in-memory.patch'
-import noRetries from './exercises/tapped-twice/wrong-no-retries.patch'
-import roundAmount from './exercises/tapped-twice/wrong-round-amount.patch'
-import setInMemory from './exercises/tapped-twice/wrong-set-in-memory.patch'
-import timeInKey from './exercises/tapped-twice/wrong-time-in-key.patch'
-import timeWindowInKey from './exercises/tapped-twice/wrong-time-window-in-key.patch'
-import truncatedKey from './exercises/tapped-twice/wrong-truncated-key.patch'
 
 const limits = { expiryDelayMs: 1_500, statements: 130 }
 const dayMs = 24 * 60 * 60 * 1_000
@@ -154,7 +104,6 @@ export default [
     scenario: 'tapped-twice',
     variant: 'pattern',
     editable: ['app.ts'],
-    start: resubmissionStart,
     trials: [
       { faults: [crash('app').at(1_500), crash('app').at(2_600)], seeds: 2 },
       // The year, the month, the day, and the hour change between submissions.
@@ -183,46 +132,6 @@ export default [
       ],
       { id: 'forms-are-credited-once', role: 'invariant' },
     ),
-    solution: resubmissionSolution,
-    alternatives: [{ title: 'Hash the operation, account, and form ID', edits: hashedKey }],
-    wrong: [
-      {
-        title: 'Confirm known forms from a set in memory',
-        told: 'was confirmed for both',
-        edits: setInMemory,
-      },
-      {
-        title: 'Keep a random key per form in memory',
-        told: 'credited twice',
-        edits: keysInMemory,
-      },
-      {
-        title: 'Derive the key from the account and the amount',
-        told: 'was confirmed for both',
-        edits: keyFromAmount,
-      },
-      {
-        title: 'Include the amount in the key',
-        told: 'was confirmed for both',
-        edits: amountInKey,
-      },
-      {
-        title: 'Include the amount in the key, and compare amounts in memory',
-        told: 'was confirmed for both',
-        edits: compareInMemory,
-      },
-      { title: 'Include the time in the key', told: 'credited twice', edits: timeInKey },
-      {
-        title: 'Include the current minute in the key',
-        told: 'credited twice',
-        edits: timeWindowInKey,
-      },
-      { title: 'Cache failures too', told: 'the last resubmission', edits: cacheFailures },
-      { title: 'Remove the retries', told: 'failed', edits: noRetries },
-      { title: 'Include the date in the key', told: 'credited twice', edits: dateInKey },
-      { title: 'Shorten the form ID', told: 'is missing', edits: truncatedKey },
-      { title: 'Round the amount', told: 'was confirmed; expected an error', edits: roundAmount },
-    ],
   }),
 
   exercise({
@@ -235,7 +144,6 @@ export default [
     scenario: 'crash-between',
     variant: 'key-apart',
     editable: ['account.ts'],
-    start: atomicStart,
     trials: [
       { scenario: 'concurrent-duplicates', seeds: 2 },
       { scenario: 'reused-key', seeds: 2 },
@@ -250,36 +158,6 @@ export default [
       (run) => [...findIncorrectCredits(run), ...findChangedResponses(run)],
       { id: 'key-and-credit-are-atomic', role: 'invariant' },
     ),
-    solution: atomicSolution,
-    alternatives: [
-      { title: 'Credit first, and roll back on a unique violation', edits: uniqueViolation },
-    ],
-    wrong: [
-      { title: 'Handle one request at a time', told: 'credited twice', edits: processLock },
-      { title: 'Commit the key before the credit', told: 'is missing', edits: commitKeyFirst },
-      { title: 'Ignore a conflicting key', told: 'credited twice', edits: ignoreConflict },
-      {
-        title: 'Return the unique violation to the client',
-        told: 'a valid top-up',
-        edits: failConcurrentDuplicate,
-      },
-      {
-        title: 'Return the current balance to a duplicate',
-        told: 'expected',
-        edits: currentBalance,
-      },
-      {
-        title: 'Treat every database error as a duplicate or a rejection',
-        told: 'a valid top-up',
-        edits: rejectDatabaseErrors,
-      },
-      { title: 'Wrap every error', told: 'expected RejectedError', edits: wrapErrors },
-      {
-        title: 'Reject only negative amounts',
-        told: 'was confirmed; expected an error',
-        edits: atomicPartialValidation,
-      },
-    ],
   }),
 
   exercise({
@@ -292,7 +170,6 @@ export default [
     scenario: 'reused-key',
     variant: 'pattern',
     editable: ['account.ts'],
-    start: reusedKeyStart,
     trials: [
       { faults: [crash('account').at(1_200), crash('account').at(1_520, { restartAfterMs: 50 })] },
       { faults: [crashDatabase(1_000, 300)], seeds: 1 },
@@ -310,40 +187,6 @@ export default [
       ],
       { id: 'keys-are-scoped', role: 'invariant' },
     ),
-    solution: reusedKeySolution,
-    alternatives: [
-      { title: 'Store a scoped key and a request fingerprint', edits: requestFingerprint },
-    ],
-    wrong: [
-      { title: 'Reject the key for other accounts', told: 'a valid top-up', edits: globalKeys },
-      {
-        title: 'Make the amount part of the key',
-        told: 'was confirmed for both',
-        edits: amountInStoredKey,
-      },
-      {
-        title: 'Keep the amounts in memory',
-        told: 'was confirmed for both',
-        edits: amountsInMemory,
-      },
-      { title: 'Reject every known key', told: 'a valid top-up', edits: rejectEveryDuplicate },
-      {
-        title: 'Reject only larger amounts',
-        told: 'was confirmed for both',
-        edits: rejectLargerAmounts,
-      },
-      {
-        title: 'Compare the amounts before the transaction',
-        told: 'was confirmed for both',
-        edits: compareBeforeTransaction,
-      },
-      { title: 'Throw a retryable error', told: 'expected RejectedError', edits: retryableError },
-      {
-        title: 'Reject only negative amounts',
-        told: 'was confirmed; expected an error',
-        edits: reusedKeyPartialValidation,
-      },
-    ],
   }),
 
   exercise({
@@ -356,7 +199,6 @@ export default [
     scenario: 'late-retry',
     variant: 'pattern',
     editable: ['account.ts'],
-    start: expiryStart,
     trials: [
       { knobs: { retentionMs: 3_500 }, seeds: 2 },
       { knobs: { retentionMs: 7_000 }, seeds: 1 },
@@ -376,45 +218,9 @@ export default [
       role: 'invariant',
       scenarios: ['late-retry'],
     }),
-    solution: expirySolution,
-    alternatives: [
-      { title: 'Sleep until the oldest key expires', edits: waitForOldestKey },
-      { title: 'Let a request claim an expired key', edits: reclaimExpiredKey },
-    ],
     equivalentMutants: {
       'account.ts remove-write waitMs = Math.max(waitMs, knob(retentionMs) - Nu':
         'The loop then runs every 500 ms, which still stays within the statement limit.',
     },
-    wrong: [
-      {
-        title: 'Hard-code the retention period',
-        told: 'credited twice',
-        edits: hardCodedRetention,
-      },
-      { title: 'Delete all keys periodically', told: 'credited twice', edits: deleteAllKeys },
-      { title: 'Clean up every 50 ms', told: 'the number of SQL statements', edits: pollTooOften },
-      { title: 'Clean up once per retention period', told: 'was replayed', edits: pollTooRarely },
-      { title: 'Start a timer for each key', told: 'the final number of keys', edits: timerPerKey },
-      {
-        title: 'Clean up only when a request arrives',
-        told: 'the final number of keys',
-        edits: deleteOnRequest,
-      },
-      {
-        title: 'Stop the cleanup after an error',
-        told: 'the final number of keys',
-        edits: stopAfterError,
-      },
-      {
-        title: 'Claim an expired key without resetting its age',
-        told: 'credited twice',
-        edits: keepOldTimestamp,
-      },
-      {
-        title: 'Report database errors as rejections',
-        told: 'a valid top-up',
-        edits: rejectDuringOutage,
-      },
-    ],
   }),
 ]

@@ -1,29 +1,5 @@
 import { always, type Exercise, exercise, type Run, type Witness } from 'orrery'
 import { countPages, getIndexStats, listQueries } from './checks.ts'
-import backwardScan from './exercises/largest-sales/alternative-backward-scan.patch'
-import coveringProduct from './exercises/largest-sales/alternative-covering.patch'
-import largestSalesSolution from './exercises/largest-sales/solution.patch'
-import coveringAmountFirst from './exercises/largest-sales/wrong-covering-amount-first.patch'
-import productOnly from './exercises/largest-sales/wrong-filter-only.patch'
-import sortColumnFirst from './exercises/largest-sales/wrong-sort-column-first.patch'
-import uniqueAmount from './exercises/largest-sales/wrong-unique.patch'
-import coveringReceipt from './exercises/receipt-range/alternative-covering.patch'
-import receiptRangeSolution from './exercises/receipt-range/solution.patch'
-import changeData from './exercises/receipt-range/wrong-change-data.patch'
-import dropOtherIndex from './exercises/receipt-range/wrong-drop-other-index.patch'
-import keepHash from './exercises/receipt-range/wrong-keep-hash.patch'
-import hashEmail from './exercises/search-by-email/alternative-hash.patch'
-import emailSolution from './exercises/search-by-email/solution.patch'
-import plainColumn from './exercises/search-by-email/wrong-plain-column.patch'
-import secondColumn from './exercises/search-by-email/wrong-second-column.patch'
-import uniqueEmail from './exercises/search-by-email/wrong-unique.patch'
-import keyColumn from './exercises/store-revenue/alternative-key-column.patch'
-import storeRevenueSolution from './exercises/store-revenue/solution.patch'
-import amountFirst from './exercises/store-revenue/wrong-amount-first.patch'
-import changeNewSales from './exercises/store-revenue/wrong-change-new-sales.patch'
-import deleteRows from './exercises/store-revenue/wrong-delete-rows.patch'
-import storeOnly from './exercises/store-revenue/wrong-filter-only.patch'
-import uniqueStore from './exercises/store-revenue/wrong-unique.patch'
 import { createSale, type QueryName, type Sale } from './lab.ts'
 
 interface Goal {
@@ -121,13 +97,6 @@ export default [
     hint: 'Find the index on `receipt`. Which comparison operators does its type support?',
     answer:
       'A B-tree serves both equality and range conditions, so it can replace the hash index. A hash index stores only a 4-byte hash of each key and goes directly to a bucket. A B-tree stores the whole key and descends through its levels, so it can be larger and slightly slower for long keys.',
-    solution: receiptRangeSolution,
-    alternatives: [{ title: 'Use a covering B-tree', edits: coveringReceipt }],
-    wrong: [
-      { title: 'Keep the hash index too', told: 'has 6 indexes', edits: keepHash },
-      { title: 'Drop an index that is in use', told: 'pending accessed', edits: dropOtherIndex },
-      { title: 'Change the stored sales', told: 'has region_id 0', edits: changeData },
-    ],
   }),
 
   exercise({
@@ -142,13 +111,6 @@ export default [
     hint: 'Read the condition of `byEmail` in `lib/queries.ts`. Which value does it compare with the parameter?',
     answer:
       'An index on `email` is ordered by the stored text, but the query compares `lower(email)`. The planner uses an index for a condition only if the indexed expression matches, so the query needs an expression index on `lower(email)`. PostgreSQL then computes that expression on each insert.',
-    solution: emailSolution,
-    alternatives: [{ title: 'Use a hash index on the expression', edits: hashEmail }],
-    wrong: [
-      { title: 'Index the plain column', told: 'byEmail accessed', edits: plainColumn },
-      { title: 'Put the expression second', told: 'byEmail accessed', edits: secondColumn },
-      { title: 'Make the index unique', told: 'recordSale', edits: uniqueEmail },
-    ],
   }),
 
   exercise({
@@ -163,21 +125,6 @@ export default [
     hint: 'Read `largestSales` in `lib/queries.ts`. A scan can stop after ten rows only if it finds them in the requested order.',
     answer:
       'The equality column comes first and the sort column second. The entries of one product are then adjacent and already sorted by amount, so the scan stops after about ten of them. With `amount` first, the scan must also pass over the larger sales of all other products, and it cannot stop early if the product has fewer than ten sales. With `product_id` alone, it must fetch and sort every sale of the product. A covering index on `product_id` alone also meets the limit, but its cost grows with the number of sales per product.',
-    solution: largestSalesSolution,
-    alternatives: [
-      { title: 'Scan an ascending index backward', edits: backwardScan },
-      { title: 'Sort the entries of a covering index', edits: coveringProduct },
-    ],
-    wrong: [
-      { title: 'Index only the filter', told: 'largestSales accessed', edits: productOnly },
-      { title: 'Put the sort column first', told: 'largestSales accessed', edits: sortColumnFirst },
-      {
-        title: 'Put the sort column first in a covering index',
-        told: 'largestSales accessed',
-        edits: coveringAmountFirst,
-      },
-      { title: 'Make the index unique', told: 'recordSale', edits: uniqueAmount },
-    ],
   }),
 
   exercise({
@@ -192,14 +139,5 @@ export default [
     hint: 'List the columns that `storeRevenue` reads. Under what condition does PostgreSQL not need to visit the table?',
     answer:
       'It would not. A covering index on `store_id` that also stores `amount` allows an index-only scan, but that scan skips a table page only if the visibility map marks the page as all-visible. A write clears the mark until the next vacuum, so frequent updates bring the table accesses back. Updates to `amount` must also write to the index.',
-    solution: storeRevenueSolution,
-    alternatives: [{ title: 'Make the amount a key column', edits: keyColumn }],
-    wrong: [
-      { title: 'Index only the filter', told: 'storeRevenue accessed', edits: storeOnly },
-      { title: 'Put the amount first', told: 'storeRevenue accessed', edits: amountFirst },
-      { title: 'Delete most of the rows', told: 'is missing', edits: deleteRows },
-      { title: 'Change new sales in a trigger', told: 'has address', edits: changeNewSales },
-      { title: 'Make the index unique', told: 'recordSale', edits: uniqueStore },
-    ],
   }),
 ]

@@ -20,40 +20,6 @@ import {
   listViewers,
   maxLagMs,
 } from './checks.ts'
-import cleanupJob from './exercises/line/alternative-cleanup-job.patch'
-import expireSolution from './exercises/line/solution.patch'
-import deleteNothing from './exercises/line/wrong-delete-nothing.patch'
-import deleteWhenIdle from './exercises/line/wrong-delete-when-idle.patch'
-import exclusiveCutoff from './exercises/line/wrong-exclusive-cutoff.patch'
-import keepLatestRows from './exercises/line/wrong-keep-latest-rows.patch'
-import compareCutoffs from './exercises/merge-views/alternative-compare-cutoffs.patch'
-import mergeSolution from './exercises/merge-views/solution.patch'
-import mergeStart from './exercises/merge-views/start.patch'
-import degradeOnHandover from './exercises/merge-views/wrong-degrade-on-handover.patch'
-import ignoreExpiry from './exercises/merge-views/wrong-ignore-expiry.patch'
-import marginalTimeout from './exercises/merge-views/wrong-marginal-timeout.patch'
-import networkErrorsOnly from './exercises/merge-views/wrong-network-errors-only.patch'
-import noTimeout from './exercises/merge-views/wrong-no-timeout.patch'
-import omitDegradedFlag from './exercises/merge-views/wrong-omit-degraded-flag.patch'
-import shortTimeout from './exercises/merge-views/wrong-short-timeout.patch'
-import countInCode from './exercises/twice/alternative-count-in-code.patch'
-import rulesSolution from './exercises/twice/solution.patch'
-import classifyAllRows from './exercises/twice/wrong-classify-all-rows.patch'
-import expireWhenIdle from './exercises/twice/wrong-delete-when-idle.patch'
-import distinctViewers from './exercises/twice/wrong-distinct-viewers.patch'
-import exclusiveLimit from './exercises/twice/wrong-exclusive-limit.patch'
-import fixedLimit from './exercises/twice/wrong-fixed-limit.patch'
-import ignoreCutoff from './exercises/twice/wrong-ignore-cutoff.patch'
-import fixedRate from './exercises/whole-again/alternative-fixed-rate.patch'
-import scheduleSolution from './exercises/whole-again/solution.patch'
-import expireFirst from './exercises/whole-again/wrong-expire-first.patch'
-import onlySkipIdleJobs from './exercises/whole-again/wrong-only-skip-idle-jobs.patch'
-import recountConstantly from './exercises/whole-again/wrong-recount-constantly.patch'
-import retryWithoutBackoff from './exercises/whole-again/wrong-retry-without-backoff.patch'
-import scanThroughTail from './exercises/whole-again/wrong-scan-through-tail.patch'
-import skipAfterFailure from './exercises/whole-again/wrong-skip-after-failure.patch'
-import stopWhenIdle from './exercises/whole-again/wrong-stop-when-idle.patch'
-import waitForExpiration from './exercises/whole-again/wrong-wait-for-expiration.patch'
 
 const limits = { responseMs: 1_000, stalenessMs: 2_200, clicksRead: 190, failedCalls: 80 }
 
@@ -230,18 +196,6 @@ export default [
       'speed.ts respond-early await db.query(update progress set expired = gre':
         'No row is deleted before the update commits, and the next job repeats a lost update.',
     },
-    solution: expireSolution,
-    alternatives: [{ title: 'Delete expired rows in a periodic job', edits: cleanupJob }],
-    wrong: [
-      { title: 'Delete nothing', told: 'rows at or below cutoff', edits: deleteNothing },
-      { title: 'Keep the ten latest rows', told: 'expected', edits: keepLatestRows },
-      { title: 'Keep the row at the cutoff', told: 'is 1; expected 0', edits: exclusiveCutoff },
-      {
-        title: 'Delete rows only if no click arrived during the job',
-        told: 'rows at or below cutoff',
-        edits: deleteWhenIdle,
-      },
-    ],
   }),
 
   exercise({
@@ -253,7 +207,6 @@ export default [
       'The fallback omits every click after the cutoff, so the count falls by the size of the real-time view until another job finishes or the speed layer returns. A client can use `degraded` to label the count as delayed, or it can keep showing its last merged count. It should not always keep the highest count, because that would also hide the legitimate corrections for bots.',
     scenario: 'speed-dies',
     editable: ['serving.ts'],
-    start: mergeStart,
     trials: [
       slowSpeedLink,
       { scenario: 'night', faults: [pause('speed').from(900).until(2_900)], seeds: 1 },
@@ -282,31 +235,6 @@ export default [
         ),
       { id: 'merge-is-correct', role: 'invariant' },
     ),
-    solution: mergeSolution,
-    alternatives: [
-      { title: 'Read the batch view again and compare cutoffs', edits: compareCutoffs },
-    ],
-    wrong: [
-      { title: 'Add only a fallback', told: 'the count', edits: ignoreExpiry },
-      {
-        title: 'Return the old batch view after a handover',
-        told: 'degraded without an outage',
-        edits: degradeOnHandover,
-      },
-      { title: 'Call the speed layer without a timeout', told: 'a query took', edits: noTimeout },
-      { title: 'Time out after 50 ms', told: 'degraded without an outage', edits: shortTimeout },
-      {
-        title: 'Time out after 215 ms',
-        told: 'degraded without an outage',
-        edits: marginalTimeout,
-      },
-      { title: 'Fall back only after a network error', told: 'failed', edits: networkErrorsOnly },
-      {
-        title: 'Fall back without marking the response as degraded',
-        told: 'degraded: false while the speed layer is unavailable',
-        edits: omitDegradedFlag,
-      },
-    ],
   }),
 
   exercise({
@@ -337,20 +265,6 @@ export default [
       { id: 'speed-layer-applies-rules', role: 'invariant' },
     ),
     equivalentMutants: speedLayerEquivalents,
-    solution: rulesSolution,
-    alternatives: [{ title: 'Apply the rules in TypeScript', edits: countInCode }],
-    wrong: [
-      { title: 'Count distinct viewers', told: 'from the batch view plus', edits: distinctViewers },
-      { title: 'Treat a viewer at the limit as a bot', told: 'the count', edits: exclusiveLimit },
-      { title: 'Hard-code the limit', told: 'the count', edits: fixedLimit },
-      { title: 'Count every row in the table', told: 'the count', edits: ignoreCutoff },
-      { title: 'Detect bots in all rows', told: 'the count', edits: classifyAllRows },
-      {
-        title: 'Delete rows only if no click arrived during the job',
-        told: 'rows at or below cutoff',
-        edits: expireWhenIdle,
-      },
-    ],
   }),
 
   exercise({
@@ -406,39 +320,5 @@ export default [
         (run.events('crash').length === 0 ? findExpiredRows(run) : undefined),
       { id: 'schedule-meets-limits', role: 'performance' },
     ),
-    solution: scheduleSolution,
-    alternatives: [
-      { title: 'Start at a fixed rate if the served view is behind', edits: fixedRate },
-    ],
-    wrong: [
-      {
-        title: 'Recount all clicks every 200 ms',
-        told: 'clicks that jobs read',
-        edits: recountConstantly,
-      },
-      { title: 'Only skip idle jobs', told: 'oldest omitted click', edits: onlySkipIdleJobs },
-      { title: 'Avoid the cost of a scan', told: 'the job scanned 0', edits: scanThroughTail },
-      {
-        title: 'Record the cutoff before the job succeeds',
-        told: 'expected',
-        edits: skipAfterFailure,
-      },
-      {
-        title: 'Stop at the first idle job',
-        told: 'highest published cutoff',
-        edits: stopWhenIdle,
-      },
-      { title: 'Expire before publishing', told: 'before it published', edits: expireFirst },
-      {
-        title: 'Wait for a paused speed layer',
-        told: 'oldest omitted click',
-        edits: waitForExpiration,
-      },
-      {
-        title: 'Retry a failed job every 20 ms',
-        told: 'calls from batch failed',
-        edits: retryWithoutBackoff,
-      },
-    ],
   }),
 ]

@@ -27,62 +27,6 @@ import {
   listPageCalls,
   requestTimeoutMs,
 } from './checks.ts'
-import alternativeHashRing from './exercises/stickiness-without-memory/alternative-hash-ring.patch'
-import affinitySolution from './exercises/stickiness-without-memory/solution.patch'
-import affinityStart from './exercises/stickiness-without-memory/start.patch'
-import wrongAddSeparateHashes from './exercises/stickiness-without-memory/wrong-add-separate-hashes.patch'
-import wrongCacheTheChoice from './exercises/stickiness-without-memory/wrong-cache-the-choice.patch'
-import wrongFiveFixedSlots from './exercises/stickiness-without-memory/wrong-five-fixed-slots.patch'
-import wrongFourFixedSlots from './exercises/stickiness-without-memory/wrong-four-fixed-slots.patch'
-import wrongHashListPositions from './exercises/stickiness-without-memory/wrong-hash-list-positions.patch'
-import wrongHashMissingSession from './exercises/stickiness-without-memory/wrong-hash-missing-session.patch'
-import wrongHashUnderRoundRobin from './exercises/stickiness-without-memory/wrong-hash-under-round-robin.patch'
-import wrongKeepFallback from './exercises/stickiness-without-memory/wrong-keep-fallback.patch'
-import wrongModulo from './exercises/stickiness-without-memory/wrong-modulo-healthy-servers.patch'
-import alternativeRecursion from './exercises/try-another/alternative-recursion.patch'
-import retrySolution from './exercises/try-another/solution.patch'
-import retryStart from './exercises/try-another/start.patch'
-import wrongBackOff from './exercises/try-another/wrong-back-off.patch'
-import wrongFourAttempts from './exercises/try-another/wrong-four-attempts.patch'
-import wrongKeepInRotation from './exercises/try-another/wrong-keep-in-rotation.patch'
-import wrongNoTimeout from './exercises/try-another/wrong-no-timeout.patch'
-import wrongRemoveOnEveryError from './exercises/try-another/wrong-remove-on-every-error.patch'
-import wrongRemoveOnLost from './exercises/try-another/wrong-remove-on-lost.patch'
-import wrongReplaceError from './exercises/try-another/wrong-replace-error.patch'
-import wrongReplaceTimeout from './exercises/try-another/wrong-replace-timeout.patch'
-import wrongRestoreOnSuccess from './exercises/try-another/wrong-restore-on-success.patch'
-import wrongRetryEveryError from './exercises/try-another/wrong-retry-every-error.patch'
-import wrongRetryForever from './exercises/try-another/wrong-retry-forever.patch'
-import wrongRetryIgnoresHealth from './exercises/try-another/wrong-retry-ignores-health.patch'
-import wrongRetryLost from './exercises/try-another/wrong-retry-lost.patch'
-import wrongRetryOnFirst from './exercises/try-another/wrong-retry-on-first.patch'
-import wrongRetryOnce from './exercises/try-another/wrong-retry-once.patch'
-import wrongRetryServerErrors from './exercises/try-another/wrong-retry-server-errors.patch'
-import wrongRetryWithoutTimeout from './exercises/try-another/wrong-retry-without-timeout.patch'
-import wrongSwallowTimeout from './exercises/try-another/wrong-swallow-timeout.patch'
-import alternativeLongerTimeout from './exercises/two-strikes/alternative-longer-timeout.patch'
-import thresholdSolution from './exercises/two-strikes/solution.patch'
-import thresholdStart from './exercises/two-strikes/start.patch'
-import wrongCheckLessOften from './exercises/two-strikes/wrong-check-less-often.patch'
-import wrongDecrement from './exercises/two-strikes/wrong-decrement.patch'
-import wrongFixedInterval from './exercises/two-strikes/wrong-fixed-interval.patch'
-import wrongHealthyAfterFailure from './exercises/two-strikes/wrong-healthy-after-failure.patch'
-import wrongLongTimeoutTwice from './exercises/two-strikes/wrong-long-timeout-twice.patch'
-import wrongNeverReset from './exercises/two-strikes/wrong-never-reset.patch'
-import wrongNeverRestore from './exercises/two-strikes/wrong-never-restore.patch'
-import wrongPrivateStatus from './exercises/two-strikes/wrong-private-status.patch'
-import wrongSharedCounter from './exercises/two-strikes/wrong-shared-counter.patch'
-import wrongSlidingWindow from './exercises/two-strikes/wrong-sliding-window.patch'
-import wrongThreeFailures from './exercises/two-strikes/wrong-three-failures.patch'
-import wrongThreeSuccesses from './exercises/two-strikes/wrong-three-successes.patch'
-import wrongTimeoutTooShort from './exercises/two-strikes/wrong-timeout-too-short.patch'
-import alternativeCrossMultiply from './exercises/weighted-least-connections/alternative-cross-multiply.patch'
-import weightedSolution from './exercises/weighted-least-connections/solution.patch'
-import weightedStart from './exercises/weighted-least-connections/start.patch'
-import wrongFixedWeight from './exercises/weighted-least-connections/wrong-fixed-weight.patch'
-import wrongMultiply from './exercises/weighted-least-connections/wrong-multiply.patch'
-import wrongOmitNewRequest from './exercises/weighted-least-connections/wrong-omit-new-request.patch'
-import wrongWeightBreaksTies from './exercises/weighted-least-connections/wrong-weight-breaks-ties.patch'
 
 const maxRetryDelayMs = 10
 const maxErrorDelayMs = 50
@@ -409,7 +353,6 @@ Keep the timeout of 1 s per attempt, and forward requests and responses unchange
       'After `lost` or `timeout`, the server may already have processed the request, so a retry can repeat its effect. Here it would count a visit twice, and in a shop it could place a second order. A refused request never reached the handler. A balancer can safely retry the other errors only if it knows that the request is idempotent.',
     scenario: 'sessions',
     editable: ['balancer.ts'],
-    start: retryStart,
     trials: [
       // Three servers crash together, so one request can meet several refusals.
       {
@@ -497,76 +440,6 @@ Keep the timeout of 1 s per attempt, and forward requests and responses unchange
         findMissingError(run),
       { id: 'retries-refused-requests', role: 'invariant' },
     ),
-    solution: retrySolution,
-    alternatives: [{ title: 'Recurse with a list of tried servers', edits: alternativeRecursion }],
-    wrong: [
-      { title: 'Retry every error', told: 'may have processed it', edits: wrongRetryEveryError },
-      { title: 'Also retry a lost connection', told: 'outcome: lost', edits: wrongRetryLost },
-      {
-        title: 'Retry, but keep the server in rotation',
-        told: 'Expected it to be out of rotation',
-        edits: wrongKeepInRotation,
-      },
-      { title: 'Retry only once', told: 'had neither refused nor failed', edits: wrongRetryOnce },
-      {
-        title: 'Retry until a server accepts',
-        told: 'one attempt per server',
-        edits: wrongRetryForever,
-      },
-      { title: 'Back off before the retry', told: 'before a retry', edits: wrongBackOff },
-      { title: 'Drop the timeout', told: 'Expected a timeout', edits: wrongNoTimeout },
-      {
-        title: 'Remove a server after any error',
-        told: 'has not refused a connection since',
-        edits: wrongRemoveOnEveryError,
-      },
-      {
-        title: 'Retry every error except a timeout or a lost connection',
-        told: 'outcome: failed',
-        edits: wrongRetryServerErrors,
-      },
-      {
-        title: 'Also remove a server after a lost connection',
-        told: 'has not refused a connection since',
-        edits: wrongRemoveOnLost,
-      },
-      {
-        title: 'Restore a server after a successful request',
-        told: 'had not passed a health check',
-        edits: wrongRestoreOnSuccess,
-      },
-      {
-        title: 'Retry without a timeout',
-        told: 'Expected a timeout',
-        edits: wrongRetryWithoutTimeout,
-      },
-      {
-        title: 'Ignore health when retrying',
-        told: 'had not passed a health check',
-        edits: wrongRetryIgnoresHealth,
-      },
-      {
-        title: 'Report every error as a refusal',
-        told: 'Expected the error from',
-        edits: wrongReplaceError,
-      },
-      {
-        title: 'Report a timeout as a refusal',
-        told: 'Expected the error from',
-        edits: wrongReplaceTimeout,
-      },
-      { title: 'Never respond after a timeout', told: 'still waiting', edits: wrongSwallowTimeout },
-      {
-        title: 'Retry on the first healthy server',
-        told: 'configured algorithm',
-        edits: wrongRetryOnFirst,
-      },
-      {
-        title: 'Make at most four attempts',
-        told: 'server#5 had neither refused',
-        edits: wrongFourAttempts,
-      },
-    ],
   }),
 
   exercise({
@@ -586,7 +459,6 @@ Grading uses intervals from 300 to 1,000 ms. What does it cost to tolerate longe
     scenario: 'long-pause',
     knobs: { algorithm: 'round-robin' },
     editable: ['lib/health-check.ts'],
-    start: thresholdStart,
     trials: [
       // The pauses start at different phases of the interval, and one server pauses twice.
       {
@@ -694,67 +566,10 @@ Grading uses intervals from 300 to 1,000 ms. What does it cost to tolerate longe
       findHealthCheckProblem,
       { id: 'removes-only-failed-servers', role: 'performance' },
     ),
-    solution: thresholdSolution,
-    alternatives: [{ title: 'Wait longer than a pause lasts', edits: alternativeLongerTimeout }],
     equivalentMutants: {
       'lib/health-check.ts remove-write checking.add(server)':
         'The task allows overlapping health checks, and there is still at most one per interval.',
     },
-    wrong: [
-      { title: 'Never reset the count', told: 'skipped server#1', edits: wrongNeverReset },
-      {
-        title: 'Count the failures in a sliding window',
-        told: 'skipped server#1',
-        edits: wrongSlidingWindow,
-      },
-      {
-        title: 'Decrement the count after a success',
-        told: 'skipped server#1',
-        edits: wrongDecrement,
-      },
-      { title: 'Check half as often', told: 'Round robin skipped', edits: wrongCheckLessOften },
-      {
-        title: 'Restore only servers that failed their health checks',
-        told: 'skipped server#1',
-        edits: wrongPrivateStatus,
-      },
-      { title: 'Require three failures', told: 'still received', edits: wrongThreeFailures },
-      {
-        title: 'Count for all servers together',
-        told: 'still received',
-        edits: wrongSharedCounter,
-      },
-      {
-        title: 'Ignore the configured interval',
-        told: 'Expected at most',
-        edits: wrongFixedInterval,
-      },
-      {
-        title: 'Stop checking a failed server',
-        told: 'skipped server#1',
-        edits: wrongNeverRestore,
-      },
-      {
-        title: 'Require three successes before a server returns',
-        told: 'skipped server#1',
-        edits: wrongThreeSuccesses,
-      },
-      {
-        title: 'Require two failures and lengthen the timeout',
-        told: 'still received',
-        edits: wrongLongTimeoutTwice,
-      },
-      {
-        title: 'Use a timeout that leaves no time for the network',
-        told: 'skipped server#4',
-        edits: wrongTimeoutTooShort,
-      },
-      {
-        title: 'Treat a server as healthy after its first failure',
-        told: 'still received',
-        edits: wrongHealthyAfterFailure,
-      },
-    ],
   }),
 
   exercise({
@@ -769,7 +584,6 @@ Grading uses several weights. Leave the other algorithms unchanged. Why must the
     scenario: 'old-server',
     knobs: { algorithm: 'least-connections' },
     editable: ['lib/algorithms.ts'],
-    start: weightedStart,
     trials: [
       { knobs: { oldSpeed: 70, rate: 150 }, seeds: 2 },
       { knobs: { oldSpeed: 20, rate: 150 }, seeds: 2 },
@@ -788,22 +602,6 @@ Grading uses several weights. Leave the other algorithms unchanged. Why must the
           : undefined,
       { id: 'lowest-weighted-load', role: 'performance' },
     ),
-    solution: weightedSolution,
-    alternatives: [{ title: 'Sort by cross-multiplying', edits: alternativeCrossMultiply }],
-    wrong: [
-      {
-        title: 'Omit the new request',
-        told: 'chose server#4 (0 in flight',
-        edits: wrongOmitNewRequest,
-      },
-      { title: 'Multiply by the weight', told: 'chose server#4', edits: wrongMultiply },
-      { title: 'Hard-code the weights', told: 'weight 70', edits: wrongFixedWeight },
-      {
-        title: 'Use the weight only to break ties',
-        told: 'chose server#4 (0 in flight',
-        edits: wrongWeightBreaksTies,
-      },
-    ],
   }),
 
   exercise({
@@ -823,7 +621,6 @@ What share of the sessions moves when a fifth server joins four, and how does th
     scenario: 'balancer-dies',
     knobs: { algorithm: 'session-affinity', sessionShare: 80 },
     editable: ['lib/algorithms.ts'],
-    start: affinityStart,
     trials: [
       { scenario: 'sessions', seeds: 3 },
       { scenario: 'server-dies', seeds: 3 },
@@ -867,42 +664,9 @@ What share of the sessions moves when a fifth server joins four, and how does th
       findAffinityProblem,
       { id: 'stable-session-routing', role: 'performance' },
     ),
-    solution: affinitySolution,
-    alternatives: [{ title: 'Use a hash ring with virtual nodes', edits: alternativeHashRing }],
     equivalentMutants: {
       'lib/algorithms.ts remove-write positions.set(server, list)':
         'The map is only a cache, and recomputing the positions gives the same ring.',
     },
-    wrong: [
-      { title: 'Take the hash modulo the server count', told: 'session moved', edits: wrongModulo },
-      { title: 'Assume four servers', told: 'server#5 served 0', edits: wrongFourFixedSlots },
-      { title: 'Assume five servers', told: 'server#6 served 0', edits: wrongFiveFixedSlots },
-      {
-        title: 'Add two separate hashes',
-        told: 'sessions. Expected',
-        edits: wrongAddSeparateHashes,
-      },
-      {
-        title: 'Hash the position of a server instead of its name',
-        told: 'session moved',
-        edits: wrongHashListPositions,
-      },
-      { title: 'Cache each choice', told: 'server#6 served 0', edits: wrongCacheTheChoice },
-      {
-        title: 'Hash a missing session as an empty string',
-        told: 'without a session',
-        edits: wrongHashMissingSession,
-      },
-      {
-        title: 'Keep a session on its fallback after its server recovers',
-        told: 'Expected the same choice',
-        edits: wrongKeepFallback,
-      },
-      {
-        title: 'Also hash sessions under round robin',
-        told: 'requests. Expected',
-        edits: wrongHashUnderRoundRobin,
-      },
-    ],
   }),
 ]

@@ -12,39 +12,6 @@ import {
   listPartitions,
   measureJobMs,
 } from './checks.ts'
-import oldestAttempt from './exercises/backup-tasks/alternative-oldest-attempt.patch'
-import backupSolution from './exercises/backup-tasks/solution.patch'
-import completedTasks from './exercises/backup-tasks/wrong-completed-tasks.patch'
-import duplicateEveryTask from './exercises/backup-tasks/wrong-duplicate-every-task.patch'
-import excludeWorker from './exercises/backup-tasks/wrong-exclude-worker.patch'
-import lifetimeBudget from './exercises/backup-tasks/wrong-lifetime-budget.patch'
-import longDelay from './exercises/backup-tasks/wrong-long-delay.patch'
-import mapTasksOnly from './exercises/backup-tasks/wrong-map-tasks-only.patch'
-import neverThirdAttempt from './exercises/backup-tasks/wrong-never-third-attempt.patch'
-import rememberNumbers from './exercises/backup-tasks/wrong-remember-task-numbers.patch'
-import repeatAfterRestart from './exercises/backup-tasks/wrong-repeat-after-restart.patch'
-import unlimitedBackups from './exercises/backup-tasks/wrong-unlimited-backups.patch'
-import aggregateInMap from './exercises/combine-averages/alternative-aggregate-in-map.patch'
-import averageSolution from './exercises/combine-averages/solution.patch'
-import averageStart from './exercises/combine-averages/start.patch'
-import concatenate from './exercises/combine-averages/wrong-concatenate.patch'
-import countValues from './exercises/combine-averages/wrong-count-values.patch'
-import packCount from './exercises/combine-averages/wrong-pack-count.patch'
-import removeCombiner from './exercises/combine-averages/wrong-remove-combiner.patch'
-import requireCombiner from './exercises/combine-averages/wrong-require-combiner.patch'
-import roundSubtotals from './exercises/combine-averages/wrong-round-subtotals.patch'
-import unweightedCombiner from './exercises/combine-averages/wrong-unweighted-combiner.patch'
-import rankInSample from './exercises/in-order/alternative-rank.patch'
-import rangeSolution from './exercises/in-order/solution.patch'
-import rangeStart from './exercises/in-order/start.patch'
-import cacheAcrossJobs from './exercises/in-order/wrong-cache-across-jobs.patch'
-import distinctWords from './exercises/in-order/wrong-distinct-words.patch'
-import divideAlphabet from './exercises/in-order/wrong-divide-alphabet.patch'
-import firstDigit from './exercises/in-order/wrong-first-digit.patch'
-import keyAfterSample from './exercises/in-order/wrong-key-after-sample.patch'
-import letterModulo from './exercises/in-order/wrong-letter-modulo.patch'
-import singlePartition from './exercises/in-order/wrong-single-partition.patch'
-import threeRanges from './exercises/in-order/wrong-three-ranges.patch'
 
 const limits = { jobMs: 400, extraAttempts: 6, valueLength: 100, excessShare: 0.15 }
 
@@ -137,7 +104,6 @@ export default [
       'An average of averages gives every group the same weight, which matches its share of the coins only if all groups contain the same number of coins. Sums and counts can be merged in any grouping and order, so the map function and the combiner emit both, and only the reducer divides.',
     scenario: 'coins',
     editable: ['lib/programs.ts'],
-    start: averageStart,
     knobs: { combiner: 'on', chunkWords: 55 },
     // The exercise's check applies these two checks with averages as the expected result.
     suspends: ['result-loop-over-whole', 'no-key-missing-none'],
@@ -156,25 +122,6 @@ export default [
       ),
       { id: 'averages-are-correct', role: 'invariant' },
     ),
-    solution: averageSolution,
-    alternatives: [{ title: 'Aggregate in the map function', edits: aggregateInMap }],
-    wrong: [
-      { title: 'Remove the combiner', told: 'at most one pair per split', edits: removeCombiner },
-      { title: 'Send a list of all values', told: 'expected at most 100', edits: concatenate },
-      { title: 'Assume that the combiner runs', told: 'the result for', edits: requireCombiner },
-      {
-        title: 'Assume that the combiner runs at most once',
-        told: 'the result for',
-        edits: countValues,
-      },
-      {
-        title: 'Weight the averages only in the reducer',
-        told: 'the result for',
-        edits: unweightedCombiner,
-      },
-      { title: 'Store the count in eight bits', told: 'the result for', edits: packCount },
-      { title: 'Round the partial averages', told: 'without rounding', edits: roundSubtotals },
-    ],
   }),
 
   exercise({
@@ -186,7 +133,6 @@ export default [
       'The sample determines the range boundaries. If two map tasks used different boundaries, they could send one key to two reducers, and the result would contain two partial counts. A repeated map task needs the same boundaries too, so the master derives the sample deterministically from the stored input.',
     scenario: 'count',
     editable: ['lib/partition.ts'],
-    start: rangeStart,
     trials: [
       { knobs: { partitions: 7 }, seeds: 2 },
       { knobs: { partitions: 16 }, seeds: 1 },
@@ -200,26 +146,6 @@ export default [
       forEachJob((run) => findUnsortedKey(run) ?? findOversizedPartition(run)),
       { id: 'partitions-are-sorted', role: 'invariant' },
     ),
-    solution: rangeSolution,
-    alternatives: [{ title: 'Scale the rank of the key in the sample', edits: rankInSample }],
-    wrong: [
-      { title: 'Use one partition', told: 'of the input words', edits: singlePartition },
-      { title: 'Use the first letter modulo R', told: 'alphabetical order', edits: letterModulo },
-      { title: 'Divide the alphabet evenly', told: 'of the input words', edits: divideAlphabet },
-      { title: 'Always use three ranges', told: 'of the input words', edits: threeRanges },
-      { title: 'Assume at most ten partitions', told: 'alphabetical order', edits: firstDigit },
-      { title: 'Balance the distinct words', told: 'of the input words', edits: distinctWords },
-      {
-        title: 'Keep the sample of the first job',
-        told: 'of the input words',
-        edits: cacheAcrossJobs,
-      },
-      {
-        title: 'Assume that the sample contains the last key',
-        told: 'have no output',
-        edits: keyAfterSample,
-      },
-    ],
   }),
 
   exercise({
@@ -272,31 +198,5 @@ export default [
         when: (run) => run.scenario !== 'two-jobs' || run.knobs.documents === 1,
       },
     ),
-    solution: backupSolution,
-    alternatives: [{ title: 'Back up the oldest attempt after a delay', edits: oldestAttempt }],
-    wrong: [
-      { title: 'Exclude the third worker', told: 'at most 400 ms', edits: excludeWorker },
-      { title: 'Run every task twice', told: 'extra attempts', edits: duplicateEveryTask },
-      { title: 'Back up completed tasks', told: 'extra attempts', edits: completedTasks },
-      { title: 'Wait 150 ms before a backup', told: 'at most 400 ms', edits: longDelay },
-      { title: 'Back up only map tasks', told: 'at most 400 ms', edits: mapTasksOnly },
-      { title: 'Start a backup on every idle worker', told: 'at most 2', edits: unlimitedBackups },
-      {
-        title: 'Remember backups by task number across jobs',
-        told: 'at most 400 ms',
-        edits: rememberNumbers,
-      },
-      { title: 'Share six backups among all jobs', told: 'at most 400 ms', edits: lifetimeBudget },
-      {
-        title: 'Refuse a third attempt after a crash',
-        told: 'have no output',
-        edits: neverThirdAttempt,
-      },
-      {
-        title: 'Repeat checkpointed tasks after a master restart',
-        told: 'was available',
-        edits: repeatAfterRestart,
-      },
-    ],
   }),
 ]

@@ -21,28 +21,6 @@ import {
   listWrites,
   maxStalenessMs,
 } from './checks.ts'
-import viewColumn from './exercises/how-old-is-it/alternative-view-column.patch'
-import timestampSolution from './exercises/how-old-is-it/solution.patch'
-import currentTime from './exercises/how-old-is-it/wrong-current-time.patch'
-import ignoreRebuild from './exercises/how-old-is-it/wrong-ignore-rebuild.patch'
-import readTimeLast from './exercises/how-old-is-it/wrong-read-time-last.patch'
-import storeAfterCommit from './exercises/how-old-is-it/wrong-store-after-commit.patch'
-import timeInMemory from './exercises/how-old-is-it/wrong-time-in-memory.patch'
-import trustSchedule from './exercises/how-old-is-it/wrong-trust-schedule.patch'
-import transitionTables from './exercises/repair-summary-table/alternative-transition-tables.patch'
-import triggerSolution from './exercises/repair-summary-table/solution.patch'
-import countEditAgain from './exercises/repair-summary-table/wrong-count-edit-again.patch'
-import ignoreEdits from './exercises/repair-summary-table/wrong-ignore-edits.patch'
-import rebuildInTwoSteps from './exercises/repair-summary-table/wrong-rebuild-in-two-steps.patch'
-import recountOnWrite from './exercises/repair-summary-table/wrong-recount-on-write.patch'
-import versionCounter from './exercises/skip-idle-refreshes/alternative-version-counter.patch'
-import markerSolution from './exercises/skip-idle-refreshes/solution.patch'
-import clearBeforeRefresh from './exercises/skip-idle-refreshes/wrong-clear-before-refresh.patch'
-import flagInMemory from './exercises/skip-idle-refreshes/wrong-flag-in-memory.patch'
-import flagSetAtStartup from './exercises/skip-idle-refreshes/wrong-flag-set-at-startup.patch'
-import highestId from './exercises/skip-idle-refreshes/wrong-highest-id.patch'
-import markSeparately from './exercises/skip-idle-refreshes/wrong-mark-separately.patch'
-import scanAfterFailure from './exercises/skip-idle-refreshes/wrong-scan-after-failure.patch'
 import { refreshMs } from './lab.ts'
 
 /** The value of `Date.now()` at the start of a run. */
@@ -162,24 +140,6 @@ export default [
       stopInstance('courses#2'),
     ],
     skip: { scenarios: { moderation: 'A trial runs this scenario with scheduled refreshes.' } },
-    solution: markerSolution,
-    alternatives: [{ title: 'Compare two version counters', edits: versionCounter }],
-    wrong: [
-      { title: 'Keep a flag in memory', told: 'shows', edits: flagInMemory },
-      { title: 'Set the flag at startup too', told: 'shows', edits: flagSetAtStartup },
-      {
-        title: 'Delete the markers in another transaction',
-        told: 'shows',
-        edits: clearBeforeRefresh,
-      },
-      {
-        title: 'Store the marker after the commit',
-        told: 'in the base tables',
-        edits: markSeparately,
-      },
-      { title: 'Watch the highest review ID', told: 'shows', edits: highestId },
-      { title: 'Keep scanning after a failure', told: 'were scanned', edits: scanAfterFailure },
-    ],
   }),
 
   exercise({
@@ -217,20 +177,6 @@ export default [
       { scenario: 'on-write', knobs: { rate: 20 }, seeds: 1 },
     ],
     skip: { scenarios: { moderation: 'The scenario `on-write` covers the same policy.' } },
-    solution: timestampSolution,
-    alternatives: [{ title: 'Store the time in the view', edits: viewColumn }],
-    wrong: [
-      { title: 'Return the current time', told: 'an earlier write is missing', edits: currentTime },
-      { title: 'Keep the time in memory', told: '`asOf` is', edits: timeInMemory },
-      {
-        title: 'Read the time after the ranking',
-        told: 'an earlier write is missing',
-        edits: readTimeLast,
-      },
-      { title: 'Ignore rebuilds', told: 'expected at least', edits: ignoreRebuild },
-      { title: 'Trust the schedule', told: 'an earlier write is missing', edits: trustSchedule },
-      { title: 'Store the time after the commit', told: 'later refresh', edits: storeAfterCommit },
-    ],
   }),
 
   exercise({
@@ -272,13 +218,5 @@ export default [
         'on-write': 'The scenario `moderation` also posts reviews.',
       },
     },
-    solution: triggerSolution,
-    alternatives: [{ title: 'Use statement-level triggers', edits: transitionTables }],
-    wrong: [
-      { title: 'Handle only deletions', told: 'shows', edits: ignoreEdits },
-      { title: 'Count an edit as a new review', told: 'shows', edits: countEditAgain },
-      { title: 'Recount on every write', told: 'pages; expected at most', edits: recountOnWrite },
-      { title: 'Rebuild without a transaction', told: 'lists 0 courses', edits: rebuildInTwoSteps },
-    ],
   }),
 ]

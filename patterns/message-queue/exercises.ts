@@ -17,38 +17,6 @@ import {
   listChargedIds,
   listValidRequests,
 } from './checks.ts'
-import secondStage from './exercises/a-further-step/alternative-second-stage.patch'
-import pointsSolution from './exercises/a-further-step/solution.patch'
-import beforeCharge from './exercises/a-further-step/wrong-before-charge.patch'
-import exclusiveQueue from './exercises/a-further-step/wrong-exclusive-queue.patch'
-import fewAttempts from './exercises/a-further-step/wrong-few-attempts.patch'
-import ignoreError from './exercises/a-further-step/wrong-ignore-error.patch'
-import noMessageId from './exercises/a-further-step/wrong-no-message-id.patch'
-import skipDuplicates from './exercises/a-further-step/wrong-skip-duplicates.patch'
-import skipZeroPoints from './exercises/a-further-step/wrong-skip-zero-points.patch'
-import transientPoints from './exercises/a-further-step/wrong-transient-messages.patch'
-import routeWithExchange from './exercises/express-lane/alternative-exchange.patch'
-import prioritySolution from './exercises/express-lane/solution.patch'
-import billFirst from './exercises/express-lane/wrong-bill-first.patch'
-import billFromFront from './exercises/express-lane/wrong-bill-from-front.patch'
-import ignoreFailedBill from './exercises/express-lane/wrong-ignore-failed-bill.patch'
-import moreConcurrency from './exercises/express-lane/wrong-more-concurrency.patch'
-import noConsumer from './exercises/express-lane/wrong-no-consumer.patch'
-import noRetries from './exercises/express-lane/wrong-no-retries.patch'
-import priorityWithoutValidation from './exercises/express-lane/wrong-no-validation.patch'
-import skipReservation from './exercises/express-lane/wrong-skip-reservation.patch'
-import transientMessages from './exercises/express-lane/wrong-transient-messages.patch'
-import fixedSlots from './exercises/honest-no/alternative-slots.patch'
-import limitSolution from './exercises/honest-no/solution.patch'
-import limitStart from './exercises/honest-no/start.patch'
-import clearOnError from './exercises/honest-no/wrong-clear-on-error.patch'
-import countAfterConfirmation from './exercises/honest-no/wrong-count-after-confirmation.patch'
-import counter from './exercises/honest-no/wrong-counter.patch'
-import expireOnTimer from './exercises/honest-no/wrong-expire-on-timer.patch'
-import leakedSlots from './exercises/honest-no/wrong-leaked-slots.patch'
-import limitWithoutValidation from './exercises/honest-no/wrong-no-validation.patch'
-import rejectAfterEnqueue from './exercises/honest-no/wrong-reject-after-enqueue.patch'
-import validateLate from './exercises/honest-no/wrong-validate-late.patch'
 import { invalidClients } from './lab.ts'
 
 const limits = { largeOrderMs: 1_800, otherOrderMs: 4_000, unfinished: 10 }
@@ -284,45 +252,6 @@ export default [
       (run) => [...findAcceptedInvalidOrders(run), ...findMissedPriority(run)],
       { id: 'large-orders-first', role: 'performance' },
     ),
-    solution: prioritySolution,
-    alternatives: [
-      { title: 'Route through an exchange to weighted queues', edits: routeWithExchange },
-    ],
-    wrong: [
-      {
-        title: 'Add a queue without a consumer',
-        told: 'latency of large orders',
-        edits: noConsumer,
-      },
-      { title: 'Raise the concurrency', told: 'latency of large orders', edits: moreConcurrency },
-      {
-        title: 'Send large orders directly to billing',
-        told: '0 reservations',
-        edits: skipReservation,
-      },
-      {
-        title: 'Send large orders as transient messages',
-        told: 'was accepted, but',
-        edits: transientMessages,
-      },
-      { title: 'Never retry a large order', told: 'was accepted, but', edits: noRetries },
-      {
-        title: 'Bill large orders from the front service',
-        told: 'before it was reserved',
-        edits: billFromFront,
-      },
-      {
-        title: 'Send the bill before storing the reservation',
-        told: 'before it was reserved',
-        edits: billFirst,
-      },
-      { title: 'Remove the validation', told: 'invalid order', edits: priorityWithoutValidation },
-      {
-        title: 'Ignore a failed bill for a large order',
-        told: '0 charges',
-        edits: ignoreFailedBill,
-      },
-    ],
   }),
 
   exercise({
@@ -335,7 +264,6 @@ export default [
     scenario: 'spike',
     variant: 'pattern',
     editable: ['front.ts'],
-    start: limitStart,
     suspends: ['every-customer-yes-within', 'failed-orders-not-charged'],
     trials: [
       { knobs: { rate: 10, spike: 100 }, seeds: 1 },
@@ -373,42 +301,6 @@ export default [
         role: 'performance',
       },
     ),
-    solution: limitSolution,
-    alternatives: [{ title: 'Assign each order to one of 10 slots', edits: fixedSlots }],
-    wrong: [
-      {
-        title: 'Count messages instead of tracking IDs',
-        told: 'was accepted while',
-        edits: counter,
-      },
-      {
-        title: 'Keep the slot after a failed enqueue',
-        told: 'was rejected while only',
-        edits: leakedSlots,
-      },
-      {
-        title: 'Count an order only after the confirmation',
-        told: 'was accepted while',
-        edits: countAfterConfirmation,
-      },
-      {
-        title: 'Reject an order after queuing it',
-        told: 'was rejected, but',
-        edits: rejectAfterEnqueue,
-      },
-      { title: 'Release each slot on a timer', told: 'was accepted while', edits: expireOnTimer },
-      {
-        title: 'Release all slots after a failed enqueue',
-        told: 'was accepted while',
-        edits: clearOnError,
-      },
-      { title: 'Remove the validation', told: 'invalid order', edits: limitWithoutValidation },
-      {
-        title: 'Take a slot before validating',
-        told: 'was rejected while only',
-        edits: validateLate,
-      },
-    ],
   }),
 
   exercise({
@@ -435,37 +327,5 @@ export default [
       id: 'points-are-queued',
       role: 'invariant',
     }),
-    solution: pointsSolution,
-    alternatives: [{ title: 'Compute the points in a second stage', edits: secondStage }],
-    wrong: [
-      {
-        title: 'Send points only for a new charge',
-        told: '0 points messages',
-        edits: skipDuplicates,
-      },
-      {
-        title: 'Let the broker choose the message ID',
-        told: 'repeated with message ID',
-        edits: noMessageId,
-      },
-      {
-        title: 'Send the points before the charge',
-        told: 'before its charge',
-        edits: beforeCharge,
-      },
-      { title: 'Ignore a failed send', told: '0 points messages', edits: ignoreError },
-      {
-        title: 'Declare the queue as exclusive',
-        told: 'the points queue holds',
-        edits: exclusiveQueue,
-      },
-      {
-        title: 'Send the points as transient messages',
-        told: 'the points queue holds',
-        edits: transientPoints,
-      },
-      { title: 'Send nothing for 0 points', told: '0 points messages', edits: skipZeroPoints },
-      { title: 'Give up after four attempts', told: 'was accepted, but', edits: fewAttempts },
-    ],
   }),
 ]

@@ -24,50 +24,7 @@ import {
   listSlowPeriods,
   maxDetectionMs,
 } from './checks.ts'
-import lookupAllSettled from './exercises/ask-at-once/alternative-all-settled.patch'
-import lookupSolution from './exercises/ask-at-once/solution.patch'
-import lookupArrivalOrder from './exercises/ask-at-once/wrong-arrival-order.patch'
-import lookupExtraField from './exercises/ask-at-once/wrong-extra-field.patch'
-import lookupFailOutsideSpan from './exercises/ask-at-once/wrong-fail-outside-span.patch'
-import lookupFirstResponse from './exercises/ask-at-once/wrong-first-response.patch'
-import lookupInventedResponses from './exercises/ask-at-once/wrong-invented-responses.patch'
-import lookupLateSpan from './exercises/ask-at-once/wrong-late-span.patch'
-import lookupNoLog from './exercises/ask-at-once/wrong-no-log.patch'
-import lookupNoTimeout from './exercises/ask-at-once/wrong-no-timeout.patch'
-import lookupPartialResult from './exercises/ask-at-once/wrong-partial-result.patch'
-import lookupShortTimeout from './exercises/ask-at-once/wrong-short-timeout.patch'
-import contextClientSpans from './exercises/pass-it-on/alternative-client-spans.patch'
-import contextSolution from './exercises/pass-it-on/solution.patch'
 import withoutLatencyRule from './exercises/pass-it-on/start.patch'
-import contextCallsOnly from './exercises/pass-it-on/wrong-calls-only.patch'
-import contextEndSpanEarly from './exercises/pass-it-on/wrong-end-span-early.patch'
-import contextForwardIncomingContext from './exercises/pass-it-on/wrong-forward-incoming-context.patch'
-import contextIgnorePaymentError from './exercises/pass-it-on/wrong-ignore-payment-error.patch'
-import contextLateSpan from './exercises/pass-it-on/wrong-late-span.patch'
-import contextNoLog from './exercises/pass-it-on/wrong-no-log.patch'
-import contextNoTimeout from './exercises/pass-it-on/wrong-no-timeout.patch'
-import contextRetryPublish from './exercises/pass-it-on/wrong-retry-publish.patch'
-import contextRetryRefusedCall from './exercises/pass-it-on/wrong-retry-refused-call.patch'
-import contextSharedVariable from './exercises/pass-it-on/wrong-shared-variable.patch'
-import alertSlidingWindow from './exercises/what-buyers-feel/alternative-sliding-window.patch'
-import alertSolution from './exercises/what-buyers-feel/solution.patch'
-import alertAnyService from './exercises/what-buyers-feel/wrong-any-service.patch'
-import alertBackends from './exercises/what-buyers-feel/wrong-backend-latency.patch'
-import alertCumulativeCounts from './exercises/what-buyers-feel/wrong-cumulative-counts.patch'
-import alertExpire from './exercises/what-buyers-feel/wrong-expire.patch'
-import alertFinishedOnly from './exercises/what-buyers-feel/wrong-finished-only.patch'
-import alertHighShare from './exercises/what-buyers-feel/wrong-high-share.patch'
-import alertHighThreshold from './exercises/what-buyers-feel/wrong-high-threshold.patch'
-import alertIgnoreStalls from './exercises/what-buyers-feel/wrong-ignore-stalls.patch'
-import alertInventoryLatency from './exercises/what-buyers-feel/wrong-inventory-latency.patch'
-import alertKeepCpuAlert from './exercises/what-buyers-feel/wrong-keep-cpu-alert.patch'
-import alertLongerCpuDuration from './exercises/what-buyers-feel/wrong-longer-cpu-duration.patch'
-import alertLowThreshold from './exercises/what-buyers-feel/wrong-low-threshold.patch'
-import alertLowerCpuThreshold from './exercises/what-buyers-feel/wrong-lower-cpu-threshold.patch'
-import alertMajority from './exercises/what-buyers-feel/wrong-majority.patch'
-import alertNeedsHealthyStart from './exercises/what-buyers-feel/wrong-needs-healthy-start.patch'
-import alertNoDuration from './exercises/what-buyers-feel/wrong-no-duration.patch'
-import alertOldestRequest from './exercises/what-buyers-feel/wrong-oldest-request.patch'
 
 const toleranceMs = 50
 const listChildren = (run: Run, parent: CallView, service: string, method: string) =>
@@ -211,7 +168,6 @@ Why must the order service not forward the \`traceparent\` that it received?`,
     scenario: 'one-is-slow',
     variant: 'naive',
     editable: ['order.ts'],
-    start: withoutLatencyRule,
     trials: [
       { faults: crashTwice('supplier'), seeds: 1 },
       { faults: crashTwice('inventory'), seeds: 1 },
@@ -230,48 +186,6 @@ Why must the order service not forward the \`traceparent\` that it received?`,
       id: 'context-is-propagated',
       role: 'demonstration',
     }),
-    solution: contextSolution,
-    alternatives: [{ title: 'Create a child span for each operation', edits: contextClientSpans }],
-    wrong: [
-      {
-        title: 'Forward the incoming context',
-        told: 'Expected a span of order',
-        edits: contextForwardIncomingContext,
-      },
-      {
-        title: 'Omit the context from the message',
-        told: 'It lacks shipping',
-        edits: contextCallsOnly,
-      },
-      {
-        title: 'Keep the context in a shared variable',
-        told: 'It lacks payment',
-        edits: contextSharedVariable,
-      },
-      { title: 'Remove a timeout', told: 'Expected a timeout of 5.0 s', edits: contextNoTimeout },
-      {
-        title: 'Ignore a failed payment',
-        told: 'only after a successful payment',
-        edits: contextIgnorePaymentError,
-      },
-      { title: 'Retry a failed publish', told: 'at most one attempt', edits: contextRetryPublish },
-      {
-        title: 'Retry a refused call',
-        told: 'called inventory 2 times',
-        edits: contextRetryRefusedCall,
-      },
-      {
-        title: 'End the span before the work',
-        told: 'covers the whole call',
-        edits: contextEndSpanEarly,
-      },
-      {
-        title: 'Start the span after the work has begun',
-        told: 'covers the whole call',
-        edits: contextLateSpan,
-      },
-      { title: 'Remove the log line', told: 'has the log line', edits: contextNoLog },
-    ],
   }),
 
   exercise({
@@ -350,89 +264,6 @@ Why is latency a better reason to page an engineer than CPU utilization?`,
       (run) => [...findMissedSlowdowns(run), ...findNeedlessAlerts(run)],
       { id: 'alerts-on-latency', role: 'performance' },
     ),
-    solution: alertSolution,
-    alternatives: [
-      { title: 'Count slow checkouts in a sliding window', edits: alertSlidingWindow },
-    ],
-    wrong: [
-      {
-        title: 'Fire at the first slow scrape',
-        told: 'with 1 slow checkouts',
-        edits: alertNoDuration,
-      },
-      {
-        title: 'Keep paging on CPU utilization',
-        told: 'with 0 slow checkouts',
-        edits: alertKeepCpuAlert,
-      },
-      {
-        title: 'Page on CPU utilization after ten minutes',
-        told: 'with 0 slow checkouts',
-        edits: alertLongerCpuDuration,
-      },
-      {
-        title: 'Page on the latency of any service',
-        told: 'with 0 slow checkouts',
-        edits: alertAnyService,
-      },
-      {
-        title: 'Lower the CPU threshold',
-        told: 'no alert is firing',
-        edits: alertLowerCpuThreshold,
-      },
-      {
-        title: 'Watch only the inventory service',
-        told: 'no alert is firing',
-        edits: alertInventoryLatency,
-      },
-      {
-        title: 'Watch the services behind the gateway',
-        told: 'no alert is firing',
-        edits: alertBackends,
-      },
-      {
-        title: 'Treat a stall as an idle period',
-        told: 'no alert is firing',
-        edits: alertIgnoreStalls,
-      },
-      {
-        title: 'Count only finished checkouts in a sliding window',
-        told: 'no alert is firing',
-        edits: alertFinishedOnly,
-      },
-      {
-        title: 'Treat one long checkout as a stall',
-        told: 'with 1 slow checkouts',
-        edits: alertOldestRequest,
-      },
-      {
-        title: 'Require 90% of the checkouts to be slow',
-        told: 'no alert is firing',
-        edits: alertHighShare,
-      },
-      {
-        title: 'Require a majority of slow checkouts for 20 s',
-        told: 'no alert is firing',
-        edits: alertMajority,
-      },
-      {
-        title: 'Resolve the alert after two minutes',
-        told: 'no alert is firing',
-        edits: alertExpire,
-      },
-      {
-        title: 'Alert only after a healthy period',
-        told: 'no alert is firing',
-        edits: alertNeedsHealthyStart,
-      },
-      { title: 'Use a threshold of 2.5 s', told: 'no alert is firing', edits: alertHighThreshold },
-      { title: 'Use a threshold of 500 ms', told: 'Expected at least 2', edits: alertLowThreshold },
-      {
-        title: 'Use the counters without subtracting',
-        told: 'Expected at least 2',
-        edits: alertCumulativeCounts,
-      },
-    ],
   }),
 
   exercise({
@@ -471,37 +302,5 @@ After your change, how much does checkout latency fall if only the faster lookup
       id: 'lookups-overlap',
       role: 'performance',
     }),
-    solution: lookupSolution,
-    alternatives: [
-      { title: 'Wait for both outcomes, and then inspect them', edits: lookupAllSettled },
-    ],
-    wrong: [
-      { title: 'Invent the responses', told: 'The buyer received', edits: lookupInventedResponses },
-      {
-        title: 'Use the first response twice',
-        told: 'The buyer received',
-        edits: lookupFirstResponse,
-      },
-      {
-        title: 'Return the responses in arrival order',
-        told: 'The buyer received',
-        edits: lookupArrivalOrder,
-      },
-      {
-        title: 'Add a field to each response',
-        told: 'The buyer received',
-        edits: lookupExtraField,
-      },
-      { title: 'Omit a failed lookup', told: 'The buyer received', edits: lookupPartialResult },
-      { title: 'Remove the timeout', told: 'Expected at most 6050 ms', edits: lookupNoTimeout },
-      { title: 'Shorten the timeout', told: 'wait for up to 6 s', edits: lookupShortTimeout },
-      {
-        title: 'Throw after the span has ended',
-        told: 'record the outcome',
-        edits: lookupFailOutsideSpan,
-      },
-      { title: 'Trace only the lookups', told: 'covers the whole call', edits: lookupLateSpan },
-      { title: 'Remove the log line', told: 'has the log line', edits: lookupNoLog },
-    ],
   }),
 ]

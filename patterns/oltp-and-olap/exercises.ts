@@ -15,38 +15,6 @@ import {
   measureLargestStatement,
   measurePurchaseP95,
 } from './checks.ts'
-import versionedRows from './exercises/ask-a-copy/alternative-versioned-rows.patch'
-import copySolution from './exercises/ask-a-copy/solution.patch'
-import copyStart from './exercises/ask-a-copy/start.patch'
-import cacheAverage from './exercises/ask-a-copy/wrong-cache-average.patch'
-import copyCheckpointFirst from './exercises/ask-a-copy/wrong-checkpoint-first.patch'
-import ignoreUpdates from './exercises/ask-a-copy/wrong-ignore-updates.patch'
-import madeUpAnswer from './exercises/ask-a-copy/wrong-made-up-answer.patch'
-import memoryOnly from './exercises/ask-a-copy/wrong-memory-only.patch'
-import partialCopy from './exercises/ask-a-copy/wrong-partial-copy.patch'
-import skipInitialLoad from './exercises/ask-a-copy/wrong-skip-initial-load.patch'
-import stopAfterDatabaseError from './exercises/ask-a-copy/wrong-stop-after-database-error.patch'
-import copyStopAfterError from './exercises/ask-a-copy/wrong-stop-after-error.patch'
-import lockCheckpoint from './exercises/batch-initial-load/alternative-lock-checkpoint.patch'
-import noPause from './exercises/batch-initial-load/alternative-no-pause.patch'
-import batchSolution from './exercises/batch-initial-load/solution.patch'
-import batchStart from './exercises/batch-initial-load/start.patch'
-import batchPerInterval from './exercises/batch-initial-load/wrong-batch-per-interval.patch'
-import checkpointFirst from './exercises/batch-initial-load/wrong-checkpoint-first.patch'
-import collectInMemory from './exercises/batch-initial-load/wrong-collect-in-memory.patch'
-import pollContinuously from './exercises/batch-initial-load/wrong-poll-continuously.patch'
-import profileWhileLoading from './exercises/batch-initial-load/wrong-profile-while-loading.patch'
-import readyTooEarly from './exercises/batch-initial-load/wrong-ready-too-early.patch'
-import resetLoadStatus from './exercises/batch-initial-load/wrong-reset-load-status.patch'
-import resetStatusLargeBatch from './exercises/batch-initial-load/wrong-reset-status-large-batch.patch'
-import separateStatusQuery from './exercises/batch-initial-load/wrong-separate-status-query.patch'
-import stopAfterError from './exercises/batch-initial-load/wrong-stop-after-error.patch'
-import unconditionalCheckpoint from './exercises/batch-initial-load/wrong-unconditional-checkpoint.patch'
-import counterRow from './exercises/changed-rows/alternative-counter-row.patch'
-import trackingSolution from './exercises/changed-rows/solution.patch'
-import ageOnly from './exercises/changed-rows/wrong-age-only.patch'
-import consumeOnRead from './exercises/changed-rows/wrong-consume-on-read.patch'
-import versionPerRow from './exercises/changed-rows/wrong-version-per-row.patch'
 import { analystStartMs } from './lab.ts'
 
 /** Makes a database unavailable for 30 ms. */
@@ -174,7 +142,6 @@ export default [
     scenario: 'correction',
     variant: 'naive',
     editable: ['office.ts'],
-    start: copyStart,
     check: always(
       'the office extracts every customer without needless polls or repeated rows',
       (run) => [
@@ -228,43 +195,6 @@ export default [
       'office.ts remove-sleep sleep(batchPauseMs)':
         'Purchases can still run between batches. The pause only lowers the peak load.',
     },
-    solution: copySolution,
-    alternatives: [{ title: 'Store the version in each row', edits: versionedRows }],
-    wrong: [
-      { title: 'Cache the till’s average', told: 'expected at most', edits: cacheAverage },
-      {
-        title: 'Ignore updates to known customers',
-        told: 'every change older than',
-        edits: ignoreUpdates,
-      },
-      {
-        title: 'Return an invented result',
-        told: 'expected the true average',
-        edits: madeUpAnswer,
-      },
-      {
-        title: 'Commit the checkpoint first',
-        told: 'expected the true average',
-        edits: copyCheckpointFirst,
-      },
-      {
-        title: 'Answer from a partial copy',
-        told: 'expected the true average',
-        edits: partialCopy,
-      },
-      { title: 'Keep the copy in memory', told: 'extracted again', edits: memoryOnly },
-      { title: 'Stop after a failed load', told: 'stopped polling', edits: copyStopAfterError },
-      {
-        title: 'Handle only errors of the till',
-        told: 'an outage of its database',
-        edits: stopAfterDatabaseError,
-      },
-      {
-        title: 'Generate the existing customers instead of extracting them',
-        told: 'of the existing customers',
-        edits: skipInitialLoad,
-      },
-    ],
   }),
 
   exercise({
@@ -293,13 +223,6 @@ export default [
         backlog: 'Another exercise covers backlogs.',
       },
     },
-    solution: trackingSolution,
-    alternatives: [{ title: 'Take versions from a counter row', edits: counterRow }],
-    wrong: [
-      { title: 'Track only corrections of the age', told: 'in the warehouse', edits: ageOnly },
-      { title: 'Increment each row’s own version', told: 'in the warehouse', edits: versionPerRow },
-      { title: 'Delete changes on reading', told: 'in the warehouse', edits: consumeOnRead },
-    ],
   }),
 
   exercise({
@@ -311,7 +234,6 @@ export default [
       'If the checkpoint commits first, a crash skips the batch permanently. If the batch commits first, a crash repeats it, which is safe only if the write is idempotent. One transaction avoids both cases. It also lets the loader verify or lock the checkpoint, so that a second loader cannot overwrite newer values with an older batch, and a batch that was requested before a disk loss cannot move the new checkpoint past missing rows.',
     scenario: 'rebuild',
     editable: ['office.ts'],
-    start: batchStart,
     check: always('the load uses small batches and resumes after a crash', findUnbatchedLoads, {
       role: 'performance',
     }),
@@ -359,51 +281,5 @@ export default [
       'office.ts remove-sleep sleep(batchPauseMs)':
         'Purchases can still run between batches. The pause only lowers the peak load.',
     },
-    solution: batchSolution,
-    alternatives: [
-      { title: 'Lock the checkpoint during each batch', edits: lockCheckpoint },
-      { title: 'Load smaller batches without pauses', edits: noPause },
-    ],
-    wrong: [
-      {
-        title: 'Answer queries after the first batch',
-        told: 'expected the true average',
-        edits: readyTooEarly,
-      },
-      {
-        title: 'Return profiles during the load',
-        told: 'the profile of customer',
-        edits: profileWhileLoading,
-      },
-      {
-        title: 'Read the load status in a separate statement',
-        told: 'expected the true average',
-        edits: separateStatusQuery,
-      },
-      { title: 'Load one batch per interval', told: 'still loading', edits: batchPerInterval },
-      {
-        title: 'Commit the checkpoint first',
-        told: 'expected the true average',
-        edits: checkpointFirst,
-      },
-      { title: 'Collect all batches in memory', told: 'extracted again', edits: collectInMemory },
-      { title: 'Ignore the load interval', told: 'polled the till', edits: pollContinuously },
-      {
-        title: 'Report loading after every full batch',
-        told: 'still loading',
-        edits: resetLoadStatus,
-      },
-      {
-        title: 'Report loading after every full batch of 150 rows',
-        told: 'still loading',
-        edits: resetStatusLargeBatch,
-      },
-      { title: 'Stop after a failed load', told: 'still loading', edits: stopAfterError },
-      {
-        title: 'Move the checkpoint without verifying it',
-        told: 'expected the true average',
-        edits: unconditionalCheckpoint,
-      },
-    ],
   }),
 ]

@@ -19,46 +19,6 @@ import {
   listAttempts,
   listRepeats,
 } from './checks.ts'
-import claimLoop from './exercises/all-within-900-ms/alternative-claim-loop.patch'
-import allWithin900MsSolution from './exercises/all-within-900-ms/solution.patch'
-import allWithin900MsStart from './exercises/all-within-900-ms/start.patch'
-import checkpointFirst from './exercises/all-within-900-ms/wrong-checkpoint-first.patch'
-import clearLeases from './exercises/all-within-900-ms/wrong-clear-leases.patch'
-import ignoreLeaseNumber from './exercises/all-within-900-ms/wrong-ignore-lease-number.patch'
-import resumeRetries from './exercises/all-within-900-ms/wrong-resume-retries-at-startup.patch'
-import serialBatch from './exercises/all-within-900-ms/wrong-serial-batch.patch'
-import shortLease from './exercises/all-within-900-ms/wrong-short-lease.patch'
-import pendingRow from './exercises/authorize-once/alternative-pending-row.patch'
-import authorizeOnceSolution from './exercises/authorize-once/solution.patch'
-import ignoreReadErrors from './exercises/authorize-once/wrong-ignore-read-errors.patch'
-import keyOnly from './exercises/authorize-once/wrong-key-only.patch'
-import longerTimeout from './exercises/authorize-once/wrong-longer-timeout.patch'
-import noKey from './exercises/authorize-once/wrong-no-key.patch'
-import randomKey from './exercises/authorize-once/wrong-random-key.patch'
-import resultsInMemory from './exercises/authorize-once/wrong-results-in-memory.patch'
-import retryInALoop from './exercises/authorize-once/wrong-retry-in-a-loop.patch'
-import shorterTimeout from './exercises/authorize-once/wrong-shorter-timeout.patch'
-import storeApprovalsOnly from './exercises/authorize-once/wrong-store-approvals-only.patch'
-import storeBeforeCalling from './exercises/authorize-once/wrong-store-before-calling.patch'
-import tokenAsKey from './exercises/authorize-once/wrong-token-as-key.patch'
-import failureLog from './exercises/limit-retries/alternative-failure-log.patch'
-import limitRetriesSolution from './exercises/limit-retries/solution.patch'
-import limitRetriesStart from './exercises/limit-retries/start.patch'
-import countInMemory from './exercises/limit-retries/wrong-count-in-memory.patch'
-import delayInMemory from './exercises/limit-retries/wrong-delay-in-memory.patch'
-import fixedDelay from './exercises/limit-retries/wrong-fixed-delay.patch'
-import fixedLimit from './exercises/limit-retries/wrong-fixed-limit.patch'
-import ignoreTimeouts from './exercises/limit-retries/wrong-ignore-timeouts.patch'
-import limitPerWorkflow from './exercises/limit-retries/wrong-limit-per-workflow.patch'
-import retryForever from './exercises/limit-retries/wrong-retry-outages-forever.patch'
-import uncappedDelay from './exercises/limit-retries/wrong-uncapped-delay.patch'
-import dependencyGraph from './exercises/two-at-once/alternative-dependency-graph.patch'
-import twoAtOnceSolution from './exercises/two-at-once/solution.patch'
-import authorizeEarly from './exercises/two-at-once/wrong-authorize-early.patch'
-import doNotWait from './exercises/two-at-once/wrong-do-not-wait.patch'
-import ignoreFailedBranch from './exercises/two-at-once/wrong-ignore-failed-branch.patch'
-import noTimeout from './exercises/two-at-once/wrong-no-timeout.patch'
-import repeatBoth from './exercises/two-at-once/wrong-repeat-both.patch'
 
 const limits = { bankMs: 200, welcomeMs: 900, minDelaysMs: [100, 200, 400], maxDelayMs: 1_000 }
 
@@ -236,21 +196,6 @@ export default [
       ],
       { role: 'invariant' },
     ),
-    solution: authorizeOnceSolution,
-    alternatives: [{ title: 'Store a random key before calling the bank', edits: pendingRow }],
-    wrong: [
-      { title: 'Use only a table of results', told: '2 holds', edits: noKey },
-      { title: 'Generate a key for each call', told: '2 holds', edits: randomKey },
-      { title: 'Use the payment token as the key', told: 'has 0 rows', edits: tokenAsKey },
-      { title: 'Extend the timeout', told: 'expected a timeout', edits: longerTimeout },
-      { title: 'Shorten the timeout', told: 'expected a timeout', edits: shorterTimeout },
-      { title: 'Call the bank if the lookup fails', told: 'called again', edits: ignoreReadErrors },
-      { title: 'Use only an idempotency key', told: 'called again', edits: keyOnly },
-      { title: 'Keep the results in memory', told: 'called again', edits: resultsInMemory },
-      { title: 'Retry until the bank answers', told: 'bank calls', edits: retryInALoop },
-      { title: 'Store only approvals', told: 'called again', edits: storeApprovalsOnly },
-      { title: 'Store an approval before calling', told: 'expected', edits: storeBeforeCalling },
-    ],
   }),
 
   exercise({
@@ -263,7 +208,6 @@ export default [
     scenario: 'suggestions-away',
     variant: 'pattern',
     editable: ['signup.ts'],
-    start: limitRetriesStart,
     trials: [
       { knobs: { maxAttempts: 8, replicas: 2 }, seeds: 2 },
       trial('double-click', outage('mail', 150, 60_000)),
@@ -280,18 +224,6 @@ export default [
       (run) => [...findWrongDelays(run), ...(isMailDown(run) ? [] : findIncompleteValid(run))],
       { role: 'invariant' },
     ),
-    solution: limitRetriesSolution,
-    alternatives: [{ title: 'Record each failure in a table', edits: failureLog }],
-    wrong: [
-      { title: 'Count attempts in memory', told: 'reached attempt', edits: countInMemory },
-      { title: 'Keep the delay in memory', told: 'expected at least', edits: delayInMemory },
-      { title: 'Retry outages without a limit', told: 'reached attempt', edits: retryForever },
-      { title: 'Do not count timeouts', told: 'reached attempt', edits: ignoreTimeouts },
-      { title: 'Use a fixed delay', told: 'expected at least 400 ms', edits: fixedDelay },
-      { title: 'Double the delay without a cap', told: 'at most 1000 ms', edits: uncappedDelay },
-      { title: 'Share the limit among all steps', told: 'has 0 rows', edits: limitPerWorkflow },
-      { title: 'Hard-code the limit', told: 'has 0 rows', edits: fixedLimit },
-    ],
   }),
 
   exercise({
@@ -304,7 +236,6 @@ export default [
     scenario: 'six-at-once',
     variant: 'pattern',
     editable: ['signup.ts'],
-    start: allWithin900MsStart,
     trials: [
       ...orchestratorTrials,
       // One instance restarts while the other is waiting for a retried call.
@@ -328,16 +259,6 @@ export default [
     check: eventually('each valid sign-up completes within 900 ms', findSlowRecovery, {
       role: 'performance',
     }),
-    solution: allWithin900MsSolution,
-    alternatives: [{ title: 'Claim workflows in a loop', edits: claimLoop }],
-    wrong: [
-      { title: 'Claim a batch but resume it serially', told: 'at most 900 ms', edits: serialBatch },
-      { title: 'Use a lease that is shorter than a step', told: 'was repeated', edits: shortLease },
-      { title: 'Accept an old lease number', told: 'lost its lease', edits: ignoreLeaseNumber },
-      { title: 'Clear all leases at startup', told: 'was repeated', edits: clearLeases },
-      { title: 'Resume all retries at startup', told: 'was repeated', edits: resumeRetries },
-      { title: 'Write the checkpoint before the call', told: 'has 0 rows', edits: checkpointFirst },
-    ],
   }),
 
   exercise({
@@ -356,14 +277,5 @@ export default [
       (run) => [...findSequentialSteps(run), ...findIncompleteValid(run)],
       { role: 'invariant' },
     ),
-    solution: twoAtOnceSolution,
-    alternatives: [{ title: 'Run each step whose dependencies are met', edits: dependencyGraph }],
-    wrong: [
-      { title: 'Also authorize in parallel', told: 'before user succeeded', edits: authorizeEarly },
-      { title: 'Continue if one step succeeds', told: 'has 0 rows', edits: ignoreFailedBranch },
-      { title: 'Retry both steps if one fails', told: 'was repeated', edits: repeatBoth },
-      { title: 'Replace the timeout with a longer lease', told: 'was repeated', edits: noTimeout },
-      { title: 'Start a step without waiting for it', told: 'has 0 rows', edits: doNotWait },
-    ],
   }),
 ]

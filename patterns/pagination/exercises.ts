@@ -7,52 +7,6 @@ import {
   newestFirst,
   type Order,
 } from './checks.ts'
-import twoRanges from './exercises/largest-first/alternative-two-ranges.patch'
-import largestSolution from './exercises/largest-first/solution.patch'
-import filterTies from './exercises/largest-first/wrong-filter-ties.patch'
-import lookUpAmount from './exercises/largest-first/wrong-look-up-amount.patch'
-import largestEmptyPage from './exercises/largest-first/wrong-never-empty.patch'
-import noIndex from './exercises/largest-first/wrong-no-index.patch'
-import orCondition from './exercises/largest-first/wrong-or-condition.patch'
-import sameAmount from './exercises/largest-first/wrong-same-amount.patch'
-import smallerAmounts from './exercises/largest-first/wrong-smaller-amounts.patch'
-import unvalidatedAmount from './exercises/largest-first/wrong-unvalidated-amount.patch'
-import queryBothEnds from './exercises/previous-page/alternative-query-both-ends.patch'
-import previousSolution from './exercises/previous-page/solution.patch'
-import directionMultiplier from './exercises/previous-page/wrong-direction-multiplier.patch'
-import idArithmetic from './exercises/previous-page/wrong-id-arithmetic.patch'
-import previousOnFullPage from './exercises/previous-page/wrong-previous-on-full-page.patch'
-import rememberLastToken from './exercises/previous-page/wrong-remember-last-token.patch'
-import sameSortOrder from './exercises/previous-page/wrong-same-sort-order.patch'
-import uncappedLimit from './exercises/previous-page/wrong-uncapped-limit.patch'
-import moduleState from './exercises/soon-and-small/alternative-module-state.patch'
-import slidingWindow from './exercises/soon-and-small/alternative-sliding-window.patch'
-import exportSolution from './exercises/soon-and-small/solution.patch'
-import exportStart from './exercises/soon-and-small/start.patch'
-import countAttempts from './exercises/soon-and-small/wrong-count-attempts.patch'
-import exportDeadline from './exercises/soon-and-small/wrong-export-deadline.patch'
-import firstFailure from './exercises/soon-and-small/wrong-first-failure.patch'
-import noPause from './exercises/soon-and-small/wrong-no-pause.patch'
-import noRetryIfLost from './exercises/soon-and-small/wrong-no-retry-if-lost.patch'
-import noTimeout from './exercises/soon-and-small/wrong-no-timeout.patch'
-import partialTotals from './exercises/soon-and-small/wrong-partial-totals.patch'
-import partialTotalsLate from './exercises/soon-and-small/wrong-partial-totals-late.patch'
-import rowLimit from './exercises/soon-and-small/wrong-row-limit.patch'
-import shortPageEndsList from './exercises/soon-and-small/wrong-short-page-ends-list.patch'
-import staleDeadline from './exercises/soon-and-small/wrong-stale-deadline.patch'
-import threeAttempts from './exercises/soon-and-small/wrong-three-attempts.patch'
-import unpacedRetries from './exercises/soon-and-small/wrong-unpaced-retries.patch'
-import unreleasedLock from './exercises/soon-and-small/wrong-unreleased-lock.patch'
-import inclusiveCursor from './exercises/what-came-meanwhile/alternative-inclusive-cursor.patch'
-import oldestSolution from './exercises/what-came-meanwhile/solution.patch'
-import allColumns from './exercises/what-came-meanwhile/wrong-all-columns.patch'
-import emptyPageOnError from './exercises/what-came-meanwhile/wrong-empty-page-on-error.patch'
-import fixedEnd from './exercises/what-came-meanwhile/wrong-fixed-end.patch'
-import oldestEmptyPage from './exercises/what-came-meanwhile/wrong-never-empty.patch'
-import noRangeCheck from './exercises/what-came-meanwhile/wrong-no-range-check.patch'
-import noValidation from './exercises/what-came-meanwhile/wrong-no-validation.patch'
-import oldestOffset from './exercises/what-came-meanwhile/wrong-offset.patch'
-import reverseEachPage from './exercises/what-came-meanwhile/wrong-reverse-each-page.patch'
 
 const oldestFirst: Order = (a, b) => a.id - b.id
 const largestFirst: Order = (a, b) => b.amount - a.amount || b.id - a.id
@@ -174,22 +128,6 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: oldestSolution,
-    alternatives: [{ title: 'Store the lowest ID of the next page', edits: inclusiveCursor }],
-    wrong: [
-      { title: 'Reverse each page', told: 'at the start of the list', edits: reverseEachPage },
-      { title: 'Fix the last ID on the first page', told: 'expected', edits: fixedEnd },
-      { title: 'Use an offset in ascending order', told: 'expected', edits: oldestOffset },
-      {
-        title: 'Return an empty page if the query fails',
-        told: 'expected',
-        edits: emptyPageOnError,
-      },
-      { title: 'Return every column', told: 'only the fields', edits: allColumns },
-      { title: 'Skip the validation of tokens', told: 'validation error', edits: noValidation },
-      { title: 'Accept any number as an ID', told: 'validation error', edits: noRangeCheck },
-      { title: 'Assume that a page is never empty', told: 'expected ok', edits: oldestEmptyPage },
-    ],
   }),
 
   exercise({
@@ -229,18 +167,6 @@ export default [
       ],
       { id: 'pages-are-largest-first', role: 'invariant' },
     ),
-    solution: largestSolution,
-    alternatives: [{ title: 'Combine two index ranges', edits: twoRanges }],
-    wrong: [
-      { title: 'Continue with smaller amounts', told: 'expected', edits: smallerAmounts },
-      { title: 'Continue with the same amount', told: 'expected', edits: sameAmount },
-      { title: 'Omit the index', told: 'database blocks', edits: noIndex },
-      { title: 'Write the comparison with OR', told: 'database blocks', edits: orCondition },
-      { title: 'Look up the amount by ID', told: 'omits payment', edits: lookUpAmount },
-      { title: 'Filter equal amounts in the service', told: 'omits payment', edits: filterTies },
-      { title: 'Validate only the ID', told: 'validation error', edits: unvalidatedAmount },
-      { title: 'Assume that a page is never empty', told: 'expected ok', edits: largestEmptyPage },
-    ],
   }),
 
   exercise({
@@ -272,24 +198,6 @@ export default [
       (run) => [...findExpensivePages(run, maxBlocks), ...findWrongPages(run, newestFirst, true)],
       { id: 'tokens-work-in-both-directions', role: 'invariant' },
     ),
-    solution: previousSolution,
-    alternatives: [{ title: 'Query both ends of the list', edits: queryBothEnds }],
-    wrong: [
-      {
-        title: 'Multiply the ID by the direction',
-        told: 'database blocks',
-        edits: directionMultiplier,
-      },
-      { title: 'Keep the descending order', told: 'omits payment', edits: sameSortOrder },
-      {
-        title: 'Return a token for every full page',
-        told: 'the list ends there',
-        edits: previousOnFullPage,
-      },
-      { title: 'Remember the last token in memory', told: 'expected', edits: rememberLastToken },
-      { title: 'Assume that IDs have no gaps', told: 'expected', edits: idArithmetic },
-      { title: 'Ignore the maximum when going back', told: 'at most 100', edits: uncappedLimit },
-    ],
   }),
 
   exercise({
@@ -312,7 +220,6 @@ export default [
       'The token for each page arrives with the page before it, so the requests are sequential. Offsets can be computed in advance, but cursors cannot. To read in parallel, the API must let clients divide the list into disjoint ranges, such as one for each day, with a separate cursor for each range.',
     scenario: 'deep',
     editable: ['reader.ts'],
-    start: exportStart,
     // The API is read-only here, and the block count of a page can include abandoned calls.
     suspends: ['reads-succeed', 'page-costs-gives-row'],
     skip: {
@@ -385,50 +292,5 @@ export default [
       id: 'export-meets-limits',
       role: 'performance',
     }),
-    solution: exportSolution,
-    alternatives: [
-      { title: 'Send bursts within a sliding window', edits: slidingWindow },
-      { title: 'Keep the progress in module variables', edits: moduleState },
-    ],
-    wrong: [
-      { title: 'Remove the pause between pages', told: 'calls within one second', edits: noPause },
-      {
-        title: 'Stop at the first short page',
-        told: 'up to the last page',
-        edits: shortPageEndsList,
-      },
-      { title: 'Retry without a timeout', told: 'expected', edits: noTimeout },
-      { title: 'Stop after three attempts', told: 'expected ok', edits: threeAttempts },
-      {
-        title: 'Return partial totals after a failure',
-        told: 'up to the last page',
-        edits: partialTotals,
-      },
-      {
-        title: 'Exempt retries from the rate limit',
-        told: 'calls within one second',
-        edits: unpacedRetries,
-      },
-      {
-        title: 'Return partial totals after a long outage',
-        told: 'up to the last page',
-        edits: partialTotalsLate,
-      },
-      { title: 'Stop after 5,000 payments', told: 'up to the last page', edits: rowLimit },
-      { title: 'Do not retry a broken connection', told: 'expected ok', edits: noRetryIfLost },
-      { title: 'Limit the attempts but not the time', told: 'still running', edits: countAttempts },
-      { title: 'Set one deadline for the export', told: 'expected ok', edits: exportDeadline },
-      { title: 'Keep a lock after a failure', told: 'after the outage', edits: unreleasedLock },
-      {
-        title: 'Measure from the first failure of the export',
-        told: 'expected ok',
-        edits: firstFailure,
-      },
-      {
-        title: 'Keep the deadline of a failed export',
-        told: 'after the outage',
-        edits: staleDeadline,
-      },
-    ],
   }),
 ]

@@ -14,41 +14,6 @@ import {
   findUnreplicatedRecords,
   listDeliveries,
 } from './checks.ts'
-import commitHoldWatermark from './exercises/commit-rule/alternative-hold-watermark.patch'
-import commitSolution from './exercises/commit-rule/solution.patch'
-import commitStart from './exercises/commit-rule/start.patch'
-import commitAllKnownReplicas from './exercises/commit-rule/wrong-all-known-replicas.patch'
-import commitAnyTwo from './exercises/commit-rule/wrong-any-two.patch'
-import commitFirstIsLeader from './exercises/commit-rule/wrong-first-is-leader.patch'
-import commitIgnoreUnknown from './exercises/commit-rule/wrong-ignore-unknown-followers.patch'
-import commitNoMinimum from './exercises/commit-rule/wrong-no-minimum.patch'
-import commitRelaxWhenDegraded from './exercises/commit-rule/wrong-relax-when-degraded.patch'
-import commitRequireThree from './exercises/commit-rule/wrong-require-three.patch'
-import auditRecomputeTotal from './exercises/from-the-first-record/alternative-recompute-total.patch'
-import auditSolution from './exercises/from-the-first-record/solution.patch'
-import auditStart from './exercises/from-the-first-record/start.patch'
-import auditDeduplicateByContent from './exercises/from-the-first-record/wrong-deduplicate-by-content.patch'
-import auditDeduplicateByOffset from './exercises/from-the-first-record/wrong-deduplicate-by-offset.patch'
-import auditJoinLedgerGroup from './exercises/from-the-first-record/wrong-join-ledger-group.patch'
-import auditLimitAttempts from './exercises/from-the-first-record/wrong-limit-attempts.patch'
-import auditNoDeduplication from './exercises/from-the-first-record/wrong-no-deduplication.patch'
-import auditOffsetsAndMemory from './exercises/from-the-first-record/wrong-offsets-and-memory.patch'
-import auditRememberInMemory from './exercises/from-the-first-record/wrong-remember-in-memory.patch'
-import auditSeparateCommits from './exercises/from-the-first-record/wrong-separate-commits.patch'
-import auditSkipAfterRetries from './exercises/from-the-first-record/wrong-skip-after-retries.patch'
-import keyHashBuckets from './exercises/which-key/alternative-hash-buckets.patch'
-import keyConcurrent from './exercises/which-key/alternative-publish-concurrently.patch'
-import keyRetry from './exercises/which-key/alternative-retry.patch'
-import keySolution from './exercises/which-key/solution.patch'
-import keyBranch from './exercises/which-key/wrong-branch.patch'
-import keyIgnorePublishError from './exercises/which-key/wrong-ignore-publish-error.patch'
-import keyIgnoreTimeout from './exercises/which-key/wrong-ignore-timeout.patch'
-import keyPerRequest from './exercises/which-key/wrong-key-per-request.patch'
-import keyInMemory from './exercises/which-key/wrong-keys-in-memory.patch'
-import keyMovementId from './exercises/which-key/wrong-movement-id.patch'
-import keyOneKeyForAll from './exercises/which-key/wrong-one-key-for-all.patch'
-import keySkipAfterRetries from './exercises/which-key/wrong-skip-after-retries.patch'
-import keyTwoKeysOnly from './exercises/which-key/wrong-two-keys-only.patch'
 
 const skipScenarios = (ids: string[], reason: string) => ({
   scenarios: Object.fromEntries(ids.map((id) => [id, reason])),
@@ -147,43 +112,6 @@ export default [
       'bank.ts remove-sleep sleep(200 * attempt)':
         'The bank still makes at most three attempts, and the task does not require a delay.',
     },
-    solution: keySolution,
-    alternatives: [
-      { title: 'Hash the accounts into many buckets', edits: keyHashBuckets },
-      { title: 'Retry a failed publish before failing the request', edits: keyRetry },
-      { title: 'Publish concurrently over one ordered connection', edits: keyConcurrent },
-    ],
-    wrong: [
-      { title: 'Use the branch', told: 'expected one partition', edits: keyBranch },
-      {
-        title: 'Use the movement ID',
-        told: 'expected one partition',
-        edits: keyMovementId,
-      },
-      { title: 'Use one key per request', told: 'expected one partition', edits: keyPerRequest },
-      {
-        title: 'Number the accounts in memory',
-        told: 'expected one partition',
-        edits: keyInMemory,
-      },
-      { title: 'Use one key', told: 'partitions in use is 1', edits: keyOneKeyForAll },
-      { title: 'Use two keys', told: 'partitions in use', edits: keyTwoKeysOnly },
-      {
-        title: 'Ignore a failed publish',
-        told: 'accepted and published',
-        edits: keyIgnorePublishError,
-      },
-      {
-        title: 'Treat a timeout as a confirmation',
-        told: 'accepted and published',
-        edits: keyIgnoreTimeout,
-      },
-      {
-        title: 'Skip a record after three attempts',
-        told: 'accepted and published',
-        edits: keySkipAfterRetries,
-      },
-    ],
   }),
 
   exercise({
@@ -196,7 +124,6 @@ export default [
     scenario: 'audit',
     variant: 'from-now',
     editable: ['audit.ts'],
-    start: auditStart,
     trials: [
       // The crashes are 1 ms apart, so that they interrupt different steps of the handler.
       ...[2_850, 2_851, 2_852, 2_853, 2_854, 2_855].map((atMs) => ({
@@ -224,37 +151,6 @@ export default [
       'audit.ts swallow-error throw error':
         'The service retries the migration until the database returns, so the totals are still exact.',
     },
-    solution: auditSolution,
-    alternatives: [
-      { title: 'Recompute each total from stored movements', edits: auditRecomputeTotal },
-    ],
-    wrong: [
-      { title: 'Add every delivery', told: 'the total of', edits: auditNoDeduplication },
-      { title: 'Join the ledger group', told: 'is missing', edits: auditJoinLedgerGroup },
-      { title: 'Keep the IDs in memory', told: 'the total of', edits: auditRememberInMemory },
-      {
-        title: 'Commit the ID and the total separately',
-        told: 'the total of',
-        edits: auditSeparateCommits,
-      },
-      { title: 'Deduplicate by offset', told: 'the total of', edits: auditDeduplicateByOffset },
-      {
-        title: 'Store the offsets, but keep the IDs in memory',
-        told: 'the total of',
-        edits: auditOffsetsAndMemory,
-      },
-      {
-        title: 'Deduplicate by account, branch, and amount',
-        told: 'the total of',
-        edits: auditDeduplicateByContent,
-      },
-      { title: 'Give up after ten attempts', told: 'the total of', edits: auditLimitAttempts },
-      {
-        title: 'Skip a record after retrying for five seconds',
-        told: 'the total of',
-        edits: auditSkipAfterRetries,
-      },
-    ],
   }),
 
   exercise({
@@ -266,7 +162,6 @@ export default [
       'The controller can elect any in-sync replica without comparing logs, so it can choose the one that lacks the record. The leader must therefore wait for every in-sync replica. Raft can commit on a majority because its election rejects a candidate whose log is less up to date than those of a majority.',
     scenario: 'leader-crash',
     editable: ['lib/commit.ts'],
-    start: commitStart,
     trials: [
       electLaggingFollower('replica#2', 'replica#3'),
       electLaggingFollower('replica#3', 'replica#2'),
@@ -331,38 +226,6 @@ export default [
         unit: 'requests',
         atMost: 0,
         measure: (run) => run.requests().filter(({ outcome }) => outcome !== 'ok').length,
-      },
-    ],
-    solution: commitSolution,
-    alternatives: [
-      {
-        title: 'Hold back the high watermark instead of rejecting writes',
-        edits: commitHoldWatermark,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Ignore followers that have not fetched yet',
-        told: 'expected no loss',
-        edits: commitIgnoreUnknown,
-      },
-      {
-        title: 'Assume that the leader is first in the ISR',
-        told: 'expected no loss',
-        edits: commitFirstIsLeader,
-      },
-      { title: 'Allow one in-sync replica', told: 'expected at least 2', edits: commitNoMinimum },
-      { title: 'Require three in-sync replicas', told: 'expected ok', edits: commitRequireThree },
-      { title: 'Wait for any two replicas', told: 'expected no loss', edits: commitAnyTwo },
-      {
-        title: 'Stop waiting for followers once one is down',
-        told: 'expected no loss',
-        edits: commitRelaxWhenDegraded,
-      },
-      {
-        title: 'Wait for every replica that has fetched',
-        told: 'expected ok',
-        edits: commitAllKnownReplicas,
       },
     ],
   }),

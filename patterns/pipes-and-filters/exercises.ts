@@ -16,43 +16,6 @@ import {
   listTranslations,
   maxLatencyMs,
 } from './checks.ts'
-import exponentialBackoff from './exercises/bound-retries/alternative-exponential-backoff.patch'
-import retriesSolution from './exercises/bound-retries/solution.patch'
-import retriesStart from './exercises/bound-retries/start.patch'
-import countInMemory from './exercises/bound-retries/wrong-count-in-memory.patch'
-import delayOnly from './exercises/bound-retries/wrong-delay-only.patch'
-import dropMessage from './exercises/bound-retries/wrong-drop-message.patch'
-import ignoreEnqueueError from './exercises/bound-retries/wrong-ignore-enqueue-error.patch'
-import manyAttempts from './exercises/bound-retries/wrong-many-attempts.patch'
-import messageAge from './exercises/bound-retries/wrong-message-age.patch'
-import noTimeout from './exercises/bound-retries/wrong-no-timeout.patch'
-import quickAttempts from './exercises/bound-retries/wrong-quick-attempts.patch'
-import retriesShortTimeout from './exercises/bound-retries/wrong-short-timeout.patch'
-import retriesTransientParts from './exercises/bound-retries/wrong-transient-parts.patch'
-import rowPerPart from './exercises/durable-join/alternative-row-per-part.patch'
-import joinSolution from './exercises/durable-join/solution.patch'
-import joinStart from './exercises/durable-join/start.patch'
-import changingTimestamp from './exercises/durable-join/wrong-changing-timestamp.patch'
-import countMessages from './exercises/durable-join/wrong-count-messages.patch'
-import deleteAfterward from './exercises/durable-join/wrong-delete-after-publishing.patch'
-import deleteFirst from './exercises/durable-join/wrong-delete-before-publishing.patch'
-import exposeFiles from './exercises/durable-join/wrong-expose-flagged-files.patch'
-import filesAsText from './exercises/durable-join/wrong-files-as-text.patch'
-import readThenWrite from './exercises/durable-join/wrong-read-then-write.patch'
-import replaceResult from './exercises/durable-join/wrong-replace-result.patch'
-import transientOutcomes from './exercises/durable-join/wrong-transient-outcomes.patch'
-import unstableId from './exercises/durable-join/wrong-unstable-message-id.patch'
-import splitFilter from './exercises/the-next-narrow-place/alternative-split-filter.patch'
-import concurrencySolution from './exercises/the-next-narrow-place/solution.patch'
-import acknowledgeEarly from './exercises/the-next-narrow-place/wrong-acknowledge-early.patch'
-import localCounter from './exercises/the-next-narrow-place/wrong-count-in-memory.patch'
-import limitCorruptOnly from './exercises/the-next-narrow-place/wrong-limit-corrupt-only.patch'
-import prefetch from './exercises/the-next-narrow-place/wrong-prefetch.patch'
-import rejectRefused from './exercises/the-next-narrow-place/wrong-reject-refused.patch'
-import shortTimeout from './exercises/the-next-narrow-place/wrong-short-timeout.patch'
-import skipCopyrighted from './exercises/the-next-narrow-place/wrong-skip-copyrighted.patch'
-import skipTranslation from './exercises/the-next-narrow-place/wrong-skip-translation.patch'
-import transientParts from './exercises/the-next-narrow-place/wrong-transient-parts.patch'
 
 const deadlineMs = 600
 
@@ -185,23 +148,6 @@ export default [
       { id: 'burst-within-600-ms', role: 'performance' },
     ),
     targets: [{ title: 'maximum latency', unit: 'ms', atMost: deadlineMs, measure: maxLatencyMs }],
-    solution: concurrencySolution,
-    alternatives: [{ title: 'Make translation a separate filter', edits: splitFilter }],
-    wrong: [
-      { title: 'Prefetch more messages', told: 'expected at most 600 ms', edits: prefetch },
-      { title: 'Acknowledge before translating', told: 'has no outcome', edits: acknowledgeEarly },
-      { title: 'Count the attempts in memory', told: 'more than 8 s', edits: localCounter },
-      { title: 'Give up if the translator is down', told: 'too early', edits: rejectRefused },
-      { title: 'Shorten the timeout to 20 ms', told: 'can translate it', edits: shortTimeout },
-      { title: 'Skip the translation', told: 'wrong subtitles', edits: skipTranslation },
-      { title: 'Skip copyrighted videos', told: 'wrong subtitles', edits: skipCopyrighted },
-      { title: 'Send transient messages', told: 'has no outcome', edits: transientParts },
-      {
-        title: 'Limit retries only for corrupt audio',
-        told: 'more than 8 s',
-        edits: limitCorruptOnly,
-      },
-    ],
   }),
 
   exercise({
@@ -214,7 +160,6 @@ export default [
     scenario: 'failures',
     variant: 'pattern',
     editable: ['publisher.ts'],
-    start: joinStart,
     trials: [
       {
         scenario: 'steady-uploads',
@@ -272,24 +217,6 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: joinSolution,
-    alternatives: [{ title: 'Store one row for each part', edits: rowPerPart }],
-    wrong: [
-      { title: 'Read the row and then overwrite it', told: 'has no outcome', edits: readThenWrite },
-      { title: 'Delete the row before publishing', told: 'has no outcome', edits: deleteFirst },
-      {
-        title: 'Delete the row after publishing',
-        told: 'two different outcomes',
-        edits: deleteAfterward,
-      },
-      { title: 'Let the broker choose the ID', told: 'two different outcomes', edits: unstableId },
-      { title: 'Keep the latest result', told: 'two different outcomes', edits: replaceResult },
-      { title: 'Add the current time', told: 'extra field', edits: changingTimestamp },
-      { title: 'Count the messages', told: 'wrong files', edits: countMessages },
-      { title: 'Send transient outcomes', told: 'never reached', edits: transientOutcomes },
-      { title: 'Include the files of a flagged video', told: 'extra field', edits: exposeFiles },
-      { title: 'Send the files as one string', told: 'wrong files', edits: filesAsText },
-    ],
   }),
 
   exercise({
@@ -302,7 +229,6 @@ export default [
     scenario: 'failures',
     variant: 'pattern',
     editable: ['subtitles.ts'],
-    start: retriesStart,
     trials: [
       { faults: [crash('translator').at(240, { restartAfterMs: 2_500 })], seeds: 1 },
       translatorOutage,
@@ -325,23 +251,5 @@ export default [
         role: 'performance',
       },
     ),
-    solution: retriesSolution,
-    alternatives: [{ title: 'Back off exponentially and then reject', edits: exponentialBackoff }],
-    wrong: [
-      { title: 'Stop after three quick attempts', told: 'too early', edits: quickAttempts },
-      { title: 'Make many quick attempts', told: 'expected at most 20', edits: manyAttempts },
-      { title: 'Wait without a timeout', told: 'more than 8 s', edits: noTimeout },
-      {
-        title: 'Shorten the timeout to 20 ms',
-        told: 'has no outcome',
-        edits: retriesShortTimeout,
-      },
-      { title: 'Only increase the delay', told: 'expected at most 20', edits: delayOnly },
-      { title: 'Drop the message after ten attempts', told: 'has no outcome', edits: dropMessage },
-      { title: 'Count the attempts in memory', told: 'more than 8 s', edits: countInMemory },
-      { title: 'Send transient messages', told: 'has no outcome', edits: retriesTransientParts },
-      { title: 'Limit the age of the message', told: 'too early', edits: messageAge },
-      { title: 'Ignore a failed enqueue', told: 'has no outcome', edits: ignoreEnqueueError },
-    ],
   }),
 ]

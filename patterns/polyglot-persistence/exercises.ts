@@ -21,35 +21,6 @@ import {
   getInitialPrice,
   listResponses,
 } from './checks.ts'
-import keepVersions from './exercises/reject-late-writes/alternative-keep-versions.patch'
-import versionSolution from './exercises/reject-late-writes/solution.patch'
-import comparePrices from './exercises/reject-late-writes/wrong-compare-prices.patch'
-import compareText from './exercises/reject-late-writes/wrong-compare-text.patch'
-import nextVersionOnly from './exercises/reject-late-writes/wrong-next-version-only.patch'
-import readCatalogue from './exercises/reject-late-writes/wrong-read-catalogue.patch'
-import readThenWrite from './exercises/reject-late-writes/wrong-read-then-write.patch'
-import skipDuplicates from './exercises/reject-late-writes/wrong-skip-duplicates.patch'
-import versionsInMemory from './exercises/reject-late-writes/wrong-versions-in-memory.patch'
-import pendingCounter from './exercises/synchronize-stores/alternative-pending-counter.patch'
-import syncedVersion from './exercises/synchronize-stores/alternative-synced-version.patch'
-import outboxSolution from './exercises/synchronize-stores/solution.patch'
-import callInTransaction from './exercises/synchronize-stores/wrong-call-in-transaction.patch'
-import deleteByProduct from './exercises/synchronize-stores/wrong-delete-by-product.patch'
-import dirtySet from './exercises/synchronize-stores/wrong-dirty-set.patch'
-import ignoreTimeout from './exercises/synchronize-stores/wrong-ignore-timeout.patch'
-import noTimeout from './exercises/synchronize-stores/wrong-no-timeout.patch'
-import pollRarely from './exercises/synchronize-stores/wrong-poll-rarely.patch'
-import retryInMemory from './exercises/synchronize-stores/wrong-retry-in-memory.patch'
-import separateCommits from './exercises/synchronize-stores/wrong-separate-commits.patch'
-import indexOnlyScan from './exercises/two-questions/alternative-index-only-scan.patch'
-import priceTableSolution from './exercises/two-questions/solution.patch'
-import columnWithoutIndex from './exercises/two-questions/wrong-column-without-index.patch'
-import copyNotUpdated from './exercises/two-questions/wrong-copy-not-updated.patch'
-import hardCoded from './exercises/two-questions/wrong-hard-coded.patch'
-import refreshView from './exercises/two-questions/wrong-refresh-view.patch'
-import staleOldPrice from './exercises/two-questions/wrong-stale-old-price.patch'
-import sumInMemory from './exercises/two-questions/wrong-sum-in-memory.patch'
-import updateLater from './exercises/two-questions/wrong-update-later.patch'
 import { finalCheckoutMs, writeDelayMs } from './lab.ts'
 
 const maxWrites = 100
@@ -172,29 +143,6 @@ export default [
       { scenario: 'tables', crashPoints: true },
       { knobs: { replicas: 2 }, seeds: 1 },
     ],
-    solution: outboxSolution,
-    alternatives: [
-      { title: 'Count the unsent changes of each product', edits: pendingCounter },
-      { title: 'Track the last sent version and write in parallel', edits: syncedVersion },
-    ],
-    wrong: [
-      { title: 'Retry in the background', told: 'still shows', edits: retryInMemory },
-      {
-        title: 'Call the store inside the transaction',
-        told: 'expected success',
-        edits: callInTransaction,
-      },
-      {
-        title: 'Delete all outbox rows of the product',
-        told: 'still shows',
-        edits: deleteByProduct,
-      },
-      { title: 'Commit the outbox row separately', told: 'still shows', edits: separateCommits },
-      { title: 'Poll less than once per second', told: 'still shows', edits: pollRarely },
-      { title: 'Treat a timeout as a success', told: 'still shows', edits: ignoreTimeout },
-      { title: 'Keep a set of changed products', told: 'still shows', edits: dirtySet },
-      { title: 'Call the store without a timeout', told: 'still shows', edits: noTimeout },
-    ],
   }),
 
   exercise({
@@ -220,25 +168,6 @@ export default [
       // Write 6 arrives just before the delayed write 1, so their handlers overlap. The other
       // writes are dropped, so none stores a newer version first or repairs the page too soon.
       { faults: [2, 3, 4, 5, 7, 8].map((nth) => drop('catalogue', 'documents', nth)), seeds: 1 },
-    ],
-    solution: versionSolution,
-    alternatives: [{ title: 'Store every version and read the highest', edits: keepVersions }],
-    wrong: [
-      { title: 'Skip only repeated writes', told: 'returned to version', edits: skipDuplicates },
-      { title: 'Compare the versions as text', told: 'still shows', edits: compareText },
-      { title: 'Compare the prices', told: 'still shows', edits: comparePrices },
-      {
-        title: 'Ignore writes and ask the catalogue',
-        told: 'the price of that version',
-        edits: readCatalogue,
-      },
-      { title: 'Accept only the next version', told: 'still shows', edits: nextVersionOnly },
-      {
-        title: 'Keep the versions in memory',
-        told: 'returned to version',
-        edits: versionsInMemory,
-      },
-      { title: 'Read the version and then write', told: 'has confirmed', edits: readThenWrite },
     ],
   }),
 
@@ -277,29 +206,6 @@ export default [
       { faults: [crash('catalogue').after('commit', 1, { restartAfterMs: 200 })], seeds: 1 },
       // The manager's second request is the first price change.
       { faults: [duplicate('manager', 'catalogue', 2)], seeds: 1 },
-    ],
-    solution: priceTableSolution,
-    alternatives: [{ title: 'Use an index-only scan', edits: indexOnlyScan }],
-    wrong: [
-      { title: 'Add a column without an index', told: 'blocks', edits: columnWithoutIndex },
-      { title: 'Copy the prices once', told: 'the average price is', edits: copyNotUpdated },
-      { title: 'Return a constant', told: 'the average price is', edits: hardCoded },
-      { title: 'Keep the prices in memory', told: 'the average price is', edits: sumInMemory },
-      {
-        title: 'Refresh a materialized view periodically',
-        told: 'the average price is',
-        edits: refreshView,
-      },
-      {
-        title: 'Update the copy after the commit',
-        told: 'the average of the checkout prices',
-        edits: updateLater,
-      },
-      {
-        title: 'Subtract the initial price from a stored total',
-        told: 'the average price is',
-        edits: staleOldPrice,
-      },
     ],
   }),
 ]

@@ -12,35 +12,6 @@ import {
   type Witness,
 } from 'orrery'
 import { findOrder } from './checks.ts'
-import fourLanes from './exercises/catch-up/alternative-four-lanes.patch'
-import catchUpSolution from './exercises/catch-up/solution.patch'
-import fiveRequests from './exercises/catch-up/wrong-five-requests.patch'
-import ignoreMailerErrors from './exercises/catch-up/wrong-ignore-errors.patch'
-import longTimeout from './exercises/catch-up/wrong-long-timeout.patch'
-import noRetryDelay from './exercises/catch-up/wrong-no-retry-delay.patch'
-import noTimeout from './exercises/catch-up/wrong-no-timeout.patch'
-import prefetchOnly from './exercises/catch-up/wrong-prefetch-only.patch'
-import randomKey from './exercises/catch-up/wrong-random-key.patch'
-import tenEmailAttempts from './exercises/catch-up/wrong-ten-attempts.patch'
-import defaultGroup from './exercises/invoice-every-order/alternative-default-group.patch'
-import invoiceSolution from './exercises/invoice-every-order/solution.patch'
-import acknowledgeFirst from './exercises/invoice-every-order/wrong-acknowledge-first.patch'
-import duplicateInvoiceFails from './exercises/invoice-every-order/wrong-fail-on-duplicate.patch'
-import groupPerInstance from './exercises/invoice-every-order/wrong-group-per-instance.patch'
-import ignoreDatabaseErrors from './exercises/invoice-every-order/wrong-ignore-errors.patch'
-import moreConcurrency from './exercises/invoice-every-order/wrong-more-concurrency.patch'
-import slowInvoiceRetry from './exercises/invoice-every-order/wrong-slow-retry.patch'
-import tenAttempts from './exercises/invoice-every-order/wrong-ten-attempts.patch'
-import oneStatement from './exercises/points/alternative-one-statement.patch'
-import pointsSolution from './exercises/points/solution.patch'
-import pointsStart from './exercises/points/start.patch'
-import countDuplicates from './exercises/points/wrong-count-duplicates.patch'
-import deduplicateInMemory from './exercises/points/wrong-deduplicate-in-memory.patch'
-import duplicatePurchaseFails from './exercises/points/wrong-fail-on-duplicate.patch'
-import noTransaction from './exercises/points/wrong-no-transaction.patch'
-import roundToNearest from './exercises/points/wrong-round-to-nearest.patch'
-import slowPointsRetry from './exercises/points/wrong-slow-retry.patch'
-import totalsInMemory from './exercises/points/wrong-totals-in-memory.patch'
 
 type Subscriber = 'billing' | 'loyalty' | 'notification'
 
@@ -234,25 +205,6 @@ export default [
         role: 'performance',
       },
     ),
-    solution: invoiceSolution,
-    alternatives: [{ title: 'Use the default group, the service name', edits: defaultGroup }],
-    wrong: [
-      { title: 'Use one group per instance', told: 'copies of', edits: groupPerInstance },
-      { title: 'Take more events from the shared queue', told: 'invoices', edits: moreConcurrency },
-      { title: 'Ignore database errors', told: 'invoices', edits: ignoreDatabaseErrors },
-      { title: 'Give up after ten attempts', told: 'invoices', edits: tenAttempts },
-      { title: 'Retry after 3 s', told: 'after the outage', edits: slowInvoiceRetry },
-      {
-        title: 'Acknowledge before storing the invoice',
-        told: 'invoices',
-        edits: acknowledgeFirst,
-      },
-      {
-        title: 'Let a duplicate violate the primary key',
-        told: 'did not acknowledge',
-        edits: duplicateInvoiceFails,
-      },
-    ],
   }),
 
   exercise({
@@ -264,7 +216,6 @@ export default [
       'Removing or renaming `customer` or `amount` would break it, and so would a change of meaning, such as sending cents instead of dollars. The publisher does not know its subscribers, so the event schema is a public contract. The publisher can add fields, but an incompatible change needs a new version of the event. Increment the balance in SQL: if concurrent handlers read it and write back a new total, they can lose updates in production, although the database in this lab runs one transaction at a time.',
     scenario: 'newcomers',
     editable: ['loyalty.ts'],
-    start: pointsStart,
     trials: [
       { faults: [duplicate('order', 'broker', 2), duplicate('order', 'broker', 5)], seeds: 2 },
       ...databaseOutages('loyalty'),
@@ -281,21 +232,6 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: pointsSolution,
-    alternatives: [{ title: 'Update both tables in one statement', edits: oneStatement }],
-    wrong: [
-      { title: 'Add points on every delivery', told: 'the balance of', edits: countDuplicates },
-      { title: 'Update the tables separately', told: 'the balance of', edits: noTransaction },
-      { title: 'Remember order IDs in memory', told: 'the balance of', edits: deduplicateInMemory },
-      { title: 'Keep the totals in memory', told: 'the balance of', edits: totalsInMemory },
-      { title: 'Round to the nearest point', told: 'the balance of', edits: roundToNearest },
-      { title: 'Retry after 3 s', told: 'after the outage', edits: slowPointsRetry },
-      {
-        title: 'Let a duplicate violate the primary key',
-        told: 'did not acknowledge',
-        edits: duplicatePurchaseFails,
-      },
-    ],
   }),
 
   exercise({
@@ -335,29 +271,5 @@ export default [
         role: 'performance',
       },
     ),
-    solution: catchUpSolution,
-    alternatives: [{ title: 'Send the emails through four promise chains', edits: fourLanes }],
-    wrong: [
-      {
-        title: 'Exceed the limit of the provider',
-        told: 'concurrent requests',
-        edits: fiveRequests,
-      },
-      {
-        title: 'Call the provider without a timeout',
-        told: 'did not acknowledge',
-        edits: noTimeout,
-      },
-      { title: 'Wait 3 s for a lost request', told: 'did not acknowledge', edits: longTimeout },
-      { title: 'Give up after ten attempts', told: 'did not acknowledge', edits: tenEmailAttempts },
-      { title: 'Retry without a delay', told: 'within one second', edits: noRetryDelay },
-      { title: 'Raise only the prefetch count', told: 'the backlog took', edits: prefetchOnly },
-      { title: 'Ignore errors from the provider', told: 'has 0 emails', edits: ignoreMailerErrors },
-      {
-        title: 'Use a new idempotency key for each attempt',
-        told: 'has 2 emails',
-        edits: randomKey,
-      },
-    ],
   }),
 ]

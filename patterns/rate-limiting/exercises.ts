@@ -11,30 +11,6 @@ import {
   listRequests,
   toleranceMs,
 } from './checks.ts'
-import alternativeQueuePerUser from './exercises/hold-them/alternative-queue-per-user.patch'
-import delaySolution from './exercises/hold-them/solution.patch'
-import delayStart from './exercises/hold-them/start.patch'
-import wrongBypassesShedding from './exercises/hold-them/wrong-bypasses-shedding.patch'
-import wrongConstantRetryAfter from './exercises/hold-them/wrong-constant-retry-after.patch'
-import wrongDropsHeaders from './exercises/hold-them/wrong-drops-headers.patch'
-import wrongLongerRetryAfter from './exercises/hold-them/wrong-longer-retry-after.patch'
-import wrongNoReservation from './exercises/hold-them/wrong-no-reservation.patch'
-import wrongTimeUntilToken from './exercises/hold-them/wrong-time-until-token.patch'
-import wrongUnboundedDelay from './exercises/hold-them/wrong-unbounded-delay.patch'
-import alternativeOneCoordinator from './exercises/one-count/alternative-one-coordinator.patch'
-import sharedBucketSolution from './exercises/one-count/solution.patch'
-import wrongCheckThenTake from './exercises/one-count/wrong-check-then-take.patch'
-import wrongFallbackRetryAfter from './exercises/one-count/wrong-constant-fallback-retry-after.patch'
-import wrongFailClosed from './exercises/one-count/wrong-fail-closed.patch'
-import wrongFailOpen from './exercises/one-count/wrong-fail-open.patch'
-import wrongNoTimeout from './exercises/one-count/wrong-no-timeout.patch'
-import wrongSplitTheLimit from './exercises/one-count/wrong-split-the-limit.patch'
-import alternativePriorityQueue from './exercises/orders-first/alternative-priority-queue.patch'
-import prioritySolution from './exercises/orders-first/solution.patch'
-import wrongHardCodedLimit from './exercises/orders-first/wrong-hard-coded-limit.patch'
-import wrongOneReservedSlot from './exercises/orders-first/wrong-one-reserved-slot.patch'
-import wrongOrdersOnly from './exercises/orders-first/wrong-orders-only.patch'
-import wrongUnlimitedOrders from './exercises/orders-first/wrong-unlimited-orders.patch'
 
 const maxDelayMs = 1_000
 
@@ -201,7 +177,6 @@ Keep load shedding. A successful response must keep the API's body and headers. 
       'More requests arrive while the first one waits. Without a reservation, they all compute the time of the same token, wake up together, and reach the API as one burst. A reservation gives each request its own token, so the requests leave at the refill rate. It also tells the gateway how long a new request would wait, so the gateway can reject that request immediately. With a capacity of 1, this design is a leaky bucket. A larger capacity lets an initial burst pass without delay.',
     scenario: 'flood',
     editable: ['gateway.ts', 'lib/token-bucket.ts'],
-    start: delayStart,
     trials: [
       { knobs: slowRefill, seeds: 2 },
       // With a small bucket, ordinary users are also held, and they return after an idle period.
@@ -216,43 +191,6 @@ Keep load shedding. A successful response must keep the API's body and headers. 
       findWrongDelay,
       { id: 'delays-until-token', role: 'performance' },
     ),
-    solution: delaySolution,
-    alternatives: [
-      { title: 'Drain a queue for each user with a timer', edits: alternativeQueuePerUser },
-    ],
-    wrong: [
-      { title: 'Wait without reserving a token', told: 'was held for', edits: wrongNoReservation },
-      {
-        title: 'Hold every request, however long it takes',
-        told: 'Expected status 429',
-        edits: wrongUnboundedDelay,
-      },
-      {
-        title: 'Add a second to Retry-After and hold nothing',
-        told: 'Expected it to be accepted',
-        edits: wrongLongerRetryAfter,
-      },
-      {
-        title: 'Report the time until the token is due',
-        told: 'the user was admitted only',
-        edits: wrongTimeUntilToken,
-      },
-      {
-        title: 'Always send Retry-After: 1',
-        told: 'the user was still rejected',
-        edits: wrongConstantRetryAfter,
-      },
-      {
-        title: "Replace the API's headers with one that reports the delay",
-        told: 'content-type header',
-        edits: wrongDropsHeaders,
-      },
-      {
-        title: 'Forward held requests without load shedding',
-        told: 'requests in flight',
-        edits: wrongBypassesShedding,
-      },
-    ],
   }),
 
   exercise({
@@ -301,44 +239,12 @@ Keep load shedding, which can still return 503 under overload. Grading also uses
       (run) => findExcessCall(run) ?? findUnservedRequest(run),
       { id: 'shared-bucket', role: 'invariant' },
     ),
-    solution: sharedBucketSolution,
     equivalentMutants: {
       'gateway.ts remove-write hash =(hash * 31 + character.charCodeAt(0)) >>>':
         'The first gateway then owns every bucket. The task does not require the buckets to be spread over the gateways.',
       'gateway.ts remove-write skipUntilMs = performance.now() + 400':
         'Every request then waits for the 250 ms timeout during a partition, which is within the 500 ms that the task allows.',
     },
-    alternatives: [
-      { title: 'Let one gateway count for all users', edits: alternativeOneCoordinator },
-    ],
-    wrong: [
-      {
-        title: 'Give each gateway a share of the limit',
-        told: 'tokens left',
-        edits: wrongSplitTheLimit,
-      },
-      {
-        title: 'Check for a token, and then take it',
-        told: 'with one shared bucket',
-        edits: wrongCheckThenTake,
-      },
-      {
-        title: 'Admit every request during an outage',
-        told: 'during the outage',
-        edits: wrongFailOpen,
-      },
-      {
-        title: 'Reject every request during an outage',
-        told: 'tokens left',
-        edits: wrongFailClosed,
-      },
-      { title: 'Call the owner without a timeout', told: 'within 500 ms', edits: wrongNoTimeout },
-      {
-        title: 'Always send Retry-After: 1 during an outage',
-        told: 'the user was still rejected',
-        edits: wrongFallbackRetryAfter,
-      },
-    ],
   }),
 
   exercise({
@@ -386,23 +292,5 @@ Why should the gateway derive the priority from the route instead of from a head
       id: 'orders-have-priority',
       role: 'performance',
     }),
-    solution: prioritySolution,
-    alternatives: [
-      { title: 'Let orders displace price lookups from a queue', edits: alternativePriorityQueue },
-    ],
-    wrong: [
-      { title: 'Serve only orders', told: 'The throughput was', edits: wrongOrdersOnly },
-      {
-        title: 'Exempt orders from the limit',
-        told: 'requests in flight',
-        edits: wrongUnlimitedOrders,
-      },
-      {
-        title: 'Reserve a single slot for orders',
-        told: 'of the orders succeeded',
-        edits: wrongOneReservedSlot,
-      },
-      { title: 'Hard-code the thresholds', told: 'Expected at most 5', edits: wrongHardCodedLimit },
-    ],
   }),
 ]

@@ -18,41 +18,6 @@ import {
   listRequests,
   listTickets,
 } from './checks.ts'
-import withTransaction from './exercises/fence/alternative-transaction.patch'
-import fenceSolution from './exercises/fence/solution.patch'
-import acceptKnownBuyer from './exercises/fence/wrong-accept-known-buyer.patch'
-import checkThenWrite from './exercises/fence/wrong-check-then-write.patch'
-import highestWrittenTerm from './exercises/fence/wrong-highest-written-term.patch'
-import lockAfterCheck from './exercises/fence/wrong-lock-after-check.patch'
-import lockTicket from './exercises/fence/wrong-lock-ticket.patch'
-import rejectTakenSeats from './exercises/fence/wrong-reject-taken-seats.patch'
-import releaseLockEarly from './exercises/fence/wrong-release-lock-early.patch'
-import termInMemory from './exercises/fence/wrong-term-in-memory.patch'
-import withoutLock from './exercises/fence/wrong-transaction-without-lock.patch'
-import weakTableLock from './exercises/fence/wrong-weak-table-lock.patch'
-import withAdvisoryLock from './exercises/hold-the-line/alternative-advisory-lock.patch'
-import withLookup from './exercises/hold-the-line/alternative-look-up-buyer.patch'
-import retrySolution from './exercises/hold-the-line/solution.patch'
-import retryStart from './exercises/hold-the-line/start.patch'
-import buyersInMemory from './exercises/hold-the-line/wrong-buyers-in-memory.patch'
-import noConstraint from './exercises/hold-the-line/wrong-conflict-without-constraint.patch'
-import fixedAttempts from './exercises/hold-the-line/wrong-fixed-attempts.patch'
-import lockMissingTicket from './exercises/hold-the-line/wrong-lock-missing-ticket.patch'
-import sharedLock from './exercises/hold-the-line/wrong-lookup-with-shared-lock.patch'
-import noDeadline from './exercises/hold-the-line/wrong-no-deadline.patch'
-import noDelay from './exercises/hold-the-line/wrong-no-delay.patch'
-import noValidation from './exercises/hold-the-line/wrong-no-validation.patch'
-import overwriteSeat from './exercises/hold-the-line/wrong-overwrite-seat.patch'
-import retryOnly from './exercises/hold-the-line/wrong-retry-only.patch'
-import shortDeadline from './exercises/hold-the-line/wrong-short-deadline.patch'
-import swallowError from './exercises/hold-the-line/wrong-swallow-error.patch'
-import withPolling from './exercises/patience/alternative-polling.patch'
-import detectorSolution from './exercises/patience/solution.patch'
-import fastHeartbeats from './exercises/patience/wrong-fast-heartbeats.patch'
-import shorterTimeout from './exercises/patience/wrong-shorter-timeout.patch'
-import slowPolling from './exercises/patience/wrong-slow-polling.patch'
-import staggered from './exercises/patience/wrong-staggered-timeouts.patch'
-import ignoresInterval from './exercises/patience/wrong-timeout-ignores-interval.patch'
 
 const maxDetectionMs = 310
 const maxPauseMs = 240
@@ -381,25 +346,7 @@ export default [
       ],
       { id: 'fenced-writes', role: 'invariant' },
     ),
-    solution: fenceSolution,
     equivalentMutants: ignoredElectionError,
-    alternatives: [{ title: 'Lock the term in a transaction', edits: withTransaction }],
-    wrong: [
-      { title: 'Read the term, then insert', told: 'had begun', edits: checkThenWrite },
-      { title: 'Compare with the stored tickets', told: 'had begun', edits: highestWrittenTerm },
-      { title: 'Reject only seats that are taken', told: 'term', edits: rejectTakenSeats },
-      { title: 'Keep the term in memory', told: 'had begun', edits: termInMemory },
-      { title: 'Use a transaction without a lock', told: 'did not lock', edits: withoutLock },
-      { title: 'Accept a known buyer in any term', told: 'had begun', edits: acceptKnownBuyer },
-      { title: 'Lock the ticket instead of the term', told: 'did not lock', edits: lockTicket },
-      { title: 'Lock outside the transaction', told: 'did not lock', edits: releaseLockEarly },
-      {
-        title: 'Take a table lock that allows updates',
-        told: 'did not lock',
-        edits: weakTableLock,
-      },
-      { title: 'Lock after testing the term', told: 'did not lock', edits: lockAfterCheck },
-    ],
   }),
 
   exercise({
@@ -449,23 +396,10 @@ export default [
       id: 'tuned-detector',
       role: 'performance',
     }),
-    solution: detectorSolution,
     equivalentMutants: {
       'lib/failure-detector.ts remove-write deadlineMs = Infinity':
         'The election attempt resets the deadline, and a repeated attempt cannot win a term twice.',
     },
-    alternatives: [{ title: 'Poll the age of the last heartbeat', edits: withPolling }],
-    wrong: [
-      { title: 'Shorten only the timeout', told: 'had not crashed', edits: shorterTimeout },
-      {
-        title: 'Send a heartbeat every 20 ms',
-        told: 'heartbeats per second',
-        edits: fastHeartbeats,
-      },
-      { title: 'Poll every 100 ms', told: 'limit is 310 ms', edits: slowPolling },
-      { title: 'Leave too little time for one interval', told: '303 ms', edits: ignoresInterval },
-      { title: 'Give the first node too short a timeout', told: '293 ms', edits: staggered },
-    ],
   }),
 
   exercise({
@@ -496,7 +430,6 @@ export default [
       'the ticket with `for update` is not enough, because a missing row cannot be locked.',
     scenario: 'crash',
     editable: ['door.ts', 'ledger.ts'],
-    start: retryStart,
     suspends: [
       ...scenarioChecks,
       'no-failed-purchases',
@@ -541,33 +474,6 @@ export default [
       ],
       { id: 'completed-purchases', role: 'performance' },
     ),
-    solution: retrySolution,
     equivalentMutants: ignoredElectionError,
-    alternatives: [
-      { title: 'Look up the buyer under a lock', edits: withLookup },
-      { title: 'Lock the buyer and back off exponentially', edits: withAdvisoryLock },
-    ],
-    wrong: [
-      { title: 'Retry without changing the ledger', told: 'tickets, but', edits: retryOnly },
-      { title: 'Remember buyers in memory', told: 'tickets, but', edits: buyersInMemory },
-      { title: 'Return an empty seat after an error', told: 'seat null', edits: swallowError },
-      { title: 'Retry without a deadline', told: 'limit is 3000 ms', edits: noDeadline },
-      { title: 'Retry without a delay', told: 'attempts, but', edits: noDelay },
-      { title: 'Look up the buyer under a shared lock', told: 'both insert', edits: sharedLock },
-      { title: 'Lock a ticket that does not exist', told: 'both insert', edits: lockMissingTicket },
-      { title: 'Ignore conflicts without a constraint', told: 'both insert', edits: noConstraint },
-      { title: 'Remove the validation', told: 'validation error', edits: noValidation },
-      { title: 'Give up after 1.1 s', told: 'expected a seat', edits: shortDeadline },
-      {
-        title: 'Limit only the number of attempts',
-        told: 'limit is 3000 ms',
-        edits: fixedAttempts,
-      },
-      {
-        title: 'Overwrite the seat on a retry',
-        told: 'but the ledger stores',
-        edits: overwriteSeat,
-      },
-    ],
   }),
 ]

@@ -21,45 +21,6 @@ import {
   measurePercentile,
   toleranceMs,
 } from './checks.ts'
-import alternativeOldestRequest from './exercises/keep-the-line-short/alternative-oldest-request.patch'
-import sheddingSolution from './exercises/keep-the-line-short/solution.patch'
-import wrongBackoffOnAnyError from './exercises/keep-the-line-short/wrong-backoff-on-any-error.patch'
-import wrongCheaperPages from './exercises/keep-the-line-short/wrong-cheaper-pages.patch'
-import wrongConfiguredRate from './exercises/keep-the-line-short/wrong-configured-rate.patch'
-import wrongDroppedInvalidRequests from './exercises/keep-the-line-short/wrong-dropped-invalid-requests.patch'
-import wrongEnabledByRate from './exercises/keep-the-line-short/wrong-enabled-by-rate.patch'
-import wrongEstimatedProcessingTime from './exercises/keep-the-line-short/wrong-estimated-processing-time.patch'
-import wrongLeakOnInvalidRequest from './exercises/keep-the-line-short/wrong-leak-on-invalid-request.patch'
-import wrongLeakOnTimeout from './exercises/keep-the-line-short/wrong-leak-on-timeout.patch'
-import wrongLeakedSlots from './exercises/keep-the-line-short/wrong-leaked-slots.patch'
-import wrongNoTimeout from './exercises/keep-the-line-short/wrong-no-timeout.patch'
-import wrongNoWaiting from './exercises/keep-the-line-short/wrong-no-waiting.patch'
-import wrongRejectAtAnyLoad from './exercises/keep-the-line-short/wrong-reject-at-any-load.patch'
-import wrongShortTimeout from './exercises/keep-the-line-short/wrong-short-timeout.patch'
-import wrongUncountedRejections from './exercises/keep-the-line-short/wrong-uncounted-rejections.patch'
-import alternativeCountMisses from './exercises/objective/alternative-count-misses.patch'
-import objectiveSolution from './exercises/objective/solution.patch'
-import wrongExclusiveLimit from './exercises/objective/wrong-exclusive-limit.patch'
-import wrongFailuresAreGood from './exercises/objective/wrong-failures-are-good.patch'
-import wrongFixedObjective from './exercises/objective/wrong-fixed-objective.patch'
-import wrongIgnoresFailures from './exercises/objective/wrong-ignores-failures.patch'
-import wrongNeedsSuccess from './exercises/objective/wrong-needs-success.patch'
-import wrongRecentRequests from './exercises/objective/wrong-recent-requests.patch'
-import wrongSearchPercentiles from './exercises/objective/wrong-search-percentiles.patch'
-import wrongSwappedDurations from './exercises/objective/wrong-swapped-durations.patch'
-import wrongZeroBecomesOne from './exercises/objective/wrong-zero-becomes-one.patch'
-import alternativePromiseChain from './exercises/where-the-wait-is/alternative-promise-chain.patch'
-import splitSolution from './exercises/where-the-wait-is/solution.patch'
-import wrongConfiguredNetworkTime from './exercises/where-the-wait-is/wrong-configured-network-time.patch'
-import wrongMicrosecondTimestamps from './exercises/where-the-wait-is/wrong-microsecond-timestamps.patch'
-import wrongNewestFirst from './exercises/where-the-wait-is/wrong-newest-first.patch'
-import wrongNoQueue from './exercises/where-the-wait-is/wrong-no-queue.patch'
-import wrongOverlappingRenders from './exercises/where-the-wait-is/wrong-overlapping-renders.patch'
-import wrongQueueInGateway from './exercises/where-the-wait-is/wrong-queue-in-gateway.patch'
-import wrongStuckAfterError from './exercises/where-the-wait-is/wrong-stuck-after-error.patch'
-import wrongSwallowedError from './exercises/where-the-wait-is/wrong-swallowed-error.patch'
-import wrongTimerInHandler from './exercises/where-the-wait-is/wrong-timer-in-handler.patch'
-import wrongTimestamp from './exercises/where-the-wait-is/wrong-timestamp.patch'
 import { peakEndMs } from './lab.ts'
 
 /** The server crashes twice, so an answer must also recover from the second outage. */
@@ -328,60 +289,6 @@ A paused server cannot tell when a request arrived, so in runs with a pause, the
         role: 'demonstration',
       },
     ),
-    solution: splitSolution,
-    alternatives: [{ title: 'Chain the requests with promises', edits: alternativePromiseChain }],
-    wrong: [
-      {
-        title: 'Start the queue timer in the limited handler',
-        told: 'networkMs was',
-        edits: wrongTimerInHandler,
-      },
-      {
-        title: 'Use the configured round-trip time',
-        told: 'networkMs was',
-        edits: wrongConfiguredNetworkTime,
-      },
-      {
-        title: 'Remove the concurrency limit without adding a queue',
-        told: 'processingMs was',
-        edits: wrongNoQueue,
-      },
-      {
-        title: 'Subtract a timestamp of the gateway on the server',
-        told: 'networkMs was',
-        edits: wrongTimestamp,
-      },
-      {
-        title: 'Release the turn only after a success',
-        told: 'were valid but failed',
-        edits: wrongStuckAfterError,
-      },
-      {
-        title: 'Render the newest request first',
-        told: 'order of arrival',
-        edits: wrongNewestFirst,
-      },
-      {
-        title: 'Move the queue to the gateway',
-        told: 'The gateway held a request',
-        edits: wrongQueueInGateway,
-      },
-      {
-        title: 'Never respond to an invalid request',
-        told: 'invalid requests never finished',
-        edits: wrongSwallowedError,
-      },
-      {
-        title: 'Return timestamps in microseconds',
-        told: 'exchange timestamps',
-        edits: wrongMicrosecondTimestamps,
-      },
-      {
-        title: 'Start all pages immediately and infer the queue time',
-        told: 'before the previous page had finished',
-        edits: wrongOverlappingRenders,
-      },
-    ],
   }),
 
   exercise({
@@ -423,51 +330,6 @@ The value must be accurate to 0.0001, and the responses, the timeout, and the ot
         role: 'demonstration',
       },
     ),
-    solution: objectiveSolution,
-    alternatives: [{ title: 'Count the misses in the gateway', edits: alternativeCountMisses }],
-    wrong: [
-      {
-        title: 'Divide by the successful requests only',
-        told: 'goodShare was',
-        edits: wrongIgnoresFailures,
-      },
-      {
-        title: 'Count a response time that equals the objective as a miss',
-        told: 'within 20 ms',
-        edits: wrongExclusiveLimit,
-      },
-      { title: 'Hard-code the objective', told: 'within 35 ms', edits: wrongFixedObjective },
-      {
-        title: 'Count a quick failure as good',
-        told: 'goodShare was',
-        edits: wrongFailuresAreGood,
-      },
-      {
-        title: 'Derive the share from the percentiles',
-        told: 'goodShare was',
-        edits: wrongSearchPercentiles,
-      },
-      {
-        title: 'Keep only the last 1,000 requests',
-        told: 'goodShare was',
-        edits: wrongRecentRequests,
-      },
-      {
-        title: 'Swap the waiting time and the processing time',
-        told: 'which the server measured',
-        edits: wrongSwappedDurations,
-      },
-      {
-        title: 'Replace both NaN and zero with 1',
-        told: 'Expected 0.0000',
-        edits: wrongZeroBecomesOne,
-      },
-      {
-        title: 'Report no share until a request has succeeded',
-        told: 'not a number',
-        edits: wrongNeedsSuccess,
-      },
-    ],
   }),
 
   exercise({
@@ -520,84 +382,5 @@ Base the decision on the load that the gateway observes, and not on the \`rate\`
         role: 'performance',
       },
     ),
-    solution: sheddingSolution,
-    alternatives: [
-      {
-        title: 'Reject based on the number and age of pending requests',
-        edits: alternativeOldestRequest,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Admit only one request at a time',
-        told: 'of the valid requests failed',
-        edits: wrongNoWaiting,
-      },
-      {
-        title: 'Time out after 140 ms',
-        told: 'after it was sent to the server',
-        edits: wrongShortTimeout,
-      },
-      {
-        title: 'Release a slot only after a success',
-        told: 'of the valid requests failed',
-        edits: wrongLeakedSlots,
-      },
-      {
-        title: 'Keep the slot when the server rejects an invalid request',
-        told: 'of the valid requests failed',
-        edits: wrongLeakOnInvalidRequest,
-      },
-      {
-        title: 'Back off after any error, including an invalid request',
-        told: 'at most 2%',
-        edits: wrongBackoffOnAnyError,
-      },
-      {
-        title: 'Omit rejections from the report',
-        told: 'failed requests. Expected',
-        edits: wrongUncountedRejections,
-      },
-      {
-        title: 'Also reject a few requests regardless of the load',
-        told: 'at most 2%',
-        edits: wrongRejectAtAnyLoad,
-      },
-      {
-        title: 'Lower the complexity of each page',
-        told: 'The server spent',
-        edits: wrongCheaperPages,
-      },
-      {
-        title: 'Drop invalid requests without an error',
-        told: 'invalid requests never finished',
-        edits: wrongDroppedInvalidRequests,
-      },
-      {
-        title: 'Return the mean instead of the measured processing time',
-        told: 'which the server measured',
-        edits: wrongEstimatedProcessingTime,
-      },
-      {
-        title: 'Reject expensive pages whenever the rate parameter is high',
-        told: 'of the valid requests failed',
-        edits: wrongConfiguredRate,
-      },
-      {
-        title: 'Enable the limit only when the rate parameter is high',
-        told: 'The P95 response time was',
-        edits: wrongEnabledByRate,
-      },
-      {
-        title: 'Remove the timeout',
-        told: 'Expected a response or an error within',
-        edits: wrongNoTimeout,
-      },
-      {
-        title: 'Keep the slot of a call that timed out',
-        told: 'of the valid requests failed',
-        edits: wrongLeakOnTimeout,
-      },
-    ],
   }),
 ]

@@ -12,45 +12,6 @@ import {
   listRenames,
   replicas,
 } from './checks.ts'
-import expandAlternative from './exercises/both/alternative-trigger.patch'
-import expandSolution from './exercises/both/solution.patch'
-import wrongAlwaysUpdated from './exercises/both/wrong-always-updated.patch'
-import wrongCoalesce from './exercises/both/wrong-coalesce.patch'
-import wrongConfirmAndRetry from './exercises/both/wrong-confirm-and-retry.patch'
-import wrongCopyLater from './exercises/both/wrong-copy-later.patch'
-import wrongReadNewColumn from './exercises/both/wrong-read-new-column.patch'
-import wrongUnmonitoredReads from './exercises/both/wrong-unmonitored-reads.patch'
-import wrongWriteNewColumn from './exercises/both/wrong-write-new-column.patch'
-import wrongWriteOldColumn from './exercises/both/wrong-write-old-column.patch'
-import contractAlternative from './exercises/drop-column/alternative-trigger.patch'
-import contractSolution from './exercises/drop-column/solution.patch'
-import contractStart from './exercises/drop-column/start.patch'
-import wrongBackfillNulls from './exercises/drop-column/wrong-backfill-nulls.patch'
-import wrongDropInV4 from './exercises/drop-column/wrong-drop-in-v4.patch'
-import wrongKeepColumn from './exercises/drop-column/wrong-keep-column.patch'
-import wrongStopWritingInV3 from './exercises/drop-column/wrong-stop-writing-in-v3.patch'
-import wrongUnmonitoredReleases from './exercises/drop-column/wrong-unmonitored.patch'
-import fasterAlternative from './exercises/sooner/alternative-observe-first-and-last.patch'
-import fasterSolution from './exercises/sooner/solution.patch'
-import wrongAllRemaining from './exercises/sooner/wrong-all-remaining.patch'
-import wrongAlwaysTwo from './exercises/sooner/wrong-always-two.patch'
-import wrongCheckOnlyFirst from './exercises/sooner/wrong-check-only-first.patch'
-import wrongNoObservation from './exercises/sooner/wrong-no-observation.patch'
-import wrongObserveOnlyFirst from './exercises/sooner/wrong-observe-only-first.patch'
-import wrongPartialRollback from './exercises/sooner/wrong-partial-rollback.patch'
-import wrongResumeImmediately from './exercises/sooner/wrong-resume-immediately.patch'
-import wrongRetryFailedStart from './exercises/sooner/wrong-retry-failed-start.patch'
-import wrongRollbackFromMemory from './exercises/sooner/wrong-rollback-from-memory.patch'
-import surgeAlternative from './exercises/start-first/alternative-replace-in-pairs.patch'
-import surgeSolution from './exercises/start-first/solution.patch'
-import wrongSurgeCheckOnlyFirst from './exercises/start-first/wrong-check-only-first.patch'
-import wrongPartialStart from './exercises/start-first/wrong-drain-after-partial-start.patch'
-import wrongIgnoreFailedStart from './exercises/start-first/wrong-ignore-failed-start.patch'
-import wrongIgnoreSurplus from './exercises/start-first/wrong-ignore-surplus.patch'
-import wrongNoDraining from './exercises/start-first/wrong-no-draining.patch'
-import wrongRetrySurgeStart from './exercises/start-first/wrong-retry-failed-start.patch'
-import wrongStartAll from './exercises/start-first/wrong-start-all.patch'
-import wrongStopFirstInRollback from './exercises/start-first/wrong-stop-first-in-rollback.patch'
 
 const maxRolloutMs = 3_600
 
@@ -248,38 +209,6 @@ Why is it not enough to copy all names to the new column when v2 starts?`,
         findMissingDualWrite(run),
       { id: 'new-column-is-written', role: 'invariant' },
     ),
-    solution: expandSolution,
-    alternatives: [{ title: 'Synchronize the columns with a trigger', edits: expandAlternative }],
-    wrong: [
-      {
-        title: 'Write both columns and read the new one',
-        told: 'stale name',
-        edits: wrongReadNewColumn,
-      },
-      { title: 'Read the new column unless it is null', told: 'stale name', edits: wrongCoalesce },
-      {
-        title: 'Add the column without writing it',
-        told: '`full_name` of user',
-        edits: wrongWriteOldColumn,
-      },
-      { title: 'Write only the new column', told: 'Expected', edits: wrongWriteNewColumn },
-      {
-        title: 'Confirm a failed write and retry it in the background',
-        told: 'Expected',
-        edits: wrongConfirmAndRetry,
-      },
-      { title: 'Do not monitor the reads', told: 'wrap the handler', edits: wrongUnmonitoredReads },
-      {
-        title: 'Report an update for an unknown user',
-        told: '"updated":false',
-        edits: wrongAlwaysUpdated,
-      },
-      {
-        title: 'Copy the name after the confirmation',
-        told: '`full_name` of user',
-        edits: wrongCopyLater,
-      },
-    ],
   }),
 
   exercise({
@@ -300,7 +229,6 @@ Why can the release that stops writing the old column not also drop it, even in 
     scenario: 'early',
     variant: 'pattern',
     editable: ['shop@v3.ts', 'shop@v4.ts', 'shop@v5.ts'],
-    start: contractStart,
     trials: [
       { knobs: { releases: 2, batch: 1 }, seeds: 3 },
       ...[6_500, 10_200, 14_200].map(databaseOutage),
@@ -326,27 +254,6 @@ Why can the release that stops writing the old column not also drop it, even in 
         findUnfinishedMigration(run),
       { id: 'old-column-is-dropped', role: 'demonstration' },
     ),
-    solution: contractSolution,
-    alternatives: [{ title: 'Let a trigger maintain the old column', edits: contractAlternative }],
-    wrong: [
-      {
-        title: 'Backfill only the null values',
-        told: 'Expected `name-',
-        edits: wrongBackfillNulls,
-      },
-      {
-        title: 'Drop the column while v3 still writes it',
-        told: 'does not exist',
-        edits: wrongDropInV4,
-      },
-      {
-        title: 'Stop writing the column while v2 still reads it',
-        told: 'stale name',
-        edits: wrongStopWritingInV3,
-      },
-      { title: 'Keep the old column', told: 'still has the column', edits: wrongKeepColumn },
-      { title: 'Remove the monitoring', told: 'wrap the handler', edits: wrongUnmonitoredReleases },
-    ],
   }),
 
   exercise({
@@ -383,57 +290,6 @@ Running instances of the shop do not crash, and grading does not combine a resta
         findSlowRollout(run),
       { id: 'fast-rollout', role: 'performance' },
     ),
-    solution: fasterSolution,
-    alternatives: [
-      { title: 'Observe only the first instance and the complete fleet', edits: fasterAlternative },
-    ],
-    wrong: [
-      {
-        title: 'Replace two instances in every batch',
-        told: 'defective release reached',
-        edits: wrongAlwaysTwo,
-      },
-      {
-        title: 'Replace all remaining instances after the first',
-        told: 'in service',
-        edits: wrongAllRemaining,
-      },
-      {
-        title: 'Skip the observation period',
-        told: 'defective release reached',
-        edits: wrongNoObservation,
-      },
-      {
-        title: 'Observe only the first instance',
-        told: 'failed a request',
-        edits: wrongObserveOnlyFirst,
-      },
-      {
-        title: 'Roll back only one batch',
-        told: 'Expected five instances',
-        edits: wrongPartialRollback,
-      },
-      {
-        title: 'Roll back only the instances that the deployer remembers',
-        told: 'Expected five instances',
-        edits: wrongRollbackFromMemory,
-      },
-      {
-        title: 'Retry a failed start after the first batch',
-        told: 'after a failed start',
-        edits: wrongRetryFailedStart,
-      },
-      {
-        title: 'Check only the first new instance',
-        told: 'failed a request',
-        edits: wrongCheckOnlyFirst,
-      },
-      {
-        title: 'Continue immediately after a restart',
-        told: 'defective release reached',
-        edits: wrongResumeImmediately,
-      },
-    ],
   }),
 
   exercise({
@@ -470,43 +326,5 @@ Running instances of the shop do not crash, and grading does not combine a resta
         findIgnoredFailedStart(run),
       { id: 'surge-capacity', role: 'performance' },
     ),
-    solution: surgeSolution,
-    alternatives: [
-      { title: 'Drain each instance when its own replacement is healthy', edits: surgeAlternative },
-    ],
-    wrong: [
-      {
-        title: 'Drain even if the replacement failed to start',
-        told: 'in service',
-        edits: wrongIgnoreFailedStart,
-      },
-      {
-        title: 'Drain the batch if only some replacements started',
-        told: 'in service',
-        edits: wrongPartialStart,
-      },
-      {
-        title: 'Retry a failed start after the first batch',
-        told: 'after a failed start',
-        edits: wrongRetrySurgeStart,
-      },
-      { title: 'Start all new instances first', told: 'instances exist', edits: wrongStartAll },
-      { title: 'Ignore surplus instances', told: 'instances exist', edits: wrongIgnoreSurplus },
-      {
-        title: 'Stop instances without draining them',
-        told: 'requests failed',
-        edits: wrongNoDraining,
-      },
-      {
-        title: 'Stop first during a rollback',
-        told: 'in service',
-        edits: wrongStopFirstInRollback,
-      },
-      {
-        title: 'Check only the first new instance',
-        told: 'failed a request',
-        edits: wrongSurgeCheckOnlyFirst,
-      },
-    ],
   }),
 ]

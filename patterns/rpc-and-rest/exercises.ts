@@ -10,57 +10,6 @@ import {
   listPayments,
   readTransfers,
 } from './checks.ts'
-import noteOptionalField from './exercises/a-new-field/alternative-optional-field.patch'
-import noteSolution from './exercises/a-new-field/solution.patch'
-import noteStart from './exercises/a-new-field/start.patch'
-import noteBlankAsNull from './exercises/a-new-field/wrong-blank-as-null.patch'
-import noteDifferentNumbers from './exercises/a-new-field/wrong-different-numbers.patch'
-import noteFilterById from './exercises/a-new-field/wrong-filter-by-id.patch'
-import noteFilterCoupons from './exercises/a-new-field/wrong-filter-coupons.patch'
-import noteIgnoreFailures from './exercises/a-new-field/wrong-ignore-failures.patch'
-import noteRenumberId from './exercises/a-new-field/wrong-renumber-id.patch'
-import noteRequireNote from './exercises/a-new-field/wrong-require-note.patch'
-import noteReuseNumber from './exercises/a-new-field/wrong-reuse-number.patch'
-import noteSecondStatement from './exercises/a-new-field/wrong-second-statement.patch'
-import noteStoreDefault from './exercises/a-new-field/wrong-store-default.patch'
-import noteTrim from './exercises/a-new-field/wrong-trim-note.patch'
-import retryLibrary from './exercises/repeat-what-may-be/alternative-retry-library.patch'
-import retrySolution from './exercises/repeat-what-may-be/solution.patch'
-import retryStart from './exercises/repeat-what-may-be/start.patch'
-import retryConflictAsSuccess from './exercises/repeat-what-may-be/wrong-conflict-as-success.patch'
-import retryExcludeOnlyPost from './exercises/repeat-what-may-be/wrong-exclude-only-post.patch'
-import retryOmitAge from './exercises/repeat-what-may-be/wrong-omit-age.patch'
-import retryOmitHeadAndOptions from './exercises/repeat-what-may-be/wrong-omit-head-and-options.patch'
-import retryReportAnyReset from './exercises/repeat-what-may-be/wrong-report-any-reset.patch'
-import retryReportAnyTimeout from './exercises/repeat-what-may-be/wrong-report-any-timeout.patch'
-import retryEveryMethod from './exercises/repeat-what-may-be/wrong-retry-every-method.patch'
-import retryOnlyGet from './exercises/repeat-what-may-be/wrong-retry-only-get.patch'
-import retryOnlyTimeouts from './exercises/repeat-what-may-be/wrong-retry-only-timeouts.patch'
-import retryPostAfterReset from './exercises/repeat-what-may-be/wrong-retry-post-after-reset.patch'
-import retryServerErrors from './exercises/repeat-what-may-be/wrong-retry-server-errors.patch'
-import retryWithoutLimit from './exercises/repeat-what-may-be/wrong-retry-without-limit.patch'
-import retryServeStale from './exercises/repeat-what-may-be/wrong-serve-stale.patch'
-import retrySharedTimeout from './exercises/repeat-what-may-be/wrong-shared-timeout.patch'
-import retrySwallowTimeout from './exercises/repeat-what-may-be/wrong-swallow-timeout.patch'
-import versionsSeparateEntries from './exercises/two-versions/alternative-separate-entries.patch'
-import versionsSolution from './exercises/two-versions/solution.patch'
-import versionsStart from './exercises/two-versions/start.patch'
-import versionsCacheNotFound from './exercises/two-versions/wrong-cache-not-found.patch'
-import versionsCacheOnCache from './exercises/two-versions/wrong-cache-on-cache.patch'
-import versionsErrorsAs404 from './exercises/two-versions/wrong-errors-as-404.patch'
-import versionsFixedLifetime from './exercises/two-versions/wrong-fixed-lifetime.patch'
-import versionsInvalidateFirst from './exercises/two-versions/wrong-invalidate-first.patch'
-import versionsJoinOldRead from './exercises/two-versions/wrong-join-old-read.patch'
-import versionsLateFill from './exercises/two-versions/wrong-late-fill.patch'
-import versionsModifyCachedHeaders from './exercises/two-versions/wrong-modify-cached-headers.patch'
-import versionsNoCache from './exercises/two-versions/wrong-no-cache.patch'
-import versionsNoInvalidation from './exercises/two-versions/wrong-no-invalidation.patch'
-import versionsNoRetries from './exercises/two-versions/wrong-no-retries.patch'
-import versionsNoTranslation from './exercises/two-versions/wrong-no-translation.patch'
-import versionsParseErrorResponses from './exercises/two-versions/wrong-parse-error-responses.patch'
-import versionsRewritePost from './exercises/two-versions/wrong-rewrite-post.patch'
-import versionsRewriteWrites from './exercises/two-versions/wrong-rewrite-writes.patch'
-import versionsValidateId from './exercises/two-versions/wrong-validate-id.patch'
 
 /** Version 1 of the bank cannot store a note, so one is required only after it has been drained. */
 function findWrongNotes(run: Run): Witness[] {
@@ -136,7 +85,6 @@ Why can the shop be deployed before the bank?`,
       'Version 1 of the bank skips a field whose number it does not know, and all other fields keep their numbers. The payments are therefore correct in either deployment order, although notes are lost until both programs are updated. The note needs a number that has never been used, because the bank would read the coupons of the terminals as notes if it had the number 5. `reserved 5` prevents that mistake in later changes.',
     scenario: 'new-field',
     editable: ['shop.ts', 'bank@v2.ts'],
-    start: noteStart,
     trials: [
       { faults: [crash('database/bank').at(700, { restartAfterMs: 250 })], seeds: 2 },
       {
@@ -163,39 +111,6 @@ Why can the shop be deployed before the bank?`,
       (run) => [...findWrongTransfers(run), ...findWrongNotes(run)],
       { id: 'notes-stored', role: 'invariant', scenarios: ['new-field', 'release'] },
     ),
-    solution: noteSolution,
-    alternatives: [
-      { title: 'Share a definition with an optional field', edits: noteOptionalField },
-    ],
-    wrong: [
-      {
-        title: 'Use the next number',
-        told: 'terminals has the note "SAVE',
-        edits: noteReuseNumber,
-      },
-      { title: 'Give the ID another number', told: 'has no transfer', edits: noteRenumberId },
-      { title: 'Require a note', told: 'The note is required', edits: noteRequireNote },
-      { title: 'Store the default value', told: 'has the note ""', edits: noteStoreDefault },
-      { title: 'Trim the note', told: 'expected " Rent', edits: noteTrim },
-      { title: 'Match the fields by name', told: 'has the note null', edits: noteDifferentNumbers },
-      { title: 'Ignore failed calls', told: 'has no transfer', edits: noteIgnoreFailures },
-      {
-        title: 'Reuse the number and discard coupons',
-        told: 'expected "SAVE',
-        edits: noteFilterCoupons,
-      },
-      {
-        title: 'Reuse the number and recognize terminals by their IDs',
-        told: 'terminals has the note "SAVE',
-        edits: noteFilterById,
-      },
-      { title: 'Treat a blank note as empty', told: 'expected " "', edits: noteBlankAsNull },
-      {
-        title: 'Store the note in a second statement',
-        told: 'has the note null',
-        edits: noteSecondStatement,
-      },
-    ],
   }),
 
   exercise({
@@ -215,7 +130,6 @@ Why can the edge decide this without knowing anything about customers?`,
       'HTTP defines `GET`, `HEAD`, `OPTIONS`, `PUT`, and `DELETE` as idempotent for every resource, and the server is responsible for implementing them that way. (`TRACE` is also idempotent, but `fetch` does not support it.) `POST` and `PATCH` have no such guarantee. After a timeout or a reset, the bank may already have processed the request, so repeating a `POST` can create a second customer. Retrying it safely requires an idempotency key that the bank stores with the result.',
     scenario: 'lost-responses',
     editable: ['edge.ts', 'lib/upstream.ts'],
-    start: retryStart,
     trials: [
       { faults: [crash('database/bank').at(1_690, { restartAfterMs: 300 })], seeds: 1 },
       { faults: [crash('bank').at(1_690, { restartAfterMs: 30 })], seeds: 1 },
@@ -252,47 +166,6 @@ Why can the edge decide this without knowing anything about customers?`,
       'lib/upstream.ts remove-sleep sleep(random.integer(10, 20) * attempt)':
         'The task allows a backoff between attempts but does not require one.',
     },
-    solution: retrySolution,
-    alternatives: [
-      { title: 'Use p-retry, and also retry refused connections', edits: retryLibrary },
-    ],
-    wrong: [
-      { title: 'Report success after a timeout', told: 'attempts', edits: retrySwallowTimeout },
-      { title: 'Retry every method', told: 'non-idempotent', edits: retryEveryMethod },
-      { title: 'Retry only GET', told: 'expected 3 attempts', edits: retryOnlyGet },
-      { title: 'Exclude only POST', told: 'PATCH', edits: retryExcludeOnlyPost },
-      {
-        title: 'Retry every method after a connection error',
-        told: 'non-idempotent',
-        edits: retryPostAfterReset,
-      },
-      { title: 'Retry only timeouts', told: 'returned 502', edits: retryOnlyTimeouts },
-      { title: 'Retry without a limit', told: 'at most 3 attempts', edits: retryWithoutLimit },
-      { title: 'Retry 5xx responses', told: 'had responded', edits: retryServerErrors },
-      { title: 'Share one timeout', told: 'expected 3 attempts', edits: retrySharedTimeout },
-      { title: 'Omit HEAD and OPTIONS', told: 'HEAD', edits: retryOmitHeadAndOptions },
-      {
-        title: 'Return 504 if any attempt timed out',
-        told: 'expected 502',
-        edits: retryReportAnyTimeout,
-      },
-      {
-        title: 'Return 502 if any connection failed',
-        told: 'expected 504',
-        edits: retryReportAnyReset,
-      },
-      { title: 'Omit the age of cached responses', told: 'no age', edits: retryOmitAge },
-      {
-        title: 'Serve an expired response after a failure',
-        told: '; expected {"city"',
-        edits: retryServeStale,
-      },
-      {
-        title: 'Treat 412 after a retry as success',
-        told: "the bank's 412",
-        edits: retryConflictAsSuccess,
-      },
-    ],
   }),
 
   exercise({
@@ -311,7 +184,6 @@ Why is it risky to cache the two versions under separate keys?`,
       'A write to a version 2 URL invalidates only that URL, so a separate version 1 entry stays stale unless you also remove it when the write ends. A second cache must also handle reads that overlap with a write, and it must account for the age of the data that it stores. If you derive version 1 from the cached version 2 response, there is only one entry to expire and invalidate.',
     scenario: 'old-client',
     editable: ['edge.ts'],
-    start: versionsStart,
     trials: [
       // A read that started before the first PUT ends after it.
       { faults: [delay('bank', 'edge', 1, 60)], seeds: 2 },
@@ -344,39 +216,5 @@ Why is it risky to cache the two versions under separate keys?`,
       ],
       { id: 'version-1-served', role: 'performance', scenarios: ['old-client'] },
     ),
-    solution: versionsSolution,
-    alternatives: [
-      { title: 'Cache each version and invalidate both', edits: versionsSeparateEntries },
-    ],
-    wrong: [
-      { title: 'Rewrite only the URL', told: '"firstName"', edits: versionsNoTranslation },
-      { title: 'Bypass the cache', told: 'reached the bank', edits: versionsNoCache },
-      { title: 'Invalidate only version 2', told: 'Vienna', edits: versionsNoInvalidation },
-      { title: 'Invalidate before the write', told: 'Vienna', edits: versionsInvalidateFirst },
-      { title: 'Cache 404 responses', told: '41 returned 404', edits: versionsCacheNotFound },
-      { title: 'Cache the cached response', told: 'ms old', edits: versionsCacheOnCache },
-      { title: 'Store a read that overlaps with a write', told: 'Vienna', edits: versionsLateFill },
-      {
-        title: 'Join a read that started before a write',
-        told: 'Vienna',
-        edits: versionsJoinOldRead,
-      },
-      { title: 'Cache for a fixed time', told: 'expected', edits: versionsFixedLifetime },
-      { title: 'Report every error as 404', told: 'returned 404', edits: versionsErrorsAs404 },
-      {
-        title: 'Parse an error response',
-        told: 'returned 500',
-        edits: versionsParseErrorResponses,
-      },
-      { title: 'Reject a malformed ID with 400', told: 'returned 400', edits: versionsValidateId },
-      { title: 'Call the bank without retries', told: '504', edits: versionsNoRetries },
-      { title: 'Forward version 1 writes', told: 'expected', edits: versionsRewriteWrites },
-      { title: 'Forward a version 1 POST', told: 'returned 201', edits: versionsRewritePost },
-      {
-        title: 'Remove the ETag from the cached response',
-        told: 'no etag',
-        edits: versionsModifyCachedHeaders,
-      },
-    ],
   }),
 ]

@@ -20,41 +20,6 @@ import {
   maxAttempts,
   type Purchase,
 } from './checks.ts'
-import stepDeclineInBilling from './exercises/add-a-step/alternative-decline-in-billing.patch'
-import stepSolution from './exercises/add-a-step/solution.patch'
-import stepStart from './exercises/add-a-step/start.patch'
-import stepAuthorizeInParallel from './exercises/add-a-step/wrong-authorize-in-parallel.patch'
-import stepCopyTheRule from './exercises/add-a-step/wrong-copy-the-rule.patch'
-import stepFixedDelay from './exercises/add-a-step/wrong-fixed-delay.patch'
-import stepHoldEarly from './exercises/add-a-step/wrong-hold-early.patch'
-import stepNoCancellation from './exercises/add-a-step/wrong-no-cancellation.patch'
-import releaseOneStatement from './exercises/release-the-hold/alternative-one-statement.patch'
-import releaseSolution from './exercises/release-the-hold/solution.patch'
-import releaseAcknowledgeFirst from './exercises/release-the-hold/wrong-acknowledge-first.patch'
-import releaseCheckFirst from './exercises/release-the-hold/wrong-check-first.patch'
-import releaseDeclineOnError from './exercises/release-the-hold/wrong-decline-on-error.patch'
-import releaseNoEvent from './exercises/release-the-hold/wrong-no-event.patch'
-import releaseNoTransaction from './exercises/release-the-hold/wrong-no-transaction.patch'
-import releasePublishFirst from './exercises/release-the-hold/wrong-publish-first.patch'
-import releaseAllHolds from './exercises/release-the-hold/wrong-release-all-holds.patch'
-import releaseResetBalance from './exercises/release-the-hold/wrong-reset-balance.patch'
-import releaseRestoreEveryTime from './exercises/release-the-hold/wrong-restore-every-time.patch'
-import releaseSkipDuplicates from './exercises/release-the-hold/wrong-skip-duplicates.patch'
-import releaseSwallowErrors from './exercises/release-the-hold/wrong-swallow-errors.patch'
-import releaseUnlimited from './exercises/release-the-hold/wrong-unlimited-deliveries.patch'
-import emailStoreTheKey from './exercises/send-one-confirmation/alternative-store-the-key.patch'
-import emailSolution from './exercises/send-one-confirmation/solution.patch'
-import emailStart from './exercises/send-one-confirmation/start.patch'
-import emailDeadLetterImmediately from './exercises/send-one-confirmation/wrong-dead-letter-immediately.patch'
-import emailDiscardAfterRetries from './exercises/send-one-confirmation/wrong-discard-after-retries.patch'
-import emailFailOpen from './exercises/send-one-confirmation/wrong-fail-open.patch'
-import emailKeyOnly from './exercises/send-one-confirmation/wrong-key-only.patch'
-import emailKeyPerCustomer from './exercises/send-one-confirmation/wrong-key-per-customer.patch'
-import emailRecordFirst from './exercises/send-one-confirmation/wrong-record-first.patch'
-import emailRememberInMemory from './exercises/send-one-confirmation/wrong-remember-in-memory.patch'
-import emailLatestOnly from './exercises/send-one-confirmation/wrong-remember-the-latest.patch'
-import emailRetryForever from './exercises/send-one-confirmation/wrong-retry-forever.patch'
-import emailTableOnly from './exercises/send-one-confirmation/wrong-table-only.patch'
 
 /** The seats are assigned while billing's database is down. */
 const billingOutage: Trial = {
@@ -212,70 +177,6 @@ export default [
       id: 'rejection-is-compensated',
       role: 'invariant',
     }),
-    solution: releaseSolution,
-    alternatives: [{ title: 'Release the hold in one statement', edits: releaseOneStatement }],
-    wrong: [
-      {
-        title: 'Release the hold without publishing an event',
-        told: 'its order is pending',
-        edits: releaseNoEvent,
-      },
-      {
-        title: 'Restore the funds on every delivery',
-        told: 'USD available',
-        edits: releaseRestoreEveryTime,
-      },
-      {
-        title: 'Publish only on the first delivery',
-        told: 'its order is pending',
-        edits: releaseSkipDuplicates,
-      },
-      {
-        title: 'Ignore database errors',
-        told: 'its payment is authorized',
-        edits: releaseSwallowErrors,
-      },
-      {
-        title: 'Acknowledge before releasing',
-        told: 'its order is pending',
-        edits: releaseAcknowledgeFirst,
-      },
-      {
-        title: 'Update the payment and the card separately',
-        told: 'USD available',
-        edits: releaseNoTransaction,
-      },
-      {
-        title: 'Check the status before the transaction',
-        told: 'USD available',
-        edits: releaseCheckFirst,
-      },
-      {
-        title: 'Reset the card to its initial balance',
-        told: 'USD available',
-        edits: releaseResetBalance,
-      },
-      {
-        title: 'Release every hold of the customer',
-        told: 'USD available',
-        edits: releaseAllHolds,
-      },
-      {
-        title: 'Publish the event before releasing',
-        told: 'remain on hold',
-        edits: releasePublishFirst,
-      },
-      {
-        title: 'Subscribe without a delivery limit',
-        told: 'expected at most 10 attempts',
-        edits: releaseUnlimited,
-      },
-      {
-        title: 'Decline a purchase if the database is down',
-        told: 'expected it to be released',
-        edits: releaseDeclineOnError,
-      },
-    ],
   }),
 
   exercise({
@@ -288,7 +189,6 @@ export default [
     scenario: 'seat-gone',
     variant: 'pattern',
     editable: ['email.ts'],
-    start: emailStart,
     trials: [
       { faults: [drop('provider', 'email', 1), drop('email', 'provider', 3)], seeds: 1 },
       {
@@ -331,56 +231,6 @@ export default [
       (run) => [...findIncorrectEmails(run), ...findRedundantProviderCalls(run)],
       { id: 'confirmation-is-sent-once', role: 'invariant' },
     ),
-    solution: emailSolution,
-    alternatives: [{ title: 'Store a random key before the call', edits: emailStoreTheKey }],
-    wrong: [
-      {
-        title: 'Rely only on the idempotency key',
-        told: 'the provider was called again',
-        edits: emailKeyOnly,
-      },
-      { title: 'Rely only on a local table', told: 'received 2 emails', edits: emailTableOnly },
-      {
-        title: 'Record the email before sending it',
-        told: 'received 0 emails',
-        edits: emailRecordFirst,
-      },
-      {
-        title: 'Use the customer as the idempotency key',
-        told: 'received 0 emails',
-        edits: emailKeyPerCustomer,
-      },
-      {
-        title: 'Remember sent emails in memory',
-        told: 'the provider was called again',
-        edits: emailRememberInMemory,
-      },
-      {
-        title: 'Call the provider if the lookup fails',
-        told: 'the provider was called again',
-        edits: emailFailOpen,
-      },
-      {
-        title: 'Dead-letter the event after one failure',
-        told: 'received 0 emails',
-        edits: emailDeadLetterImmediately,
-      },
-      {
-        title: 'Discard the event after the last attempt',
-        told: 'received 0 emails',
-        edits: emailDiscardAfterRetries,
-      },
-      {
-        title: 'Retry without a limit',
-        told: 'expected at most 10 attempts',
-        edits: emailRetryForever,
-      },
-      {
-        title: 'Remember only the latest email',
-        told: 'the provider was called again',
-        edits: emailLatestOnly,
-      },
-    ],
   }),
 
   exercise({
@@ -393,7 +243,6 @@ export default [
     scenario: 'seat-gone',
     variant: 'pattern',
     editable: ['billing.ts', 'order.ts'],
-    start: stepStart,
     suspends: [
       'every-sale-ends-completed',
       'valid-purchases-complete',
@@ -438,34 +287,5 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: stepSolution,
-    alternatives: [{ title: 'Let billing decline the purchase', edits: stepDeclineInBilling }],
-    wrong: [
-      {
-        title: 'Ignore the refusal',
-        told: 'expected it to be canceled',
-        edits: stepNoCancellation,
-      },
-      {
-        title: 'Authorize in parallel with the new step',
-        told: 'expected it to wait for terms.accepted',
-        edits: stepAuthorizeInParallel,
-      },
-      {
-        title: 'Authorize unless a refusal arrives within 300 ms',
-        told: 'expected it to wait for terms.accepted',
-        edits: stepFixedDelay,
-      },
-      {
-        title: 'Hold the funds early and restore them after a refusal',
-        told: 'expected it to wait for terms.accepted',
-        edits: stepHoldEarly,
-      },
-      {
-        title: 'Copy the rule into the order service',
-        told: 'before security has decided',
-        edits: stepCopyTheRule,
-      },
-    ],
   }),
 ]

@@ -23,55 +23,6 @@ import {
   maxAttempts,
   type Purchase,
 } from './checks.ts'
-import respondDetachAfterPivot from './exercises/answer-before-the-mail/alternative-detach-after-pivot.patch'
-import respondSolution from './exercises/answer-before-the-mail/solution.patch'
-import respondAlwaysPending from './exercises/answer-before-the-mail/wrong-always-pending.patch'
-import respondCommitInMemory from './exercises/answer-before-the-mail/wrong-commit-in-memory.patch'
-import respondConfirmBeforeEmail from './exercises/answer-before-the-mail/wrong-confirm-before-email.patch'
-import respondConfirmBeforePivot from './exercises/answer-before-the-mail/wrong-confirm-before-pivot.patch'
-import respondConfirmRepeatAtPivot from './exercises/answer-before-the-mail/wrong-confirm-repeat-at-pivot.patch'
-import respondConstantCount from './exercises/answer-before-the-mail/wrong-constant-count.patch'
-import respondDelayRepeats from './exercises/answer-before-the-mail/wrong-delay-repeats.patch'
-import respondFirstRequestOnly from './exercises/answer-before-the-mail/wrong-first-request-only.patch'
-import respondForgetCompleted from './exercises/answer-before-the-mail/wrong-forget-completed.patch'
-import respondNeverReject from './exercises/answer-before-the-mail/wrong-never-reject.patch'
-import respondNoDeadline from './exercises/answer-before-the-mail/wrong-no-deadline.patch'
-import respondOmitReason from './exercises/answer-before-the-mail/wrong-omit-reason.patch'
-import respondPendingIfSuspended from './exercises/answer-before-the-mail/wrong-pending-if-suspended.patch'
-import respondRejectAtDeadline from './exercises/answer-before-the-mail/wrong-reject-at-deadline.patch'
-import stepsScreenFirst from './exercises/order-the-steps/alternative-screen-first.patch'
-import stepsSolution from './exercises/order-the-steps/solution.patch'
-import stepsStart from './exercises/order-the-steps/start.patch'
-import stepsAbandonCapture from './exercises/order-the-steps/wrong-abandon-capture.patch'
-import stepsAbandonConfirmation from './exercises/order-the-steps/wrong-abandon-confirmation.patch'
-import stepsAbandonLateOrder from './exercises/order-the-steps/wrong-abandon-late-order.patch'
-import stepsCaptureFirst from './exercises/order-the-steps/wrong-capture-first.patch'
-import stepsNoPivot from './exercises/order-the-steps/wrong-no-pivot.patch'
-import stepsOnlyPivots from './exercises/order-the-steps/wrong-only-pivots.patch'
-import stepsRetryScreening from './exercises/order-the-steps/wrong-retry-screening.patch'
-import lateLockThePayment from './exercises/reject-late-authorization/alternative-lock-the-payment.patch'
-import lateSolution from './exercises/reject-late-authorization/solution.patch'
-import lateStart from './exercises/reject-late-authorization/start.patch'
-import lateAcceptDeclinedRetry from './exercises/reject-late-authorization/wrong-accept-declined-retry.patch'
-import lateBlockCustomer from './exercises/reject-late-authorization/wrong-block-customer.patch'
-import lateCheckBeforeTransaction from './exercises/reject-late-authorization/wrong-check-before-transaction.patch'
-import lateExpireTombstones from './exercises/reject-late-authorization/wrong-expire-tombstones.patch'
-import lateFailOnConflict from './exercises/reject-late-authorization/wrong-fail-on-conflict.patch'
-import lateRefundTombstone from './exercises/reject-late-authorization/wrong-refund-tombstone.patch'
-import lateRememberInMemory from './exercises/reject-late-authorization/wrong-remember-in-memory.patch'
-import lateWaitForAuthorization from './exercises/reject-late-authorization/wrong-wait-for-authorization.patch'
-import emailDrainOnCommand from './exercises/send-one-confirmation/alternative-drain-on-command.patch'
-import emailOutbox from './exercises/send-one-confirmation/alternative-outbox.patch'
-import emailStoreTheKey from './exercises/send-one-confirmation/alternative-store-the-key.patch'
-import emailSolution from './exercises/send-one-confirmation/solution.patch'
-import emailStart from './exercises/send-one-confirmation/start.patch'
-import emailExpireRecords from './exercises/send-one-confirmation/wrong-expire-records.patch'
-import emailIgnoreFailedLookup from './exercises/send-one-confirmation/wrong-ignore-failed-lookup.patch'
-import emailKeyOnly from './exercises/send-one-confirmation/wrong-key-only.patch'
-import emailKeyPerCustomer from './exercises/send-one-confirmation/wrong-key-per-customer.patch'
-import emailRecordFirst from './exercises/send-one-confirmation/wrong-record-first.patch'
-import emailRememberInMemory from './exercises/send-one-confirmation/wrong-remember-in-memory.patch'
-import emailTableOnly from './exercises/send-one-confirmation/wrong-table-only.patch'
 
 const maxConfirmationDelayMs = 10
 const maxRejectionDelayMs = 50
@@ -291,7 +242,6 @@ export default [
     scenario: 'seat-gone',
     variant: 'pattern',
     editable: ['lib/steps.ts'],
-    start: stepsStart,
     // This scenario has only one purchase, so the lost replies belong to the same step.
     trials: [
       dropMessages('reservation', 'orchestrator', 1, 6),
@@ -311,43 +261,6 @@ export default [
         role: 'invariant',
       },
     ),
-    solution: stepsSolution,
-    alternatives: [
-      { title: 'Screen the customer before creating the order', edits: stepsScreenFirst },
-    ],
-    wrong: [
-      {
-        title: 'Capture the payment before reserving the seat',
-        told: 'its payment is captured',
-        edits: stepsCaptureFirst,
-      },
-      { title: 'Treat the reservation as compensatable', told: 'has a seat', edits: stepsNoPivot },
-      {
-        title: 'Treat the capture as compensatable',
-        told: 'has a seat',
-        edits: stepsAbandonCapture,
-      },
-      {
-        title: 'Treat the order confirmation as compensatable',
-        told: 'expected',
-        edits: stepsAbandonConfirmation,
-      },
-      {
-        title: 'Treat every step as a pivot',
-        told: 'expected a compensation after 5 attempts',
-        edits: stepsOnlyPivots,
-      },
-      {
-        title: 'Create the order in a compensatable step after the pivot',
-        told: 'has a seat',
-        edits: stepsAbandonLateOrder,
-      },
-      {
-        title: 'Treat the screening as retriable',
-        told: 'expected rejected',
-        edits: stepsRetryScreening,
-      },
-    ],
   }),
 
   exercise({
@@ -360,7 +273,6 @@ export default [
     scenario: 'late-command',
     variant: 'pattern',
     editable: ['billing.ts'],
-    start: lateStart,
     trials: [
       // Billing restarts between the compensation and the late command.
       { faults: [crash('billing').after('commit', 1, { restartAfterMs: 10 })], seeds: 1 },
@@ -419,52 +331,6 @@ export default [
       (run) => [...findIncompletePurchases(run), ...findUndecidedAuthorizations(run)],
       { id: 'late-authorization-is-rejected', role: 'invariant' },
     ),
-    solution: lateSolution,
-    alternatives: [
-      { title: 'Lock or create the payment with one upsert', edits: lateLockThePayment },
-    ],
-    wrong: [
-      {
-        title: 'Remember released purchases in memory',
-        told: 'its payment is authorized',
-        edits: lateRememberInMemory,
-      },
-      {
-        title: 'Restore funds that were never held',
-        told: 'USD available',
-        edits: lateRefundTombstone,
-      },
-      {
-        title: 'Fail until the authorization arrives',
-        told: 'its order is pending',
-        edits: lateWaitForAuthorization,
-      },
-      {
-        title: 'Check for a tombstone before the transaction',
-        told: 'its payment is authorized',
-        edits: lateCheckBeforeTransaction,
-      },
-      {
-        title: 'Delete tombstones after a few seconds',
-        told: 'its payment is authorized',
-        edits: lateExpireTombstones,
-      },
-      {
-        title: 'Reject every later payment of the customer',
-        told: 'expected it to complete',
-        edits: lateBlockCustomer,
-      },
-      {
-        title: 'Accept the retry of a declined authorization',
-        told: 'its payment is declined',
-        edits: lateAcceptDeclinedRetry,
-      },
-      {
-        title: 'Fail every authorization whose ID exists',
-        told: 'expected it to approve or decline',
-        edits: lateFailOnConflict,
-      },
-    ],
   }),
 
   exercise({
@@ -477,7 +343,6 @@ export default [
     scenario: 'orchestrator-dies',
     variant: 'pattern',
     editable: ['email.ts'],
-    start: emailStart,
     trials: [
       { scenario: 'seat-gone', faults: [drop('provider', 'email', 1)], seeds: 1 },
       {
@@ -527,49 +392,10 @@ export default [
       (run) => [...findIncorrectEmails(run), ...findRedundantProviderCalls(run)],
       { id: 'confirmation-is-sent-once', role: 'invariant' },
     ),
-    solution: emailSolution,
     equivalentMutants: {
       'email.ts remove-write isDraining = true':
         'Overlapping drains send the same idempotency key, so the provider sends one email. A repeated command never starts a drain, so it causes no call to the provider.',
     },
-    alternatives: [
-      { title: 'Store a random key before the call', edits: emailStoreTheKey },
-      { title: 'Send from an outbox in the background', edits: emailOutbox },
-      { title: 'Drain the outbox after each new command', edits: emailDrainOnCommand },
-    ],
-    wrong: [
-      {
-        title: 'Rely only on the idempotency key',
-        told: 'the provider was called again',
-        edits: emailKeyOnly,
-      },
-      { title: 'Rely only on a local table', told: 'received 2 emails', edits: emailTableOnly },
-      {
-        title: 'Record the email before sending it',
-        told: 'received 0 emails',
-        edits: emailRecordFirst,
-      },
-      {
-        title: 'Remember sent emails in memory',
-        told: 'the provider was called again',
-        edits: emailRememberInMemory,
-      },
-      {
-        title: 'Use the customer as the idempotency key',
-        told: 'received 1 emails; expected 2',
-        edits: emailKeyPerCustomer,
-      },
-      {
-        title: 'Call the provider if the lookup fails',
-        told: 'the provider was called again',
-        edits: emailIgnoreFailedLookup,
-      },
-      {
-        title: 'Delete the records after a few seconds',
-        told: 'the provider was called again',
-        edits: emailExpireRecords,
-      },
-    ],
   }),
 
   exercise({
@@ -643,81 +469,5 @@ export default [
       ],
       { id: 'response-follows-pivot', role: 'performance' },
     ),
-    solution: respondSolution,
-    alternatives: [
-      { title: 'Continue in a second execution after the pivot', edits: respondDetachAfterPivot },
-    ],
-    wrong: [
-      {
-        title: 'Confirm after the authorization',
-        told: 'is confirmed; expected rejected',
-        edits: respondConfirmBeforePivot,
-      },
-      {
-        title: 'Confirm just before the email',
-        told: 'after the reservation',
-        edits: respondConfirmBeforeEmail,
-      },
-      {
-        title: 'Always return pending',
-        told: 'expected a wait of at least 900 ms',
-        edits: respondAlwaysPending,
-      },
-      {
-        title: 'Wait without a deadline',
-        told: 'expected at most 1,100 ms',
-        edits: respondNoDeadline,
-      },
-      {
-        title: 'Confirm early only for the first request',
-        told: 'although its outcome was known',
-        edits: respondFirstRequestOnly,
-      },
-      {
-        title: 'Return pending for every failed purchase',
-        told: 'although its outcome was known',
-        edits: respondNeverReject,
-      },
-      {
-        title: 'Report that no saga was resumed',
-        told: 'expected at least 1',
-        edits: respondConstantCount,
-      },
-      {
-        title: 'Make every repeated request wait for the deadline',
-        told: 'ms after the',
-        edits: respondDelayRepeats,
-      },
-      {
-        title: 'Remember the reserved seats in memory',
-        told: 'although its outcome was known',
-        edits: respondCommitInMemory,
-      },
-      {
-        title: 'Confirm a repeated request while the pivot is in progress',
-        told: 'is confirmed; expected rejected',
-        edits: respondConfirmRepeatAtPivot,
-      },
-      {
-        title: 'Omit the reason for a rejection',
-        told: 'expected the reason',
-        edits: respondOmitReason,
-      },
-      {
-        title: 'Report a rejection only at the deadline',
-        told: 'after the compensation',
-        edits: respondRejectAtDeadline,
-      },
-      {
-        title: 'Confirm only while the saga is running',
-        told: 'although its outcome was known',
-        edits: respondForgetCompleted,
-      },
-      {
-        title: 'Return pending while the saga is suspended',
-        told: 'although its outcome was known',
-        edits: respondPendingIfSuspended,
-      },
-    ],
   }),
 ]

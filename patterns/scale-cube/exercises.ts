@@ -14,39 +14,6 @@ import {
   measureThroughput,
   splitRequests,
 } from './checks.ts'
-import alternativeShedBusiest from './exercises/full-house/alternative-shed-busiest.patch'
-import limitSolution from './exercises/full-house/solution.patch'
-import limitStart from './exercises/full-house/start.patch'
-import wrongFirstSpikeOnly from './exercises/full-house/wrong-first-spike-only.patch'
-import wrongFixedPause from './exercises/full-house/wrong-fixed-pause.patch'
-import wrongGlobalLimit from './exercises/full-house/wrong-global-limit.patch'
-import wrongLampsOnly from './exercises/full-house/wrong-lamps-only.patch'
-import wrongLeaksOnError from './exercises/full-house/wrong-leaks-on-error.patch'
-import wrongShopsNoFailover from './exercises/full-house/wrong-no-failover.patch'
-import wrongNoRetriesAfterSpike from './exercises/full-house/wrong-no-retries-after-spike.patch'
-import wrongNoRetriesInSpike from './exercises/full-house/wrong-no-retries-in-spike.patch'
-import wrongShopsNoValidation from './exercises/full-house/wrong-no-validation.patch'
-import wrongSmallShards from './exercises/full-house/wrong-small-shards.patch'
-import wrongTimeout from './exercises/full-house/wrong-timeout.patch'
-import alternativeRanges from './exercises/own-server/alternative-ranges.patch'
-import shardSolution from './exercises/own-server/solution.patch'
-import wrongFixedSize from './exercises/own-server/wrong-fixed-size.patch'
-import wrongHash from './exercises/own-server/wrong-hash.patch'
-import wrongLastDigit from './exercises/own-server/wrong-last-digit.patch'
-import wrongOneServerPerShop from './exercises/own-server/wrong-one-server.patch'
-import wrongSharedSpare from './exercises/own-server/wrong-shared-spare.patch'
-import alternativePriority from './exercises/paying-goes-on/alternative-priority.patch'
-import checkoutSolution from './exercises/paying-goes-on/solution.patch'
-import checkoutStart from './exercises/paying-goes-on/start.patch'
-import wrongEjectsForever from './exercises/paying-goes-on/wrong-ejects-forever.patch'
-import wrongIsolatesSearch from './exercises/paying-goes-on/wrong-isolates-search.patch'
-import wrongNeverRecovers from './exercises/paying-goes-on/wrong-never-recovers.patch'
-import wrongFunctionsNoFailover from './exercises/paying-goes-on/wrong-no-failover.patch'
-import wrongFunctionsNoValidation from './exercises/paying-goes-on/wrong-no-validation.patch'
-import wrongNotExclusive from './exercises/paying-goes-on/wrong-not-exclusive.patch'
-import wrongOneCheckoutServer from './exercises/paying-goes-on/wrong-one-server.patch'
-import wrongPoolPerFunction from './exercises/paying-goes-on/wrong-pool-per-function.patch'
-import wrongRetriesOnlyRefused from './exercises/paying-goes-on/wrong-retries-only-refused.patch'
 import { isValid, spikeIntervalMs } from './lab.ts'
 
 const minHotShopThroughput = 50
@@ -197,15 +164,6 @@ export default [
       ...crashEachServer('quiet-day', 1_300),
     ],
     skip: { scenarios: { 'hot-function': 'Shards do not isolate a hot function.' } },
-    solution: shardSolution,
-    alternatives: [{ title: 'Assign a range of servers to each shop', edits: alternativeRanges }],
-    wrong: [
-      { title: 'Use one server per shop', told: 'has a size of 1', edits: wrongOneServerPerShop },
-      { title: 'Hard-code two replicas', told: 'has a size of 2', edits: wrongFixedSize },
-      { title: 'Share a spare server', told: 'one shop per server', edits: wrongSharedSpare },
-      { title: 'Hash the name of the shop', told: 'one shop per server', edits: wrongHash },
-      { title: 'Read one digit of the number', told: 'has a size of 3', edits: wrongLastDigit },
-    ],
   }),
 
   exercise({
@@ -219,7 +177,6 @@ export default [
     variant: 'naive',
     knobs: { axis: 'clones' },
     editable: ['router.ts'],
-    start: checkoutStart,
     suspends: ['others-latency', 'others-succeed'],
     targets: [
       {
@@ -260,37 +217,6 @@ export default [
       },
       failedRequests: 'The task allows rejections and sets a minimum throughput instead.',
     },
-    solution: checkoutSolution,
-    alternatives: [
-      { title: 'Limit the concurrency of the other functions', edits: alternativePriority },
-    ],
-    wrong: [
-      { title: 'Reserve one server', told: 'checkout', edits: wrongOneCheckoutServer },
-      {
-        title: 'Let other functions use the checkout servers',
-        told: 'P95 latency of checkout',
-        edits: wrongNotExclusive,
-      },
-      {
-        title: 'Give every function two servers',
-        told: 'throughput of browse and search',
-        edits: wrongPoolPerFunction,
-      },
-      {
-        title: 'Isolate search instead of checkout',
-        told: 'P95 latency of checkout',
-        edits: wrongIsolatesSearch,
-      },
-      {
-        title: 'Retry only refused connections',
-        told: 'requests for checkout did not succeed',
-        edits: wrongRetriesOnlyRefused,
-      },
-      { title: 'Retry only checkout', told: 'did not succeed', edits: wrongFunctionsNoFailover },
-      { title: 'Never reuse a failed server', told: 'did not succeed', edits: wrongEjectsForever },
-      { title: 'Keep rejecting after a spike', told: 'after the spike', edits: wrongNeverRecovers },
-      { title: 'Skip validation', told: 'invalid request', edits: wrongFunctionsNoValidation },
-    ],
   }),
 
   exercise({
@@ -304,7 +230,6 @@ export default [
     variant: 'naive',
     knobs: { axis: 'clones' },
     editable: ['router.ts'],
-    start: limitStart,
     // The exercise's check replaces these two, because it allows failures during an outage.
     suspends: ['others-latency', 'others-succeed'],
     targets: [
@@ -344,38 +269,5 @@ export default [
       },
       failedRequests: 'The task allows rejections and sets a minimum throughput instead.',
     },
-    solution: limitSolution,
-    alternatives: [
-      { title: 'Reject the busiest shop during an overload', edits: alternativeShedBusiest },
-    ],
-    wrong: [
-      { title: 'Use one limit for all shops', told: 'did not succeed', edits: wrongGlobalLimit },
-      { title: 'Limit only the lamp shop', told: 'P95 latency', edits: wrongLampsOnly },
-      { title: 'Stop waiting after 650 ms', told: 'P95 latency', edits: wrongTimeout },
-      { title: 'Give each shop two servers', told: 'throughput of', edits: wrongSmallShards },
-      { title: 'Keep counting failed requests', told: 'throughput of', edits: wrongLeaksOnError },
-      {
-        title: 'Call servers without retries',
-        told: 'did not succeed',
-        edits: wrongShopsNoFailover,
-      },
-      {
-        title: 'Disable retries during an overload',
-        told: 'the other shops did not succeed',
-        edits: wrongNoRetriesInSpike,
-      },
-      {
-        title: 'Stop retrying for the last hot shop',
-        told: 'did not succeed',
-        edits: wrongNoRetriesAfterSpike,
-      },
-      {
-        title: 'Pause for 350 ms after a failure',
-        told: 'did not succeed',
-        edits: wrongFixedPause,
-      },
-      { title: 'Limit only the first hot shop', told: 'P95 latency', edits: wrongFirstSpikeOnly },
-      { title: 'Skip validation', told: 'invalid request', edits: wrongShopsNoValidation },
-    ],
   }),
 ]

@@ -21,38 +21,6 @@ import {
   measureCompletePercent,
   type Poll,
 } from './checks.ts'
-import alternativeCallbacks from './exercises/all-but-one/alternative-callbacks.patch'
-import graceSolution from './exercises/all-but-one/solution.patch'
-import wrongChecksOnce from './exercises/all-but-one/wrong-checks-once.patch'
-import wrongCountsFailures from './exercises/all-but-one/wrong-counts-failures.patch'
-import wrongNoGracePeriod from './exercises/all-but-one/wrong-no-grace-period.patch'
-import wrongShortTimeout from './exercises/all-but-one/wrong-short-timeout.patch'
-import wrongWaitsAfterError from './exercises/all-but-one/wrong-waits-after-error.patch'
-import alternativeRetry from './exercises/ask-again/alternative-retry.patch'
-import hedgeSolution from './exercises/ask-again/solution.patch'
-import wrongAlwaysTwice from './exercises/ask-again/wrong-always-twice.patch'
-import wrongFixedRetryTimeout from './exercises/ask-again/wrong-fixed-timeout.patch'
-import wrongFullSecondTimeout from './exercises/ask-again/wrong-full-second-timeout.patch'
-import wrongTimeoutsOnly from './exercises/ask-again/wrong-timeouts-only.patch'
-import alternativeSql from './exercises/how-far/alternative-sql.patch'
-import progressSolution from './exercises/how-far/solution.patch'
-import wrongAcceptsLateParts from './exercises/how-far/wrong-accepts-late-parts.patch'
-import wrongClosesInMemory from './exercises/how-far/wrong-closes-in-memory.patch'
-import wrongExpectedCount from './exercises/how-far/wrong-expected-count.patch'
-import wrongMemory from './exercises/how-far/wrong-memory.patch'
-import wrongNoIdValidation from './exercises/how-far/wrong-no-validation.patch'
-import wrongPublishesOnce from './exercises/how-far/wrong-publishes-once.patch'
-import wrongRejectsRepeat from './exercises/how-far/wrong-rejects-repeat.patch'
-import wrongResetsReport from './exercises/how-far/wrong-resets-report.patch'
-import wrongStaleResponse from './exercises/how-far/wrong-stale-response.patch'
-import alternativeMerge from './exercises/paginate-shards/alternative-merge-sorted-lists.patch'
-import paginationSolution from './exercises/paginate-shards/solution.patch'
-import paginationStart from './exercises/paginate-shards/start.patch'
-import wrongEqualShares from './exercises/paginate-shards/wrong-equal-shares.patch'
-import wrongFetchEverything from './exercises/paginate-shards/wrong-fetch-everything.patch'
-import wrongFixedShardTimeout from './exercises/paginate-shards/wrong-fixed-timeout.patch'
-import wrongNoQueryValidation from './exercises/paginate-shards/wrong-no-validation.patch'
-import wrongWaitsForDeadline from './exercises/paginate-shards/wrong-waits-for-deadline.patch'
 
 /** The longest normal call, including the network. The fraction allows for rounding errors. */
 const normalCallMs = 60.99
@@ -261,18 +229,6 @@ Grading varies \`vendors\` and \`deadlineMs\` (130 to 500 ms), and it pauses, pa
       { id: 'recovers-stragglers', role: 'performance' },
     ),
     equivalentMutants: searchDoesNotFail,
-    solution: hedgeSolution,
-    alternatives: [{ title: 'Retry after half of the deadline', edits: alternativeRetry }],
-    wrong: [
-      { title: 'Always call twice', told: 'unnecessary second call', edits: wrongAlwaysTwice },
-      {
-        title: 'Give the second call a full timeout',
-        told: 'Expected at most',
-        edits: wrongFullSecondTimeout,
-      },
-      { title: 'Hard-code the timeout', told: 'at most 135 ms', edits: wrongFixedRetryTimeout },
-      { title: 'Retry only timeouts', told: 'Expected two attempts', edits: wrongTimeoutsOnly },
-    ],
   }),
 
   exercise({
@@ -313,15 +269,6 @@ Grading varies \`vendors\` and \`deadlineMs\`, and it pauses, partitions, and cr
       { id: 'omits-last-vendor', role: 'performance' },
     ),
     equivalentMutants: searchDoesNotFail,
-    solution: graceSolution,
-    alternatives: [{ title: 'Test the conditions after each event', edits: alternativeCallbacks }],
-    wrong: [
-      { title: 'Omit the minimum wait', told: 'too early', edits: wrongNoGracePeriod },
-      { title: 'Reduce every timeout to 80 ms', told: 'too early', edits: wrongShortTimeout },
-      { title: 'Count an error as a quote', told: 'too early', edits: wrongCountsFailures },
-      { title: 'Count the quotes only at 80 ms', told: 'too late', edits: wrongChecksOnce },
-      { title: 'Keep waiting after an error', told: 'too late', edits: wrongWaitsAfterError },
-    ],
   }),
 
   exercise({
@@ -340,7 +287,6 @@ Grading varies \`shards\` and \`deadlineMs\`, and it pauses and crashes shards. 
       'Any shard might hold all of the results up to the end of the page, so the coordinator fetches up to `offset + limit` candidates from each shard and discards most of them. With a cursor, the client passes the distance and ID of its last result, and each shard returns only the next `limit` hotels. The client can then no longer jump to an arbitrary page.',
     scenario: 'shards',
     editable: ['coordinator.ts'],
-    start: paginationStart,
     skip: skipScenarios('vendor-hangs', 'calm', 'reports'),
     trials: [
       { knobs: { shards: 8, deadlineMs: 70 }, faults: crashTwice('shard#4'), seeds: 2 },
@@ -356,19 +302,6 @@ Grading varies \`shards\` and \`deadlineMs\`, and it pauses and crashes shards. 
       ],
       { id: 'bounded-candidates', role: 'performance' },
     ),
-    solution: paginationSolution,
-    alternatives: [{ title: 'Merge the sorted lists incrementally', edits: alternativeMerge }],
-    wrong: [
-      { title: 'Fetch an equal share from each shard', told: 'The page', edits: wrongEqualShares },
-      { title: 'Fetch every hotel', told: 'Expected at most', edits: wrongFetchEverything },
-      { title: 'Hard-code the timeout', told: 'at most 75 ms', edits: wrongFixedShardTimeout },
-      { title: 'Remove the validation', told: 'invalid request', edits: wrongNoQueryValidation },
-      {
-        title: 'Always wait for the deadline',
-        told: 'after its last call',
-        edits: wrongWaitsForDeadline,
-      },
-    ],
   }),
 
   exercise({
@@ -438,34 +371,5 @@ Grading varies \`vendors\` and \`reportDeadlineMs\`, and it crashes the service,
       'report.ts respond-early await db.query(update reports set closed = true':
         'The embedded database executes statements in order, so the following select still sees the update. With a connection pool, the handler must wait for the update.',
     },
-    solution: progressSolution,
-    alternatives: [{ title: 'Compute the progress in SQL', edits: alternativeSql }],
-    wrong: [
-      { title: 'Count the parts in memory', told: 'parts. Expected', edits: wrongMemory },
-      { title: 'Count the expected parts', told: 'reports 3 parts', edits: wrongExpectedCount },
-      { title: 'Accept late parts', told: 'finished report changed', edits: wrongAcceptsLateParts },
-      {
-        title: 'Close reports only in memory',
-        told: 'finished report changed',
-        edits: wrongClosesInMemory,
-      },
-      {
-        title: 'Repeat the last response while the database is down',
-        told: 'had acknowledged',
-        edits: wrongStaleResponse,
-      },
-      { title: 'Remove the validation', told: 'invalid request', edits: wrongNoIdValidation },
-      {
-        title: 'Publish only for a new row',
-        told: 'had not accepted its request',
-        edits: wrongPublishesOnce,
-      },
-      { title: 'Reject a repeated order', told: 'A repeated order', edits: wrongRejectsRepeat },
-      {
-        title: 'Reset the report on a repeated order',
-        told: 'had acknowledged',
-        edits: wrongResetsReport,
-      },
-    ],
   }),
 ]

@@ -10,50 +10,6 @@ import {
   getStockInstances,
   overlaps,
 } from './checks.ts'
-import alternativeProbeSuspects from './exercises/few-vain-calls/alternative-probe-suspects.patch'
-import ejectionSolution from './exercises/few-vain-calls/solution.patch'
-import wrongEjectAfterRejection from './exercises/few-vain-calls/wrong-eject-after-rejection.patch'
-import wrongEjectForever from './exercises/few-vain-calls/wrong-eject-forever.patch'
-import wrongEjectIfRefused from './exercises/few-vain-calls/wrong-eject-if-refused.patch'
-import wrongLastFailureOnly from './exercises/few-vain-calls/wrong-last-failure-only.patch'
-import wrongNoFallback from './exercises/few-vain-calls/wrong-no-fallback.patch'
-import wrongPreferOneInstance from './exercises/few-vain-calls/wrong-prefer-one-instance.patch'
-import wrongProbeEveryCall from './exercises/few-vain-calls/wrong-probe-every-call.patch'
-import wrongRefusedOnly from './exercises/few-vain-calls/wrong-refused-only.patch'
-import wrongShortEjection from './exercises/few-vain-calls/wrong-short-ejection.patch'
-import wrongThreeAttempts from './exercises/few-vain-calls/wrong-three-attempts.patch'
-import wrongUnboundedBackoff from './exercises/few-vain-calls/wrong-unbounded-backoff.patch'
-import wrongUnevenDuringOutage from './exercises/few-vain-calls/wrong-uneven-during-outage.patch'
-import alternativeSingleAttempt from './exercises/sign-off/alternative-single-attempt.patch'
-import shutdownSolution from './exercises/sign-off/solution.patch'
-import shutdownStart from './exercises/sign-off/start.patch'
-import wrongExitImmediately from './exercises/sign-off/wrong-exit-immediately.patch'
-import wrongFixedDelay from './exercises/sign-off/wrong-fixed-delay.patch'
-import wrongIgnoreFailure from './exercises/sign-off/wrong-ignore-failure.patch'
-import wrongKeepHeartbeats from './exercises/sign-off/wrong-keep-heartbeats.patch'
-import wrongNoMargin from './exercises/sign-off/wrong-no-margin.patch'
-import wrongOverlappingWaits from './exercises/sign-off/wrong-overlapping-waits.patch'
-import wrongRetryForever from './exercises/sign-off/wrong-retry-forever.patch'
-import wrongShortMargin from './exercises/sign-off/wrong-short-margin.patch'
-import wrongStayHealthy from './exercises/sign-off/wrong-stay-healthy.patch'
-import wrongWaitForLease from './exercises/sign-off/wrong-wait-for-lease.patch'
-import alternativeCheckEveryAddress from './exercises/the-last-list/alternative-check-every-address.patch'
-import cacheSolution from './exercises/the-last-list/solution.patch'
-import wrongDeploymentList from './exercises/the-last-list/wrong-deployment-list.patch'
-import wrongEmptyAfterPartition from './exercises/the-last-list/wrong-empty-after-partition.patch'
-import wrongFirstAddressesOnly from './exercises/the-last-list/wrong-first-addresses-only.patch'
-import wrongFixedInterval from './exercises/the-last-list/wrong-fixed-interval.patch'
-import wrongForgetAfterOneFailure from './exercises/the-last-list/wrong-forget-after-one-failure.patch'
-import wrongForgetIfRefused from './exercises/the-last-list/wrong-forget-if-refused.patch'
-import wrongKeepIfEmpty from './exercises/the-last-list/wrong-keep-if-empty.patch'
-import wrongKeepOnError from './exercises/the-last-list/wrong-keep-on-error.patch'
-import wrongLongLookupTimeout from './exercises/the-last-list/wrong-long-lookup-timeout.patch'
-import wrongLookupBackoff from './exercises/the-last-list/wrong-lookup-backoff.patch'
-import wrongNeverRemove from './exercises/the-last-list/wrong-never-remove.patch'
-import wrongNoHealthTimeout from './exercises/the-last-list/wrong-no-health-timeout.patch'
-import wrongRetireAddress from './exercises/the-last-list/wrong-retire-address.patch'
-import wrongShortRetention from './exercises/the-last-list/wrong-short-retention.patch'
-import wrongTrustPartialList from './exercises/the-last-list/wrong-trust-partial-list.patch'
 
 const maxDiscoveryCalls = 6
 const maxFailedCalls = 15
@@ -296,83 +252,10 @@ When is a stale address worse than no address?`,
       id: 'bounded-discovery-traffic',
       role: 'performance',
     }),
-    solution: cacheSolution,
     equivalentMutants: {
       'lib/discovery.ts remove-write lastSeenMs.delete(address)':
         'A removed address then keeps receiving health checks but no stock checks. With four instances, that stays within the limit.',
     },
-    alternatives: [
-      { title: 'Check the health of every known address', edits: alternativeCheckEveryAddress },
-    ],
-    wrong: [
-      {
-        title: 'Keep the cache only if the new list is empty',
-        told: 'was still called',
-        edits: wrongKeepIfEmpty,
-      },
-      {
-        title: 'Trust every list that is not empty',
-        told: 'received 0 stock checks',
-        edits: wrongTrustPartialList,
-      },
-      {
-        title: 'Keep the cache only if the lookup fails',
-        told: 'orders failed',
-        edits: wrongKeepOnError,
-      },
-      { title: 'Never remove an address', told: 'was still called', edits: wrongNeverRemove },
-      {
-        title: 'Drop every address when all health checks fail',
-        told: 'orders failed',
-        edits: wrongEmptyAfterPartition,
-      },
-      {
-        title: 'Send health checks without a timeout',
-        told: 'was still called',
-        edits: wrongNoHealthTimeout,
-      },
-      {
-        title: 'Forget an address after one failed health check',
-        told: 'received 0 stock checks',
-        edits: wrongForgetAfterOneFailure,
-      },
-      {
-        title: 'Forget an address that refuses a connection',
-        told: 'received 0 stock checks',
-        edits: wrongForgetIfRefused,
-      },
-      {
-        title: 'Forget an address before the longest outage has ended',
-        told: 'received 0 stock checks',
-        edits: wrongShortRetention,
-      },
-      {
-        title: 'Let a slow lookup delay the health checks',
-        told: 'was still called',
-        edits: wrongLongLookupTimeout,
-      },
-      {
-        title: 'Hard-code the refresh interval',
-        told: 'lookups and health checks',
-        edits: wrongFixedInterval,
-      },
-      {
-        title: 'Remember only the first three addresses',
-        told: 'received 0 stock checks',
-        edits: wrongFirstAddressesOnly,
-      },
-      {
-        title: 'Double the delay after each failed lookup without a limit',
-        told: 'received 0 stock checks',
-        edits: wrongLookupBackoff,
-      },
-      {
-        title: 'Never use the address of a stopped instance again',
-        told: 'received 0 stock checks',
-        edits: wrongRetireAddress,
-      },
-      { title: 'Bypass the registry', told: 'no lookup had returned', edits: wrongDeploymentList },
-    ],
   }),
 
   exercise({
@@ -392,7 +275,6 @@ Why does the registry still need leases if instances deregister?`,
     scenario: 'update',
     variant: 'pattern',
     editable: ['lib/registration.ts'],
-    start: shutdownStart,
     trials: [
       { knobs: { renewMs: 1_000 }, seeds: 3 },
       { knobs: { renewMs: 100, leaseMs: 500 }, seeds: 1 },
@@ -437,7 +319,6 @@ Why does the registry still need leases if instances deregister?`,
       (run) => findWrongExit(run) ?? findUnregisteredInstance(run),
       { id: 'timely-exit', role: 'performance' },
     ),
-    solution: shutdownSolution,
     equivalentMutants: {
       'lib/registration.ts remove-sleep sleep(100)':
         'The instance then retries without a pause. The task does not limit the number of attempts.',
@@ -447,61 +328,6 @@ Why does the registry still need leases if instances deregister?`,
       'lib/registration.ts respond-early handle(shutdown)':
         'The handler already responds before the shutdown has finished.',
     },
-    alternatives: [
-      { title: 'Try once, and fall back to the lease', edits: alternativeSingleAttempt },
-    ],
-    wrong: [
-      {
-        title: 'Deregister and exit immediately',
-        told: 'during or after its shutdown',
-        edits: wrongExitImmediately,
-      },
-      {
-        title: 'Wait for the lease instead of deregistering',
-        told: 'Expected it to exit',
-        edits: wrongWaitForLease,
-      },
-      {
-        title: 'Ignore a failed deregistration',
-        told: 'during or after its shutdown',
-        edits: wrongIgnoreFailure,
-      },
-      {
-        title: 'Keep sending heartbeats if the deregistration fails',
-        told: 'during or after its shutdown',
-        edits: wrongKeepHeartbeats,
-      },
-      {
-        title: 'Keep passing health checks',
-        told: 'during or after its shutdown',
-        edits: wrongStayHealthy,
-      },
-      {
-        title: 'Hard-code the delay',
-        told: 'during or after its shutdown',
-        edits: wrongFixedDelay,
-      },
-      {
-        title: 'Wait for one refresh interval without a margin',
-        told: 'during or after its shutdown',
-        edits: wrongNoMargin,
-      },
-      {
-        title: 'Allow for a slow lookup but not for a slow health check',
-        told: 'during or after its shutdown',
-        edits: wrongShortMargin,
-      },
-      {
-        title: 'Count the refresh interval as part of the lease',
-        told: 'during or after its shutdown',
-        edits: wrongOverlappingWaits,
-      },
-      {
-        title: 'Retry the deregistration without a deadline',
-        told: 'Expected it to exit',
-        edits: wrongRetryForever,
-      },
-    ],
   }),
 
   exercise({
@@ -622,74 +448,9 @@ Why is a much shorter lease a poor substitute for this change?`,
         findUnevenShare(run),
       { id: 'failed-instance-avoided', role: 'performance' },
     ),
-    solution: ejectionSolution,
     equivalentMutants: {
       'lib/load-balancer.ts remove-write ejected.delete(address)':
         'This statement frees the entry of an address that has left the cache. Without it, an address that returns rejoins the rotation after one successful probe.',
     },
-    alternatives: [
-      {
-        title: 'Avoid an instance until it passes a health check',
-        edits: alternativeProbeSuspects,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Eject an instance permanently',
-        told: 'received 0 stock checks',
-        edits: wrongEjectForever,
-      },
-      {
-        title: 'Stop testing an instance that refuses a connection',
-        told: 'stock#2 received 0',
-        edits: wrongEjectIfRefused,
-      },
-      {
-        title: 'Return an instance to the full rotation every 500 ms',
-        told: 'Expected at most 15',
-        edits: wrongShortEjection,
-      },
-      {
-        title: 'Remember only the latest failure',
-        told: 'Expected at most 15',
-        edits: wrongLastFailureOnly,
-      },
-      {
-        title: 'Double the ejection time without a limit',
-        told: 'received 0 stock checks',
-        edits: wrongUnboundedBackoff,
-      },
-      {
-        title: 'Treat a rejected request as a failed instance',
-        told: 'Expected no further call',
-        edits: wrongEjectAfterRejection,
-      },
-      {
-        title: 'Send most calls to the first healthy instance',
-        told: 'Expected an even share',
-        edits: wrongPreferOneInstance,
-      },
-      {
-        title: 'Prefer one healthy instance during an outage',
-        told: 'Expected an even share',
-        edits: wrongUnevenDuringOutage,
-      },
-      {
-        title: 'Give up after three of four instances',
-        told: 'orders failed',
-        edits: wrongThreeAttempts,
-      },
-      { title: 'Fail if all instances are ejected', told: 'orders failed', edits: wrongNoFallback },
-      {
-        title: 'Eject only after a refused connection',
-        told: 'Expected at most 15',
-        edits: wrongRefusedOnly,
-      },
-      {
-        title: 'Send a health check before every call',
-        told: 'lookups and health checks',
-        edits: wrongProbeEveryCall,
-      },
-    ],
   }),
 ]

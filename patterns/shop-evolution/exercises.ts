@@ -10,37 +10,6 @@ import {
   type Witness,
 } from 'orrery'
 import { countMachines, listRequests } from './checks.ts'
-import wholeCatalog from './exercises/cache-the-catalog/alternative-whole-catalog.patch'
-import cacheSolution from './exercises/cache-the-catalog/solution.patch'
-import backgroundRefresh from './exercises/cache-the-catalog/wrong-background-refresh.patch'
-import cacheCarts from './exercises/cache-the-catalog/wrong-cache-carts.patch'
-import cacheHistory from './exercises/cache-the-catalog/wrong-cache-history.patch'
-import ignoreEventDelay from './exercises/cache-the-catalog/wrong-ignore-event-delay.patch'
-import keyOmitsCategory from './exercises/cache-the-catalog/wrong-key-omits-category.patch'
-import limitStaleAge from './exercises/cache-the-catalog/wrong-limit-stale-age.patch'
-import longTtl from './exercises/cache-the-catalog/wrong-long-ttl.patch'
-import noCoalescing from './exercises/cache-the-catalog/wrong-no-coalescing.patch'
-import noStaleFallback from './exercises/cache-the-catalog/wrong-no-stale-fallback.patch'
-import noTimeout from './exercises/cache-the-catalog/wrong-no-timeout.patch'
-import staleWhileRevalidate from './exercises/cache-the-catalog/wrong-stale-while-revalidate.patch'
-import scanOrders from './exercises/remove-the-dual-write/alternative-scan-orders.patch'
-import outboxSolution from './exercises/remove-the-dual-write/solution.patch'
-import outboxStart from './exercises/remove-the-dual-write/start.patch'
-import deleteFirst from './exercises/remove-the-dual-write/wrong-delete-first.patch'
-import nullOnError from './exercises/remove-the-dual-write/wrong-null-on-error.patch'
-import publishInTransaction from './exercises/remove-the-dual-write/wrong-publish-in-transaction.patch'
-import replayAtStartup from './exercises/remove-the-dual-write/wrong-replay-at-startup.patch'
-import retryInMemory from './exercises/remove-the-dual-write/wrong-retry-in-memory.patch'
-import twoCommits from './exercises/remove-the-dual-write/wrong-two-commits.patch'
-import waitForBroker from './exercises/remove-the-dual-write/wrong-wait-for-broker.patch'
-import measuredLimits from './exercises/the-bill/alternative-measured-limits.patch'
-import planSolution from './exercises/the-bill/solution.patch'
-import planStart from './exercises/the-bill/start.patch'
-import overloadedShards from './exercises/the-bill/wrong-125-percent.patch'
-import alwaysFourShards from './exercises/the-bill/wrong-always-four-shards.patch'
-import noGatewayHeadroom from './exercises/the-bill/wrong-no-gateway-headroom.patch'
-import onlyMoreServers from './exercises/the-bill/wrong-only-more-servers.patch'
-import roundToNearest from './exercises/the-bill/wrong-round-to-nearest.patch'
 
 const maxCatalogCalls = 20
 const maxPublications = 3
@@ -131,37 +100,6 @@ Carts and order histories must reflect every confirmed change. Product lists mus
     skip: {
       scenarios: { ...skippedTiers, small: 'A trial runs this scenario with more orders.' },
     },
-    solution: cacheSolution,
-    alternatives: [{ title: 'Cache the whole catalog and filter it', edits: wholeCatalog }],
-    wrong: [
-      { title: 'Cache lists for 7 s', edits: longTtl, told: 'more than 4 s earlier' },
-      {
-        title: 'Serve an expired list while refreshing it',
-        edits: staleWhileRevalidate,
-        told: 'more than 4 s earlier',
-      },
-      {
-        title: 'Refresh the whole catalog without waiting for it',
-        edits: backgroundRefresh,
-        told: 'more than 4 s earlier',
-      },
-      {
-        title: 'Leave no time for an order to reach the catalog',
-        edits: ignoreEventDelay,
-        told: 'more than 4 s earlier',
-      },
-      { title: 'Omit the category from the key', edits: keyOmitsCategory, told: 'instead of' },
-      { title: 'Send every miss to the catalog', edits: noCoalescing, told: 'browse calls' },
-      { title: 'Fail when a refresh fails', edits: noStaleFallback, told: 'A product list failed' },
-      {
-        title: 'Serve lists for at most 10 s',
-        edits: limitStaleAge,
-        told: 'A product list failed',
-      },
-      { title: 'Refresh without a timeout', edits: noTimeout, told: 'A product list failed' },
-      { title: 'Cache carts too', edits: cacheCarts, told: 'The cart response' },
-      { title: 'Cache the order history too', edits: cacheHistory, told: 'The order history' },
-    ],
     answer:
       'All customers request the same few lists, so one catalog call can serve thousands of them. Include the whole filter in the key, let concurrent misses share one call, and keep an expired entry as a fallback. Serving an expired entry during every refresh (stale-while-revalidate) needs an age limit, because a rarely requested list can be arbitrarily old. A cart has only one reader and changes often, so few reads would hit a cache, and every change must still reach the database.',
   }),
@@ -173,7 +111,6 @@ Carts and order histories must reflect every confirmed change. Product lists mus
 Make the counts include every stored order and no others, even if a server, a database, or the broker crashes. Lists must show an order within 4 s, counted from the end of any outage, and utilization must stay at or below 85%. While the broker is down or unreachable, a checkout must still succeed within 1 s. If a checkout cannot reach its database, it must fail. A repeated checkout must still return the original order, and no event may be published more than ${maxPublications} times. Why did the monolith not have this problem?`,
     scenario: '12k',
     editable: ['lib/checkout.ts'],
-    start: outboxStart,
     hint: '`placeOrder` accepts a transaction, and this module can create tables with `db.migrate`. The catalog already ignores duplicate events.',
     check: always('checkout does not wait for the broker or flood it', findCheckoutProblems, {
       role: 'performance',
@@ -193,17 +130,6 @@ Make the counts include every stored order and no others, even if a server, a da
     skip: { scenarios: { small: skippedTiers.small, '300k': skippedTiers['300k'] } },
     // A crash of the only gateway exceeds the latency objective, whatever the answer does.
     suspends: ['95-100-requests-answered'],
-    solution: outboxSolution,
-    alternatives: [{ title: 'Publish the orders that are not marked yet', edits: scanOrders }],
-    wrong: [
-      { title: 'Retry from memory', edits: retryInMemory, told: 'The sales count' },
-      { title: 'Publish inside the transaction', edits: publishInTransaction, told: 'checkout' },
-      { title: 'Insert the event in a second commit', edits: twoCommits, told: 'sales' },
-      { title: 'Delete events before publishing them', edits: deleteFirst, told: 'sales' },
-      { title: 'Wait for the relay during checkout', edits: waitForBroker, told: 'more than 1 s' },
-      { title: 'Report an error as an empty cart', edits: nullOnError, told: 'checkout response' },
-      { title: 'Retry from memory and replay at startup', edits: replayAtStartup, told: 'sales' },
-    ],
     answer:
       'The monolith stored the order and updated the counts in one transaction. Two services have no common transaction, so the order service commits the event with the order, and a relay publishes it afterward. The relay must track each event. A cursor over a sequence or a timestamp would skip orders, because concurrent transactions can commit out of order. The simulated database runs one transaction at a time, so grading does not detect that mistake.',
   }),
@@ -215,7 +141,6 @@ Make the counts include every stored order and no others, even if a server, a da
 Meet the P95 objective of 2 s, use at most 85% of any resource, and keep the other checks passing. The budget is four machines plus one for every 30,000 requests per second, rounded up. Each server and each database counts as one machine, and the broker is free. Why is meeting the latency objective in a short test not enough?`,
     scenario: '80k',
     editable: ['lib/plan.ts'],
-    start: planStart,
     hint: 'A visit of 24 requests sends 6 requests (0.03 ms each) and 9 statements (0.02 ms each) to its shard, and one order event to the catalog (0.03 ms). The relay on each order server adds up to 8% to the utilization of its database. A gateway needs 0.004 ms per request, and its cache refreshes use about 30% of a catalog server. `lib/capacity.ts` has a formula.',
     check: always(
       'the plan stays within the budget',
@@ -236,23 +161,6 @@ Meet the P95 objective of 2 s, use at most 85% of any resource, and keep the oth
       duplicate: 'The plan does not handle messages.',
       crash: 'The plan does not change how services recover.',
     },
-    solution: planSolution,
-    alternatives: [{ title: 'Divide the rate by measured limits', edits: measuredLimits }],
-    wrong: [
-      { title: 'Plan for 125% utilization', edits: overloadedShards, told: 'The limit is' },
-      { title: 'Add servers but no shards', edits: onlyMoreServers, told: 'The limit is' },
-      {
-        title: 'Leave the gateways no headroom',
-        edits: noGatewayHeadroom,
-        told: 'gateway servers',
-      },
-      { title: 'Always deploy four shards', edits: alwaysFourShards, told: 'The budget is' },
-      {
-        title: 'Round the shard count to the nearest integer',
-        edits: roundToNearest,
-        told: 'The limit is',
-      },
-    ],
     answer:
       'At 125% utilization, the backlog grows by only 0.25 s per second, so a short test passes although a long peak would fail. Multiply the rate by the cost per request for each resource, and divide by a target utilization that leaves headroom. Here, each run starts with empty shards. In production, adding a shard also means moving the rows of the customers that it takes over.',
   }),

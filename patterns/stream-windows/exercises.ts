@@ -8,46 +8,6 @@ import {
   sessions,
   sideOutput,
 } from './checks.ts'
-import watermarkHighestTime from './exercises/bounded-watermark/alternative-highest-time.patch'
-import watermarkSolution from './exercises/bounded-watermark/solution.patch'
-import watermarkStart from './exercises/bounded-watermark/start.patch'
-import watermarkChangeOnlyState from './exercises/bounded-watermark/wrong-change-only-state.patch'
-import watermarkFixedDelay from './exercises/bounded-watermark/wrong-fixed-delay.patch'
-import watermarkFutureAdvances from './exercises/bounded-watermark/wrong-future-advances.patch'
-import watermarkFutureAtLimit from './exercises/bounded-watermark/wrong-future-at-limit.patch'
-import watermarkMovesBackward from './exercises/bounded-watermark/wrong-moves-backward.patch'
-import watermarkProcessorClock from './exercises/bounded-watermark/wrong-processor-clock.patch'
-import watermarkTrustEveryClock from './exercises/bounded-watermark/wrong-trust-every-clock.patch'
-import reportSumPanes from './exercises/hopping-report/alternative-sum-panes.patch'
-import reportSolution from './exercises/hopping-report/solution.patch'
-import reportStart from './exercises/hopping-report/start.patch'
-import reportCloseOldestOnly from './exercises/hopping-report/wrong-close-oldest-only.patch'
-import reportFixedWindowCount from './exercises/hopping-report/wrong-fixed-window-count.patch'
-import reportInclusiveEnd from './exercises/hopping-report/wrong-inclusive-end.patch'
-import reportLatestWindowOnly from './exercises/hopping-report/wrong-latest-window-only.patch'
-import sessionBufferEventTimes from './exercises/last/alternative-buffer-event-times.patch'
-import sessionSolution from './exercises/last/solution.patch'
-import sessionStart from './exercises/last/start.patch'
-import sessionAssumeOrder from './exercises/last/wrong-assume-order.patch'
-import sessionCloseOnePerMachine from './exercises/last/wrong-close-one-per-machine.patch'
-import sessionDistinctTimes from './exercises/last/wrong-distinct-times.patch'
-import sessionExclusiveGapBefore from './exercises/last/wrong-exclusive-gap-before.patch'
-import sessionNoMerge from './exercises/last/wrong-no-merge.patch'
-import sessionOneSessionPerMachine from './exercises/last/wrong-one-session-per-machine.patch'
-import sessionProcessingTime from './exercises/last/wrong-processing-time.patch'
-import sessionSplitAtGap from './exercises/last/wrong-split-at-gap.patch'
-import alertSixSpikes from './exercises/sliding-alert/alternative-six-spikes.patch'
-import alertSolution from './exercises/sliding-alert/solution.patch'
-import alertAnyWindow from './exercises/sliding-alert/wrong-any-window.patch'
-import alertBothDirections from './exercises/sliding-alert/wrong-both-directions.patch'
-import alertDistinctTimes from './exercises/sliding-alert/wrong-distinct-times.patch'
-import alertEvictOnArrival from './exercises/sliding-alert/wrong-evict-on-arrival.patch'
-import alertHoppingWindows from './exercises/sliding-alert/wrong-hopping-windows.patch'
-import alertLongerWindow from './exercises/sliding-alert/wrong-longer-window.patch'
-import alertLookBackOnly from './exercises/sliding-alert/wrong-look-back-only.patch'
-import alertProcessingTime from './exercises/sliding-alert/wrong-processing-time.patch'
-import alertShiftedTumbling from './exercises/sliding-alert/wrong-shifted-tumbling.patch'
-import alertShortHop from './exercises/sliding-alert/wrong-short-hop.patch'
 
 const restart = (service: string, atMs: number): Fault =>
   crash(service).at(atMs, { restartAfterMs: 700 })
@@ -97,48 +57,6 @@ export default [
       { knobs: { burstMs: 9_700, spacingMs: 100, lateMs: 1_000 }, seeds: 2 },
       { faults: [restart('guard', 9_500), restart('guard', 11_000)], seeds: 1 },
     ],
-    solution: alertSolution,
-    alternatives: [{ title: 'Test each run of six consecutive spikes', edits: alertSixSpikes }],
-    wrong: [
-      {
-        title: 'Shift the tumbling windows by 2 s',
-        told: 'is missing',
-        edits: alertShiftedTumbling,
-      },
-      { title: 'Double the window size', told: 'does not match', edits: alertLongerWindow },
-      {
-        title: 'Use hopping windows with a 1 s hop',
-        told: 'is missing',
-        edits: alertHoppingWindows,
-      },
-      {
-        title: 'Count only the 10 s before the new spike',
-        told: 'is missing',
-        edits: alertLookBackOnly,
-      },
-      {
-        title: 'Delete old times without waiting for the watermark',
-        told: 'is missing',
-        edits: alertEvictOnArrival,
-      },
-      { title: 'Use hopping windows with a 10 ms hop', told: 'is missing', edits: alertShortHop },
-      { title: 'Count in processing time', told: 'is missing', edits: alertProcessingTime },
-      {
-        title: 'Count the spikes within 10 s in either direction',
-        told: 'does not match',
-        edits: alertBothDirections,
-      },
-      {
-        title: 'Test windows that do not contain the new spike',
-        told: 'does not match',
-        edits: alertAnyWindow,
-      },
-      {
-        title: 'Count spikes with the same event time once',
-        told: 'is missing',
-        edits: alertDistinctTimes,
-      },
-    ],
     equivalentMutants: {
       'guard.ts remove-write recent.set(machine, retained)':
         'Old event times are outside every window, so removing them only frees memory.',
@@ -173,27 +91,6 @@ export default [
       ...['1 s', '2 s', '3 s', '10 s'].map((hop) => ({ knobs: { hop, burstMs: 8_800 }, seeds: 1 })),
       { scenario: 'out-of-order', knobs: { hop: '1 s', lateMs: 500 }, seeds: 1 },
       { faults: [restart('report', 9_500), restart('report', 16_000)], seeds: 1 },
-    ],
-    start: reportStart,
-    solution: reportSolution,
-    alternatives: [{ title: 'Sum one-second panes when a window closes', edits: reportSumPanes }],
-    wrong: [
-      {
-        title: 'Count a spike only in the latest window',
-        told: 'does not match',
-        edits: reportLatestWindowOnly,
-      },
-      {
-        title: 'Assume that the hop divides the size',
-        told: 'does not match',
-        edits: reportFixedWindowCount,
-      },
-      { title: 'Include the end of a window', told: 'does not match', edits: reportInclusiveEnd },
-      {
-        title: 'Close only the oldest window when the watermark advances',
-        told: 'the limit is 100 ms',
-        edits: reportCloseOldestOnly,
-      },
     ],
     equivalentMutants: {
       'report.ts remove-write panes.delete(paneKey)':
@@ -238,52 +135,6 @@ export default [
       })),
       { faults: [restart('sessions', 2_000), restart('sessions', 4_000)], seeds: 1 },
     ],
-    start: sessionStart,
-    solution: sessionSolution,
-    alternatives: [
-      {
-        title: 'Buffer the event times and split them at the watermark',
-        edits: sessionBufferEventTimes,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Add every spike to the open session of its machine',
-        told: 'does not match',
-        edits: sessionOneSessionPerMachine,
-      },
-      {
-        title: 'Close sessions by the local clock',
-        told: 'session of',
-        edits: sessionProcessingTime,
-      },
-      {
-        title: 'Keep one session and assume that spikes are ordered',
-        told: 'session of',
-        edits: sessionAssumeOrder,
-      },
-      {
-        title: 'Split at a pause that equals the gap',
-        told: 'does not match',
-        edits: sessionSplitAtGap,
-      },
-      {
-        title: 'Close one session per machine when the watermark advances',
-        told: 'the limit is 100 ms',
-        edits: sessionCloseOnePerMachine,
-      },
-      { title: 'Never merge two sessions', told: 'does not match', edits: sessionNoMerge },
-      {
-        title: 'Split if a reordered spike is exactly one gap earlier',
-        told: 'does not match',
-        edits: sessionExclusiveGapBefore,
-      },
-      {
-        title: 'Count spikes with the same event time once',
-        told: 'does not match',
-        edits: sessionDistinctTimes,
-      },
-    ],
   }),
 
   exercise({
@@ -318,47 +169,6 @@ export default [
         seeds: 2,
       })),
       { faults: [restart('report', 8_800), restart('guard', 10_000)], seeds: 1 },
-    ],
-    start: watermarkStart,
-    solution: watermarkSolution,
-    alternatives: [
-      {
-        title: 'Derive the watermark from the highest event time',
-        edits: watermarkHighestTime,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Follow the latest event, even backward',
-        told: 'side output',
-        edits: watermarkMovesBackward,
-      },
-      {
-        title: 'Accept timestamps in the future',
-        told: 'side output',
-        edits: watermarkTrustEveryClock,
-      },
-      {
-        title: 'Compare timestamps with the local clock',
-        told: 'side output',
-        edits: watermarkProcessorClock,
-      },
-      { title: 'Use a fixed delay of 200 ms', told: 'is missing', edits: watermarkFixedDelay },
-      {
-        title: 'Change only the displayed watermark',
-        told: 'side output',
-        edits: watermarkChangeOnlyState,
-      },
-      {
-        title: 'Advance the watermark for a future event',
-        told: 'side output',
-        edits: watermarkFutureAdvances,
-      },
-      {
-        title: 'Divert an event that is exactly 100 ms ahead',
-        told: 'side output',
-        edits: watermarkFutureAtLimit,
-      },
     ],
   }),
 ]

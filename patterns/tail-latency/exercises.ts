@@ -13,38 +13,6 @@ import {
   maxBurst,
   measureHedgeShare,
 } from './checks.ts'
-import alternativeMovingAverage from './exercises/adaptive-delay/alternative-moving-average.patch'
-import delaySolution from './exercises/adaptive-delay/solution.patch'
-import delayStart from './exercises/adaptive-delay/start.patch'
-import wrongAllSamples from './exercises/adaptive-delay/wrong-all-samples.patch'
-import wrongLongerFixedDelay from './exercises/adaptive-delay/wrong-longer-fixed-delay.patch'
-import wrongMaximum from './exercises/adaptive-delay/wrong-maximum.patch'
-import wrongMedian from './exercises/adaptive-delay/wrong-median.patch'
-import wrongTwoConstants from './exercises/adaptive-delay/wrong-two-constants.patch'
-import alternativeReadCounter from './exercises/ask-sooner/alternative-read-counter.patch'
-import budgetSolution from './exercises/ask-sooner/solution.patch'
-import wrongFixedPercentage from './exercises/ask-sooner/wrong-fixed-percentage.patch'
-import wrongLifetimeRatio from './exercises/ask-sooner/wrong-lifetime-ratio.patch'
-import wrongNoSavedBudget from './exercises/ask-sooner/wrong-no-saved-budget.patch'
-import wrongPeriodicReset from './exercises/ask-sooner/wrong-periodic-reset.patch'
-import wrongRefillByTime from './exercises/ask-sooner/wrong-refill-by-time.patch'
-import wrongTokenPerSecond from './exercises/ask-sooner/wrong-token-per-second.patch'
-import alternativeRaceEachRead from './exercises/good-enough/alternative-race-each-read.patch'
-import deadlineSolution from './exercises/good-enough/solution.patch'
-import deadlineStart from './exercises/good-enough/start.patch'
-import wrongAlwaysWait from './exercises/good-enough/wrong-always-wait.patch'
-import wrongArrivalOrder from './exercises/good-enough/wrong-arrival-order.patch'
-import wrongDirectCall from './exercises/good-enough/wrong-direct-call.patch'
-import wrongExtraRead from './exercises/good-enough/wrong-extra-read.patch'
-import wrongFailsWithARead from './exercises/good-enough/wrong-fails-with-a-read.patch'
-import wrongFirstFailure from './exercises/good-enough/wrong-first-failure.patch'
-import wrongFixedDeadline from './exercises/good-enough/wrong-fixed-deadline.patch'
-import wrongLateValidation from './exercises/good-enough/wrong-late-validation.patch'
-import wrongLimitedConcurrency from './exercises/good-enough/wrong-limited-concurrency.patch'
-import wrongNoValidation from './exercises/good-enough/wrong-no-validation.patch'
-import wrongRaceWholePage from './exercises/good-enough/wrong-race-whole-page.patch'
-import wrongRetryFailedRead from './exercises/good-enough/wrong-retry-failed-read.patch'
-import wrongWaitForOnePart from './exercises/good-enough/wrong-wait-for-one-part.patch'
 
 const toleranceMs = 5
 const leafCount = 3
@@ -267,78 +235,6 @@ Grading uses other deadlines and fan-outs, and it pauses and crashes the leaves.
       ],
       { role: 'performance' },
     ),
-    start: deadlineStart,
-    solution: deadlineSolution,
-    alternatives: [
-      { title: 'Race each read against the deadline', edits: alternativeRaceEachRead },
-    ],
-    wrong: [
-      {
-        title: 'Race the whole page against the deadline',
-        told: 'A page had 0 parts',
-        edits: wrongRaceWholePage,
-      },
-      {
-        title: 'Always wait for the deadline',
-        told: 'A page was returned after',
-        edits: wrongAlwaysWait,
-      },
-      {
-        title: 'Hard-code the deadline',
-        told: 'Expected at most 60 ms',
-        edits: wrongFixedDeadline,
-      },
-      {
-        title: 'Let a failed read fail the page',
-        told: "ended as 'failed'",
-        edits: wrongFailsWithARead,
-      },
-      {
-        title: 'Stop waiting at the first failed read',
-        told: 'reads still pending',
-        edits: wrongFirstFailure,
-      },
-      {
-        title: 'Return the parts in order of arrival',
-        told: 'of parts was',
-        edits: wrongArrivalOrder,
-      },
-      {
-        title: 'Call one leaf directly, without failover',
-        told: 'another leaf was untried',
-        edits: wrongDirectCall,
-      },
-      {
-        title: 'Run at most 50 reads at a time',
-        told: 'No leaf was called for part 50',
-        edits: wrongLimitedConcurrency,
-      },
-      {
-        title: 'Wait past the deadline for at least one part',
-        told: 'A page took',
-        edits: wrongWaitForOnePart,
-      },
-      {
-        title: 'Remove the validation of the request',
-        told: 'no valid pageId',
-        edits: wrongNoValidation,
-      },
-      {
-        title: 'Validate the request after starting the reads',
-        told: 'caused calls to the leaves',
-        edits: wrongLateValidation,
-      },
-      {
-        title: 'Retry a failed read immediately',
-        told: 'was read again',
-        edits: wrongRetryFailedRead,
-      },
-      {
-        title: 'Read one part too many and discard it',
-        told: 'different parts',
-        edits: wrongExtraRead,
-      },
-    ],
   }),
 
   exercise({
@@ -373,42 +269,6 @@ The limit starts over when the service restarts. Grading uses other budgets, fan
     check: always('Late reads are hedged while the budget has room', findUnusedBudget, {
       role: 'performance',
     }),
-    solution: budgetSolution,
-    alternatives: [
-      { title: 'Charge each hedged request to a range of reads', edits: alternativeReadCounter },
-    ],
-    wrong: [
-      {
-        title: 'Compare the totals since the start',
-        told: 'hedged requests in a period',
-        edits: wrongLifetimeRatio,
-      },
-      {
-        title: 'Hard-code a budget of 10%',
-        told: 'hedged requests in a period',
-        edits: wrongFixedPercentage,
-      },
-      {
-        title: 'Refill the budget at a fixed rate per second',
-        told: 'A late read was not hedged',
-        edits: wrongRefillByTime,
-      },
-      {
-        title: 'Save at most one hedged request',
-        told: 'A late read was not hedged',
-        edits: wrongNoSavedBudget,
-      },
-      {
-        title: 'Refill the bucket every 10 s',
-        told: 'hedged requests in a period',
-        edits: wrongPeriodicReset,
-      },
-      {
-        title: 'Add one extra token per second to a smaller bucket',
-        told: 'hedged requests in a period',
-        edits: wrongTokenPerSecond,
-      },
-    ],
   }),
 
   exercise({
@@ -445,36 +305,5 @@ Grading uses factors from 2 to 12, a longer run, and up to 1% stragglers. Why mu
     check: always('The hedge delay follows the latency of the leaves', findWrongDelay, {
       role: 'performance',
     }),
-    start: delayStart,
-    solution: delaySolution,
-    alternatives: [
-      {
-        title: 'Use a multiple of a moving average that limits outliers',
-        edits: alternativeMovingAverage,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Use the P95 of all samples since the start',
-        told: 'the slowdown',
-        edits: wrongAllSamples,
-      },
-      { title: 'Hedge at the median', told: 'more calls', edits: wrongMedian },
-      {
-        title: 'Hedge at the recent maximum',
-        told: 'without a hedged request',
-        edits: wrongMaximum,
-      },
-      {
-        title: 'Use a longer fixed delay',
-        told: 'During the slowdown',
-        edits: wrongLongerFixedDelay,
-      },
-      {
-        title: 'Switch between two fixed delays',
-        told: 'During the slowdown',
-        edits: wrongTwoConstants,
-      },
-    ],
   }),
 ]

@@ -18,36 +18,6 @@ import {
   listFirstEvents,
   listOrders,
 } from './checks.ts'
-import deriveInRelay from './exercises/announce-a-cancellation/alternative-derive-in-relay.patch'
-import heldEventSolution from './exercises/announce-a-cancellation/solution.patch'
-import ignorePublishError from './exercises/announce-a-cancellation/wrong-ignore-publish-error.patch'
-import insertAfterCommit from './exercises/announce-a-cancellation/wrong-insert-after-commit.patch'
-import publishFromHandler from './exercises/announce-a-cancellation/wrong-publish-from-handler.patch'
-import unstableMessageId from './exercises/announce-a-cancellation/wrong-unstable-message-id.patch'
-import limitAttempts from './exercises/give-up-on-poison/alternative-limit-attempts.patch'
-import deadLetterSolution from './exercises/give-up-on-poison/solution.patch'
-import deadLetterStart from './exercises/give-up-on-poison/start.patch'
-import nackAfterCommit from './exercises/give-up-on-poison/wrong-nack-after-commit.patch'
-import rejectEveryError from './exercises/give-up-on-poison/wrong-reject-every-error.patch'
-import rejectEveryShipError from './exercises/give-up-on-poison/wrong-reject-every-ship-error.patch'
-import skipMessage from './exercises/give-up-on-poison/wrong-skip-message.patch'
-import threeQuickAttempts from './exercises/give-up-on-poison/wrong-three-quick-attempts.patch'
-import promiseChain from './exercises/nudge-the-relay/alternative-promise-chain.patch'
-import wakeRelaySolution from './exercises/nudge-the-relay/solution.patch'
-import concurrentRelays from './exercises/nudge-the-relay/wrong-concurrent-relays.patch'
-import lostWakeup from './exercises/nudge-the-relay/wrong-lost-wakeup.patch'
-import noTimer from './exercises/nudge-the-relay/wrong-no-timer.patch'
-import pollMoreOften from './exercises/nudge-the-relay/wrong-poll-more-often.patch'
-import wakeAndSkipFailed from './exercises/nudge-the-relay/wrong-skip-failed-event.patch'
-import waitForRelay from './exercises/nudge-the-relay/wrong-wait-for-relay.patch'
-import cleanupJob from './exercises/tidy-outbox/alternative-cleanup-job.patch'
-import cleanupSolution from './exercises/tidy-outbox/solution.patch'
-import deleteAfterFailure from './exercises/tidy-outbox/wrong-delete-after-failure.patch'
-import deleteAllRows from './exercises/tidy-outbox/wrong-delete-all-rows.patch'
-import deleteBeforePublishing from './exercises/tidy-outbox/wrong-delete-before-publishing.patch'
-import deleteOnTimer from './exercises/tidy-outbox/wrong-delete-on-timer.patch'
-import markThenDelete from './exercises/tidy-outbox/wrong-mark-then-delete.patch'
-import deleteAndSkipFailed from './exercises/tidy-outbox/wrong-skip-failed-event.patch'
 
 const limits = { medianDelayMs: 30, maxDelayMs: 200, statements: 150, responseMs: 100 }
 
@@ -191,40 +161,6 @@ export default [
       },
       { id: 'outbox-is-empty', role: 'invariant' },
     ),
-    solution: cleanupSolution,
-    alternatives: [{ title: 'Delete published rows in a periodic job', edits: cleanupJob }],
-    wrong: [
-      {
-        title: 'Delete the row before publishing its event',
-        told: '0 events were published for it',
-        edits: deleteBeforePublishing,
-      },
-      {
-        title: 'Delete all rows after each batch',
-        told: '0 events were published for it',
-        edits: deleteAllRows,
-      },
-      {
-        title: 'Delete the row even if publishing fails',
-        told: '0 events were published for it',
-        edits: deleteAfterFailure,
-      },
-      {
-        title: 'Delete all rows on a timer',
-        told: '0 events were published for it',
-        edits: deleteOnTimer,
-      },
-      {
-        title: 'Mark the row and then delete it',
-        told: 'the final number of outbox rows',
-        edits: markThenDelete,
-      },
-      {
-        title: 'Continue with the next row after an error',
-        told: 'expected the older order first',
-        edits: deleteAndSkipFailed,
-      },
-    ],
   }),
 
   exercise({
@@ -252,30 +188,6 @@ export default [
       ],
       { id: 'large-orders-are-held', role: 'invariant' },
     ),
-    solution: heldEventSolution,
-    alternatives: [{ title: 'Publish both events from one outbox row', edits: deriveInRelay }],
-    wrong: [
-      {
-        title: 'Publish the event from the request handler',
-        told: 'came before order.created',
-        edits: publishFromHandler,
-      },
-      {
-        title: 'Insert the second row after the commit',
-        told: 'has 0 order.held events',
-        edits: insertAfterCommit,
-      },
-      {
-        title: 'Let the broker generate the message ID',
-        told: 'was repeated with message ID',
-        edits: unstableMessageId,
-      },
-      {
-        title: 'Mark the row even if the second event fails',
-        told: 'has 0 order.held events',
-        edits: ignorePublishError,
-      },
-    ],
   }),
 
   exercise({
@@ -320,32 +232,6 @@ export default [
         (hasFaults(run) ? undefined : findMissedLimit(run)),
       { id: 'events-are-published-promptly', role: 'performance' },
     ),
-    solution: wakeRelaySolution,
-    alternatives: [{ title: 'Queue the polls on a promise chain', edits: promiseChain }],
-    wrong: [
-      { title: 'Poll every 20 ms', told: 'the number of SQL statements', edits: pollMoreOften },
-      {
-        title: 'Start another relay after each commit',
-        told: 'the number of duplicate events',
-        edits: concurrentRelays,
-      },
-      { title: 'Remove the timer', told: '0 events were published for it', edits: noTimer },
-      {
-        title: 'Ignore a wake-up while the relay is running',
-        told: 'publication delay',
-        edits: lostWakeup,
-      },
-      {
-        title: 'Wait for the relay before responding',
-        told: 'expected at most 100 ms',
-        edits: waitForRelay,
-      },
-      {
-        title: 'Continue with the next row after an error',
-        told: 'expected the older order first',
-        edits: wakeAndSkipFailed,
-      },
-    ],
   }),
 
   exercise({
@@ -358,7 +244,6 @@ export default [
     scenario: 'unknown-item',
     variant: 'pattern',
     editable: ['shipping.ts'],
-    start: deadLetterStart,
     trials: [
       { faults: [crash('database/shipping').at(700, { restartAfterMs: 1_000 })], seeds: 3 },
       ...[620, 650, 680, 710, 740, 770].map(failStatement),
@@ -370,34 +255,5 @@ export default [
       id: 'poison-messages-are-dead-lettered',
       role: 'invariant',
     }),
-    solution: deadLetterSolution,
-    alternatives: [{ title: 'Limit the attempts and outlast the outage', edits: limitAttempts }],
-    wrong: [
-      {
-        title: 'Acknowledge the message without shipping',
-        told: 'it was dead-lettered 0 times',
-        edits: skipMessage,
-      },
-      {
-        title: 'Stop after three quick attempts',
-        told: 'is valid, but its message was dead-lettered',
-        edits: threeQuickAttempts,
-      },
-      {
-        title: 'Treat every error as permanent',
-        told: 'is valid, but its message was dead-lettered',
-        edits: rejectEveryError,
-      },
-      {
-        title: 'Treat every error from ship() as permanent',
-        told: 'is valid, but its message was dead-lettered',
-        edits: rejectEveryShipError,
-      },
-      {
-        title: 'Commit the message ID and then reject the message',
-        told: 'it was dead-lettered 0 times',
-        edits: nackAfterCommit,
-      },
-    ],
   }),
 ]

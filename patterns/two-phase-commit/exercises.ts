@@ -20,37 +20,6 @@ import {
   listTransfers,
   measureLongestLockMs,
 } from './checks.ts'
-import insertThenRead from './exercises/log-decisions/alternative-insert-then-read.patch'
-import logSolution from './exercises/log-decisions/solution.patch'
-import logStart from './exercises/log-decisions/start.patch'
-import abortOnLogError from './exercises/log-decisions/wrong-abort-on-log-error.patch'
-import cacheBeforeLogging from './exercises/log-decisions/wrong-cache-before-logging.patch'
-import checkThenAbort from './exercises/log-decisions/wrong-check-then-abort.patch'
-import ignoreLogError from './exercises/log-decisions/wrong-ignore-log-error.patch'
-import logAfterAnnouncing from './exercises/log-decisions/wrong-log-after-announcing.patch'
-import logOnlyCommits from './exercises/log-decisions/wrong-log-only-commits.patch'
-import overwriteDecision from './exercises/log-decisions/wrong-overwrite-decision.patch'
-import readOnlyInquiry from './exercises/log-decisions/wrong-read-only-inquiry.patch'
-import loopPerTransaction from './exercises/resolve-in-doubt/alternative-loop-per-transaction.patch'
-import resolveSolution from './exercises/resolve-in-doubt/solution.patch'
-import resolveStart from './exercises/resolve-in-doubt/start.patch'
-import abortIfUnreachable from './exercises/resolve-in-doubt/wrong-abort-if-unreachable.patch'
-import askTooEarly from './exercises/resolve-in-doubt/wrong-ask-too-early.patch'
-import commitIfUnreachable from './exercises/resolve-in-doubt/wrong-commit-if-unreachable.patch'
-import fixedAge from './exercises/resolve-in-doubt/wrong-fixed-age.patch'
-import forgetAfterRestart from './exercises/resolve-in-doubt/wrong-forget-after-restart.patch'
-import limitedAttempts from './exercises/resolve-in-doubt/wrong-limited-attempts.patch'
-import noTimeout from './exercises/resolve-in-doubt/wrong-no-timeout.patch'
-import watchAfterSuccess from './exercises/resolve-in-doubt/wrong-watch-only-after-success.patch'
-import rejectOnNo from './exercises/respond-sooner/alternative-reject-on-no.patch'
-import respondSolution from './exercises/respond-sooner/solution.patch'
-import abortWithoutLog from './exercises/respond-sooner/wrong-abort-without-log.patch'
-import answerFromCache from './exercises/respond-sooner/wrong-answer-from-cache.patch'
-import firstVoteDecides from './exercises/respond-sooner/wrong-first-vote-decides.patch'
-import logAbortsLater from './exercises/respond-sooner/wrong-log-aborts-later.patch'
-import respondBeforeLogging from './exercises/respond-sooner/wrong-respond-before-logging.patch'
-import skipAnnouncement from './exercises/respond-sooner/wrong-skip-announcement.patch'
-import waitForAllVotes from './exercises/respond-sooner/wrong-wait-for-all-votes.patch'
 import { banks, getMidTransferMs, intervalMs, retriedTransferMs } from './lab.ts'
 
 const crashAt = (target: string, atMs: number, restartAfterMs: number): Fault =>
@@ -206,7 +175,6 @@ export default [
       'also final. Recording it under the same primary key prevents a retry from committing.',
     scenario: 'crash-after-decision',
     editable: ['coordinator.ts'],
-    start: logStart,
     suspends: ['blocked-withdrawal'],
     trials: [
       ...decisionTrials,
@@ -222,34 +190,6 @@ export default [
         'The decision is already durable, so the response need not wait for the banks.',
       'coordinator.ts swallow-error handle(getDecision)': bankAsksAgain,
     },
-    solution: logSolution,
-    alternatives: [{ title: 'Insert and read in a transaction', edits: insertThenRead }],
-    wrong: [
-      { title: 'Log after notifying the banks', told: 'at both banks', edits: logAfterAnnouncing },
-      {
-        title: 'Presume an abort without recording it',
-        told: 'the response for',
-        edits: readOnlyInquiry,
-      },
-      { title: 'Ignore a concurrent commit', told: 'expected', edits: checkThenAbort },
-      { title: 'Log only commits', told: 'the response for', edits: logOnlyCommits },
-      {
-        title: 'Report an abort if the log is down',
-        told: 'at both banks',
-        edits: abortOnLogError,
-      },
-      { title: 'Continue if the log write fails', told: 'expected', edits: ignoreLogError },
-      {
-        title: 'Let a retry replace the decision',
-        told: 'the response for',
-        edits: overwriteDecision,
-      },
-      {
-        title: 'Cache a decision before it is durable',
-        told: 'at both banks',
-        edits: cacheBeforeLogging,
-      },
-    ],
   }),
 
   exercise({
@@ -280,7 +220,6 @@ export default [
       'bank must keep the lock until it learns the decision.',
     scenario: 'crash-after-decision',
     editable: ['bank.ts'],
-    start: resolveStart,
     suspends: ['blocked-withdrawal'],
     trials: [
       // The database fails during a withdrawal.
@@ -340,22 +279,6 @@ export default [
     equivalentMutants: {
       'bank.ts swallow-error handle(prepare)': 'A response without a vote counts as a no vote.',
     },
-    solution: resolveSolution,
-    alternatives: [{ title: 'Run one loop per transaction', edits: loopPerTransaction }],
-    wrong: [
-      { title: 'Abort if the call fails', told: 'at both banks', edits: abortIfUnreachable },
-      { title: 'Commit if the call fails', told: 'expected', edits: commitIfUnreachable },
-      { title: 'Keep timers only in memory', told: 'held its lock', edits: forgetAfterRestart },
-      { title: 'Stop after 20 attempts', told: 'held its lock', edits: limitedAttempts },
-      { title: 'Call without a timeout', told: 'held its lock', edits: noTimeout },
-      { title: 'Ask while votes are in flight', told: 'voted yes in time', edits: askTooEarly },
-      { title: 'Assume the default timeout', told: 'voted yes in time', edits: fixedAge },
-      {
-        title: 'Assume that a failed prepare had no effect',
-        told: 'held its lock',
-        edits: watchAfterSuccess,
-      },
-    ],
   }),
 
   exercise({
@@ -407,24 +330,5 @@ export default [
       { id: 'one-round-trip', role: 'performance' },
     ),
     equivalentMutants: { 'coordinator.ts swallow-error handle(getDecision)': bankAsksAgain },
-    solution: respondSolution,
-    alternatives: [{ title: 'Turn a no vote into a rejected promise', edits: rejectOnNo }],
-    wrong: [
-      { title: 'Always wait for both votes', told: 'after a no vote', edits: waitForAllVotes },
-      { title: 'Let the first vote decide', told: 'at both banks', edits: firstVoteDecides },
-      { title: 'Let the banks poll', told: 'the longest lock', edits: skipAnnouncement },
-      { title: 'Respond before logging', told: 'the response for', edits: respondBeforeLogging },
-      {
-        title: 'Report an abort before logging it',
-        told: 'the response for',
-        edits: logAbortsLater,
-      },
-      {
-        title: 'Report an abort if the log is down',
-        told: 'the response for',
-        edits: abortWithoutLog,
-      },
-      { title: 'Answer inquiries from a cache', told: 'at both banks', edits: answerFromCache },
-    ],
   }),
 ]

@@ -1,29 +1,5 @@
 import { always, crash, exercise, type Run, skew, type Trial, type Witness } from 'orrery'
 import { findWrongValues, listLeaders } from './checks.ts'
-import alternativeOneSlotPerLeader from './exercises/keep-siblings/alternative-one-slot-per-leader.patch'
-import addressSolution from './exercises/keep-siblings/solution.patch'
-import wrongFirstSiblingOnly from './exercises/keep-siblings/wrong-first-sibling-only.patch'
-import wrongJoinsSameAddress from './exercises/keep-siblings/wrong-joins-same-address.patch'
-import wrongKeepsHistory from './exercises/keep-siblings/wrong-keeps-history.patch'
-import wrongLamportClock from './exercises/keep-siblings/wrong-lamport-clock.patch'
-import wrongOneVector from './exercises/keep-siblings/wrong-one-vector.patch'
-import wrongSkipsSameAddress from './exercises/keep-siblings/wrong-skips-same-address.patch'
-import alternativeVersionVector from './exercises/merge-carts/alternative-version-vector.patch'
-import cartSolution from './exercises/merge-carts/solution.patch'
-import wrongClockTags from './exercises/merge-carts/wrong-clock-tags.patch'
-import wrongCounterPerItem from './exercises/merge-carts/wrong-counter-per-item.patch'
-import wrongLimitsTombstones from './exercises/merge-carts/wrong-limits-tombstones.patch'
-import wrongSkipsPresentItem from './exercises/merge-carts/wrong-skips-present-item.patch'
-import wrongTagsInMemory from './exercises/merge-carts/wrong-tags-in-memory.patch'
-import wrongTombstonesExpire from './exercises/merge-carts/wrong-tombstones-expire.patch'
-import wrongTwoPhaseSet from './exercises/merge-carts/wrong-two-phase-set.patch'
-import wrongUnion from './exercises/merge-carts/wrong-union.patch'
-import alternativeSequenceNumbers from './exercises/merge-counters/alternative-sequence-numbers.patch'
-import counterSolution from './exercises/merge-counters/solution.patch'
-import wrongOneTotal from './exercises/merge-counters/wrong-one-total.patch'
-import wrongOperationLog from './exercises/merge-counters/wrong-operation-log.patch'
-import wrongSequenceInMemory from './exercises/merge-counters/wrong-sequence-in-memory.patch'
-import wrongTimestamps from './exercises/merge-counters/wrong-timestamps.patch'
 import { writeGridMs, writeGridSize } from './lab.ts'
 
 const monthMs = 30 * 24 * 60 * 60 * 1_000
@@ -112,27 +88,6 @@ Why can this counter not guarantee that its value stays at or above zero?`,
       id: 'exact-counter',
       role: 'invariant',
     }),
-    solution: counterSolution,
-    alternatives: [
-      {
-        title: 'Keep a subtotal and a sequence number per leader',
-        edits: alternativeSequenceNumbers,
-      },
-    ],
-    wrong: [
-      {
-        title: 'Take the maximum of one total per leader',
-        told: 'the sum of',
-        edits: wrongOneTotal,
-      },
-      { title: 'Order subtotals by the wall clock', told: 'the sum of', edits: wrongTimestamps },
-      {
-        title: 'Keep the sequence number in memory',
-        told: 'the sum of',
-        edits: wrongSequenceInMemory,
-      },
-      { title: 'Store every change', told: 'A stored state has', edits: wrongOperationLog },
-    ],
   }),
 
   exercise({
@@ -164,32 +119,6 @@ When is it safe to discard the record of a removal?`,
       id: 'exact-cart',
       role: 'invariant',
     }),
-    solution: cartSolution,
-    alternatives: [
-      { title: 'Replace the tombstones with a version vector', edits: alternativeVersionVector },
-    ],
-    wrong: [
-      { title: 'Merge by union', told: 'An older value survived', edits: wrongUnion },
-      { title: 'Keep a tombstone per item name', told: 'is lost', edits: wrongTwoPhaseSet },
-      { title: 'Count the changes of each item', told: 'is lost', edits: wrongCounterPerItem },
-      {
-        title: 'Ignore an add if the item is present',
-        told: 'is lost',
-        edits: wrongSkipsPresentItem,
-      },
-      { title: 'Tag the additions with the wall clock', told: 'is lost', edits: wrongClockTags },
-      { title: 'Number the additions in memory', told: 'is lost', edits: wrongTagsInMemory },
-      {
-        title: 'Expire tombstones after a day',
-        told: 'An older value survived',
-        edits: wrongTombstonesExpire,
-      },
-      {
-        title: 'Keep only the last 100 tombstones',
-        told: 'An older value survived',
-        edits: wrongLimitsTombstones,
-      },
-    ],
   }),
 
   exercise({
@@ -221,37 +150,5 @@ Why is a single logical counter, such as a Lamport clock, not enough?`,
         role: 'invariant',
       },
     ),
-    solution: addressSolution,
-    alternatives: [
-      { title: 'Keep the latest write of each leader', edits: alternativeOneSlotPerLeader },
-    ],
-    wrong: [
-      { title: 'Order the writes with a Lamport clock', told: 'is lost', edits: wrongLamportClock },
-      {
-        title: 'Replace only the first sibling',
-        told: 'An older value survived',
-        edits: wrongFirstSiblingOnly,
-      },
-      {
-        title: 'Share one version among all siblings',
-        told: 'An older value survived',
-        edits: wrongOneVector,
-      },
-      {
-        title: 'Combine siblings that have the same address',
-        told: 'An older value survived',
-        edits: wrongJoinsSameAddress,
-      },
-      {
-        title: 'Keep every replaced write',
-        told: 'A stored state has',
-        edits: wrongKeepsHistory,
-      },
-      {
-        title: 'Ignore a write of the current address',
-        told: 'is lost',
-        edits: wrongSkipsSameAddress,
-      },
-    ],
   }),
 ]

@@ -12,6 +12,7 @@ import {
   createSimulationRealm,
   type SimulationRealm,
 } from '../../workers/simulation/create-sandbox-realm.ts'
+import { describeLab } from '../../workers/simulation/describe-lab.ts'
 import { buildWorkers, runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -73,7 +74,7 @@ test('evaluates imports again for each run, inside the realm', () => {
 test('loads the definition again if only a patch has changed', () => {
   load()
   const changed = load({ [patchFile]: createPatch('a', 'metric') }) as LabDefinition
-  expect(changed.exercises[0]!.solution[0]!.put).toBe('metric\n')
+  expect(changed.exercises[0]!.solution![0]!.put).toBe('metric\n')
   expect(changed.mayReadMetrics).toBe(false)
 })
 
@@ -123,4 +124,48 @@ test('an author writes the first patch of an exercise from edited files and appl
   const stale = await orrery('exercise', './shop', 'two', '--solution')
   expect(stale.code).toBe(1)
   expect(stale.error).toContain(`shop/${patchFile}:3: The hunk does not apply`)
+})
+
+const folderExercises = files['exercises.ts']
+  .replace(/import solution.*/, '')
+  .replace('solution })', "editable: ['api.ts'] })")
+
+test('a run does not read the patches in the folder, and a description reports their errors', () => {
+  const changes = { 'exercises.ts': folderExercises, 'exercises/two/wrong.patch': 'malformed' }
+  expect(load(changes)).toBe(load({ 'exercises.ts': folderExercises }))
+  const { error } = describeLab(realm, { id: 'shop', files: { ...files, ...changes } })
+  expect(error).toMatchObject({ code: 'syntax', file: 'exercises/two/wrong.patch', line: 1 })
+})
+
+test('an exercise can import a wrong answer that applies to the starting code', () => {
+  const wrongFile = 'exercises/two/wrong.patch'
+  const exercises = `import edits from './${wrongFile}'\n${files['exercises.ts']}`.replace(
+    'solution })',
+    "solution, wrong: [{ title: 'Three', told: 'not 2', edits }] })",
+  )
+  const patches = { [patchFile]: createPatch('1', '2'), [wrongFile]: createPatch('1', '3') }
+  const lab = { id: 'shop', files: { ...files, ...patches, 'exercises.ts': exercises } }
+  expect(describeLab(realm, lab).solutions![0]!.wrong).toMatchObject([
+    { title: 'Three', told: 'not 2', edits: [{ find: '1\n', put: '3\n' }] },
+  ])
+})
+
+test('an author writes the answers of an exercise to its folder and grades one', async () => {
+  const services = { 'services/api.ts': service(0), 'services/mirror.ts': service(0) }
+  write('store', { ...files, ...services, 'exercises.ts': folderExercises })
+  const save = (name: string, result: number, ...flags: string[]) => {
+    write('edited', { 'api.ts': service(result) })
+    return orrery('patch', './store', 'two', name, '--from', 'edited', ...flags)
+  }
+  await save('start', 1)
+  await save('solution', 2)
+  expect(await save('wrong-three', 3, '--title', 'Return 3', '--told', 'not 2')).toEqual({
+    code: 0,
+    out: 'Wrote store/exercises/two/wrong.patch\n',
+    error: '',
+  })
+  expect(read('store/exercises/two/wrong.patch')).toMatch(/^=== wrong-three\ntitle: Return 3\n/)
+  await orrery('patch', './store', 'two', 'wrong-three', '--to', 'three')
+  expect(read('three/api.ts')).toBe(service(3))
+  expect((await orrery('exercise', './store', 'two', '--code', 'three')).out).toContain('not 2')
 })

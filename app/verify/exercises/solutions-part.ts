@@ -1,7 +1,9 @@
 /** Verifies that each exercise accepts its solutions and rejects its other answers. */
+import { folderPatchNameRule, listUnusedPatches } from '../../exercise/exercise-folder.ts'
 import { isExerciseTargetReached } from '../../exercise/metric-targets.ts'
 import type { ExerciseVerdict } from '../../protocol/exercise-types.ts'
 import type { SourceAnalyzer } from '../../protocol/mutation-types.ts'
+import type { LabFiles } from '../../protocol/run-types.ts'
 import { sampleEvenlyFromGroups } from '../../sweep/sampling.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
 import { createSkippedResult, type Finding, type VerificationPart } from '../verification-part.ts'
@@ -28,13 +30,15 @@ export const solutionsPart: VerificationPart = {
   id: 'solutions',
   title: 'Solutions',
   async verify(context) {
-    const { description, sample, analyzer } = context
+    const { lab, description, sample, analyzer } = context
     if (description.exercises.length === 0) return createSkippedResult('The lab has no exercises.')
     const { exercises, findings } = collectExercises(context)
     const report = (exercise: string, problems: readonly Problem[]): Finding[] =>
       problems.map(([code, message]) => createExerciseFinding(exercise, code, message))
-    for (const exercise of exercises)
-      findings.push(...report(exercise.spec.id, findDefinitionProblems(exercise, analyzer)))
+    for (const exercise of exercises) {
+      const problems = findDefinitionProblems(exercise, analyzer)
+      findings.push(...report(exercise.spec.id, [...problems, ...findUnusedPatches(lab, exercise)]))
+    }
 
     const planned = exercises.map(planAttempts)
     const attempts = (
@@ -76,8 +80,10 @@ function findDefinitionProblems(exercise: VerifiedExercise, analyzer: SourceAnal
     spec.editable === undefined && 'It does not list the files to change in editable.',
     spec.hint === '' && 'It has no hint.',
     definition.answer === '' && 'It has no model answer in answer.',
-    solutions.length < 2 && 'It needs a second, differently built solution in alternatives.',
-    wrong.length < 2 && `It needs two wrong answers in wrong, but has ${wrong.length}.`,
+    definition.edits.length === 0 && 'It has no reference solution in solution.patch.',
+    solutions.length < 2 &&
+      'It needs a second, differently built solution in an alternative-*.patch file.',
+    wrong.length < 2 && `It needs two wrong answers in wrong.patch, but has ${wrong.length}.`,
   ].flatMap((message): Problem[] => (message ? [['incomplete-exercise', message]] : []))
 
   const files = [...new Set(solutions.flatMap(({ changedFiles }) => changedFiles))]
@@ -93,6 +99,15 @@ function findDefinitionProblems(exercise: VerifiedExercise, analyzer: SourceAnal
     return [['similar-solutions', message]]
   })
   return [...missing, ...similar]
+}
+
+/** A misspelled name would otherwise drop an answer without notice. */
+function findUnusedPatches(lab: LabFiles, { spec, definition }: VerifiedExercise): Problem[] {
+  if (!definition.readsFolder) return []
+  return listUnusedPatches(lab.files, spec.id).map((file) => [
+    'unused-patch',
+    `${file} is not used. ${folderPatchNameRule} Rename or delete the file.`,
+  ])
 }
 
 function planAttempts({ spec, start, solutions, wrong }: VerifiedExercise): Attempt[] {

@@ -108,6 +108,8 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   patch: {
     from: { value: 'DIR', help: 'Write the patch from the edited files in a folder.' },
     to: { value: 'DIR', help: 'Write the patched files to a new folder.' },
+    title: { value: 'TEXT', help: 'Set the title of an alternative solution or a wrong answer.' },
+    told: { value: 'TEXT', help: 'Set the text of the message that must reject a wrong answer.' },
     json: jsonFlag,
   },
 }

@@ -4,11 +4,14 @@ import { UsageError } from './usage-error.ts'
 export interface PatchArgs {
   readonly lab: string
   readonly exercise: string
-  /** The name of the patch in the exercise's folder, without `.patch`. */
+  /** The name of a wrong answer, or of a patch in the exercise's folder without `.patch`. */
   readonly name: string
   /** `from` reads the edited files in `folder`, and `to` writes the patched files there. */
   readonly direction: 'from' | 'to'
   readonly folder: string
+  /** The header fields to set. A field that is undefined keeps its value. */
+  readonly title?: string
+  readonly told?: string
   readonly json: boolean
 }
 
@@ -30,5 +33,17 @@ export function parsePatchArgs(
   const direction = flagValues.has('from') ? 'from' : 'to'
   const folder = flagValues.get(direction)![0]!
   const json = flagValues.has('json')
-  return { lab, exercise, name: name.replace(/\.patch$/, ''), direction, folder, json }
+  const [title, told] = ['title', 'told'].map((flag) => parseHeaderFlag(flagValues, flag))
+  return { lab, exercise, name: name.replace(/\.patch$/, ''), direction, folder, title, told, json }
+}
+
+function parseHeaderFlag(
+  flagValues: ReadonlyMap<string, readonly string[]>,
+  flag: string,
+): string | undefined {
+  const value = flagValues.get(flag)?.[0]?.trim()
+  if (value === undefined) return undefined
+  if (!flagValues.has('from')) throw new UsageError(`--${flag} requires --from DIR.`)
+  if (!/^.+$/.test(value)) throw new UsageError(`--${flag} requires one line of text.`)
+  return value
 }

@@ -41,8 +41,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   new: { 'new DIR': 'Create a small lab in a folder, with types for your editor.' },
   types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
   patch: {
-    'patch <lab> <id> [<name>]':
-      'Write or apply exercises/<id>/<name>.patch (default name: solution).',
+    'patch <lab> <id> [<name>]': 'Write or apply a patch of an exercise (default name: solution).',
   },
 }
 

@@ -1,12 +1,24 @@
 /** The `patch` command converts between a patch of an exercise and a folder of service files. */
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
+import { isWrongAnswerName } from '../../../app/exercise/answer-patches.ts'
 import { applyExerciseEdits } from '../../../app/exercise/apply-edits.ts'
+import {
+  folderPatchNameRule,
+  isAlternativeName,
+  isFolderPatchName,
+  isImportedPatch,
+  readWrongAnswers,
+  resolveWrongAnswerEdits,
+  startPatchName,
+  wrongPatchName,
+} from '../../../app/exercise/exercise-folder.ts'
 import { formatPatch } from '../../../app/exercise/format-patch.ts'
 import { parsePatch } from '../../../app/exercise/parse-patch.ts'
+import { planAnswerUpdate } from '../../../app/exercise/plan-answer-update.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../../app/lab/lab-files.ts'
-import { isPatchFile, patchFolder, patchNameRule } from '../../../app/lab/patch-files.ts'
+import { getPatchPath, isPatchFile, patchNameRule } from '../../../app/lab/patch-files.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import type { Edit } from '../../../app/sdk/orrery.d.ts'
 import type { PatchArgs } from '../args/patch.ts'
@@ -22,16 +34,12 @@ import {
 } from '../resolve-run-arguments.ts'
 import { reportPatchErrors } from './patch-errors.ts'
 
-/** The patch with this name produces the starting code, to which all other patches apply. */
-const startPatchName = 'start'
-
 interface ExerciseEdits {
   readonly variant: string
   readonly start: readonly Edit[]
   readonly solution: readonly Edit[]
+  readonly readsFolder: boolean
 }
-
-const getPatchPath = (exercise: string, name: string) => `${patchFolder}/${exercise}/${name}.patch`
 
 /** Returns the exit code. */
 export async function executePatchCommand(
@@ -42,6 +50,8 @@ export async function executePatchCommand(
   const patch = getPatchPath(args.exercise, args.name)
   if (!isPatchFile(patch)) throw new UsageError(`${patch} is not a valid name. ${patchNameRule}`)
   const exercise = await describeExercise(context, lab, args)
+  if (args.name === wrongPatchName && isFoundInFolder(lab, exercise, args))
+    throw new UsageError(`${patch} holds all wrong answers. Name one, such as wrong-no-retry.`)
   const written = reportPatchErrors(lab, () =>
     args.direction === 'from'
       ? writePatch(context, lab, exercise, args)
@@ -75,15 +85,21 @@ async function describeExercise(
     )
   }
   const ignored = direction === 'from' ? [...missing, getPatchPath(exercise, name)] : missing
-  const files = { ...lab.files, ...Object.fromEntries(ignored.map((file) => [file, ''])) }
+  // The command reads the alternatives and the wrong answers itself, and only if it needs them.
+  const isFolderAnswer = (file: string) =>
+    /^(wrong|alternative-.*)\.patch$/.test(path.posix.basename(file)) &&
+    !isImportedPatch(lab.files, file)
+  const entries = [...Object.entries(lab.files), ...ignored.map((file) => [file, ''] as const)]
+  const files = Object.fromEntries(entries.filter(([file]) => !isFolderAnswer(file)))
   const { lab: description, solutions = [], error } = await supervisor.describe({ ...lab, files })
   if (description === null) throw new InvalidLabError(error!, lab)
   const ids = description.exercises.map(({ id }) => id)
   if (ids.length === 0)
     throw new UsageError(`The lab ${lab.id} has no exercises. Define them in exercises.ts.`)
   assertKnownName('exercise', exercise, ids)
-  const { edits } = solutions.find((item) => item.exercise === exercise)!
-  return { start: [], ...description.exercises.find(({ id }) => id === exercise)!, solution: edits }
+  const { edits, readsFolder = false } = solutions.find((item) => item.exercise === exercise)!
+  const { variant, start = [] } = description.exercises.find(({ id }) => id === exercise)!
+  return { variant, start, solution: edits, readsFolder }
 }
 
 const applyEdits = (code: LabFileMap, edits: readonly Edit[]): LabFileMap => ({
@@ -98,12 +114,27 @@ function resolveBase(lab: LabFiles, { variant, start }: ExerciseEdits, name: str
   return name === startPatchName ? code : applyEdits(code, start)
 }
 
+/** Returns whether the lab finds the named patch or wrong answer without an import. */
+const isFoundInFolder = (lab: LabFiles, { readsFolder }: ExerciseEdits, args: PatchArgs): boolean =>
+  readsFolder &&
+  (isFolderPatchName(args.name) || isWrongAnswerName(args.name)) &&
+  !isImportedPatch(lab.files, getPatchPath(args.exercise, args.name))
+
 function writePatch(
   { terminal, folder: shippedLabs }: CliCommandContext,
   lab: LabFiles,
   exercise: ExerciseEdits,
-  { exercise: id, name, folder }: PatchArgs,
+  args: PatchArgs,
 ): string[] {
+  const { exercise: id, name, folder, title, told } = args
+  const isFound = isFoundInFolder(lab, exercise, args)
+  if (told !== undefined && !(isFound && isWrongAnswerName(name)))
+    throw new UsageError(`--told applies only to an answer in wrong.patch, such as wrong-no-retry.`)
+  if (title !== undefined && !(isFound && (isWrongAnswerName(name) || isAlternativeName(name)))) {
+    throw new UsageError(
+      '--title applies only to the names alternative-* and wrong-*, in an exercise that omits solution.',
+    )
+  }
   if (!statIfPresent(folder)?.isDirectory())
     throw new UsageError(`--from requires a folder, but ${folder} is not a folder.`)
   const base = resolveBase(lab, exercise, name)
@@ -111,41 +142,49 @@ function writePatch(
   const services = Object.entries(base).map(([file, text]) => [`services/${file}`, text])
   const baseLab = { ...lab, files: Object.fromEntries(services) }
   const code = readCodeFolder(folder, baseLab, 'pattern', (line) => terminal.warnOnce(line))
-  const edited = Object.entries(code).map(([file, text]) => [file, text.replace(/\r\n/g, '\n')])
-  const text = formatPatch(base, Object.fromEntries(edited))
+  const edited: LabFileMap = Object.fromEntries(
+    Object.entries(code).map(([file, text]) => [file, text.replace(/\r\n/g, '\n')]),
+  )
+  const text = formatPatch(base, edited)
   if (text === '')
     throw new UsageError(`No patch was written because the files in ${folder} have no changes.`)
   const patch = getPatchPath(id, name)
+  const { files, warnings } =
+    isFound && name !== startPatchName
+      ? planAnswerUpdate(lab.files, id, base, { name, title, told, code: { ...base, ...edited } })
+      : { files: { [patch]: text }, warnings: [] }
   const labFolder = lab.folder?.path ?? path.join(shippedLabs, lab.id)
-  writeFolderFiles(labFolder, { [patch]: text }, 'w')
-  if (!lab.files['exercises.ts']!.includes(`./${patch}`)) {
+  writeFolderFiles(labFolder, files, 'w')
+  for (const warning of warnings) terminal.warnOnce(warning)
+  if (!isFound && !isImportedPatch(lab.files, patch)) {
     const identifier = name.replace(/\W+(\w?)/g, (_, letter: string) => letter.toUpperCase())
-    terminal.warnOnce(
-      `To use the patch, add to exercises.ts: import ${identifier} from './${patch}'`,
-    )
+    const advice = `To use the patch, add to exercises.ts: import ${identifier} from './${patch}'`
+    terminal.warnOnce(exercise.readsFolder ? `${folderPatchNameRule} ${advice}` : advice)
   }
-  return [joinFolderPath(labFolder, patch)]
+  return Object.keys(files).map((file) => joinFolderPath(labFolder, file))
 }
 
-function writePatchedFiles(
-  lab: LabFiles,
-  exercise: ExerciseEdits,
-  { exercise: id, name, folder }: PatchArgs,
-): string[] {
+function writePatchedFiles(lab: LabFiles, exercise: ExerciseEdits, args: PatchArgs): string[] {
+  const { name, folder } = args
   const stats = statIfPresent(folder)
   if (stats !== null && (!stats.isDirectory() || readdirSync(folder).length > 0))
     throw new UsageError(`${folder} already exists and is not an empty folder. Choose another one.`)
-  const code = applyEdits(resolveBase(lab, exercise, name), findEdits(lab, exercise, id, name))
+  const code = applyEdits(resolveBase(lab, exercise, name), findEdits(lab, exercise, args))
   return writeFolderFiles(folder, code, 'wx').map((file) => joinFolderPath(folder, file))
 }
 
 /** The starting code and the solution can also be inline edits or patches with other names. */
-function findEdits(
-  lab: LabFiles,
-  exercise: ExerciseEdits,
-  id: string,
-  name: string,
-): readonly Edit[] {
+function findEdits(lab: LabFiles, exercise: ExerciseEdits, args: PatchArgs): readonly Edit[] {
+  const { exercise: id, name } = args
+  if (isWrongAnswerName(name) && isFoundInFolder(lab, exercise, args)) {
+    const answers = readWrongAnswers(lab.files, id)
+    const answer = answers.find((item) => item.name === name)
+    if (answer !== undefined) return resolveWrongAnswerEdits(lab.files, id, answer)
+    throw new UsageError(
+      `${getPatchPath(id, wrongPatchName)} has no answer named ${name}. ` +
+        `To begin a new answer, use the name ${startPatchName} or solution.`,
+    )
+  }
   const patch = getPatchPath(id, name)
   if (Object.hasOwn(lab.files, patch)) return parsePatch(patch, lab.files[patch]!)
   if (name === startPatchName) return exercise.start

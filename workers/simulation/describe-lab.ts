@@ -1,0 +1,30 @@
+/** Describes a lab and collects the answers of its exercises. */
+import { collectExerciseAnswers, resolveExerciseEdits } from '../../app/exercise/exercise-folder.ts'
+import { PatchError } from '../../app/exercise/parse-patch.ts'
+import { listVariantNames } from '../../app/lab/lab-files.ts'
+import type { LabDescribedReport } from '../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../app/protocol/run-types.ts'
+import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
+import type { SimulationRealm } from './create-sandbox-realm.ts'
+
+/** The patches in the exercises' folders are not part of the definition that each run evaluates. */
+export function describeLab(
+  realm: SimulationRealm,
+  lab: LabFiles,
+): Pick<LabDescribedReport, 'lab' | 'solutions' | 'error'> {
+  const definition = loadLabDefinition(realm, lab)
+  if (isRunProblem(definition)) return { lab: null, error: definition }
+  const description = realm.api.describeLab(definition, listVariantNames(lab.files))
+  try {
+    const exercises = description.exercises.map((exercise, index) => {
+      const { start } = resolveExerciseEdits(lab.files, definition.exercises[index]!)
+      return start === undefined ? exercise : { ...exercise, start }
+    })
+    const solutions = definition.exercises.map((item) => collectExerciseAnswers(lab.files, item))
+    return { lab: { ...description, exercises }, solutions, error: null }
+  } catch (error) {
+    if (!(error instanceof PatchError)) throw error
+    const { message, file, line } = error
+    return { lab: null, error: { code: 'syntax', message, file, line } }
+  }
+}
