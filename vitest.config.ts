@@ -1,6 +1,10 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { parsePatch } from './app/exercise/parse-patch.ts'
+import { listTestFiles } from './tests/support/suites.ts'
+
+const { labFiles, excludedFiles } = listTestFiles(process.env.ORRERY_SUITE)
+const globalSetup = 'tests/support/global-setup.ts'
 
 export default defineConfig({
   // Tests import lab exercises directly. Elsewhere, only the lab compiler resolves the `orrery`
@@ -19,8 +23,26 @@ export default defineConfig({
     },
   ],
   test: {
-    include: ['{app,workers,main,renderer,bench,tests}/**/*.test.{ts,tsx}'],
-    exclude: ['tests/e2e/**', 'node_modules/**', 'out/**'],
+    projects: [
+      // These tests share modules between files, because they replace no module and no global.
+      { extends: true, test: { name: 'app', include: ['app/**/*.test.ts'], isolate: false } },
+      {
+        extends: true,
+        test: { name: 'unit', include: ['{workers,main,renderer,bench}/**/*.test.{ts,tsx}'] },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'integration',
+          include: ['tests/**/*.test.ts'],
+          exclude: excludedFiles,
+          globalSetup,
+        },
+      },
+      { extends: true, test: { name: 'labs', include: labFiles, globalSetup, maxConcurrency: 2 } },
+    ],
+    // A test that ends without an assertion fails, such as one that loops over an empty list.
+    expect: { requireAssertions: true },
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
     // Runs use separate processes, so more test workers than cores would only slow each other down.

@@ -1,9 +1,9 @@
 /**
  * Generates the TypeScript projects that check labs. A variant can import a module that exists only
- * in `services/`. `rootDirs` expresses this, but it applies to a whole project, so each variant of
- * a lab with modules is a separate project.
+ * in `services/`, so each variant is copied over a copy of `services/`, as it is when it runs. One
+ * project can then check all labs.
  */
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 
@@ -25,59 +25,36 @@ function listVariantsWithSharedModules(lab) {
   const folders = listSubfolders(lab)
   const services = path.join(lab, 'services')
   if (!folders.includes(services) || listSubfolders(services).length === 0) return []
-  return folders.filter((folder) => folder !== services)
+  return folders.filter((folder) => folder !== services && path.basename(folder) !== 'exercises')
 }
 
 /**
- * Writes one project and returns its name and path.
- * @param {string} labsFolder
- * @param {string} outputFolder
- * @param {string} folder The folder that the project checks.
- * @param {object} settings
- * @returns {[string, string]}
+ * Copies a variant with the files that it inherits, and returns the copies of its own files.
+ * @param {string} variant
+ * @param {string} copy
  */
-function writeProject(labsFolder, outputFolder, folder, settings) {
-  const name = path.relative(path.dirname(labsFolder), folder).replaceAll(path.sep, '/')
-  const file = path.join(outputFolder, `${name.replaceAll('/', '.')}.tsconfig.json`)
-  mkdirSync(outputFolder, { recursive: true })
-  writeFileSync(file, JSON.stringify({ extends: baseProject, ...settings }, null, 2))
-  return [name, file]
-}
-
-/** @param {string} variant */
-function createVariantSettings(variant) {
-  const rootDirs = [variant, path.join(path.dirname(variant), 'services')]
-  return { compilerOptions: { rootDirs }, include: [variant, globals] }
+function copyVariant(variant, copy) {
+  cpSync(path.join(path.dirname(variant), 'services'), copy, { recursive: true })
+  cpSync(variant, copy, { recursive: true })
+  return readdirSync(variant, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => path.join(copy, name))
 }
 
 /**
- * Writes the projects that check only the lab `id`, and returns their names and paths.
- * @param {string} labsFolder
- * @param {string} outputFolder
- * @param {string} id
+ * Replaces the path of a copy in a line of the compiler's output with that of the original.
+ * @param {string} line
  */
-export function writeProjectsOfLab(labsFolder, outputFolder, id) {
-  const lab = path.join(labsFolder, id)
-  const variants = listVariantsWithSharedModules(lab)
-  return [
-    writeProject(labsFolder, outputFolder, lab, { include: [lab, globals], exclude: variants }),
-    ...variants.map((variant) =>
-      writeProject(labsFolder, outputFolder, variant, createVariantSettings(variant)),
-    ),
-  ]
-}
+export const restoreVariantPath = (line) => line.replace(/^[^(]*\.variants\//, '')
 
 /**
  * Writes the projects to `outputFolder` and returns their paths by name.
  * @param {string} labsFolder
  * @param {string} outputFolder
- * @param {readonly string[]} otherLabs Folders of labs that are not in `labsFolder`.
- * @returns {Map<string, string>}
+ * @param {readonly string[]} ids Restricts the projects to these labs, unless it is empty.
+ * @param {readonly string[]} otherLabs The folders of labs outside `labsFolder`.
  */
-export function writeLabProjects(labsFolder, outputFolder, otherLabs = []) {
-  const variants = [...listSubfolders(labsFolder), ...otherLabs].flatMap(
-    listVariantsWithSharedModules,
-  )
+export function writeLabProjects(labsFolder, outputFolder, ids = [], otherLabs = []) {
   /** @type {Map<string, string>} */
   const projects = new Map()
   /**
@@ -85,19 +62,31 @@ export function writeLabProjects(labsFolder, outputFolder, otherLabs = []) {
    * @param {object} settings
    */
   function write(folder, settings) {
-    projects.set(...writeProject(labsFolder, outputFolder, folder, settings))
+    const name = path.relative(path.dirname(labsFolder), folder).replaceAll(path.sep, '/')
+    const file = path.join(outputFolder, `${name.replaceAll('/', '.')}.tsconfig.json`)
+    writeFileSync(file, JSON.stringify({ extends: baseProject, ...settings }, null, 2))
+    projects.set(name, file)
   }
+  const copies = path.join(outputFolder, '.variants')
+  rmSync(copies, { recursive: true, force: true })
+  mkdirSync(copies, { recursive: true })
+  const selected = ids.map((id) => path.join(labsFolder, id))
+  const labs = ids.length > 0 ? selected : [...listSubfolders(labsFolder), ...otherLabs]
+  const variants = labs.flatMap(listVariantsWithSharedModules)
+  const files = variants.flatMap((variant) =>
+    copyVariant(variant, path.join(copies, path.relative(path.dirname(labsFolder), variant))),
+  )
   const challenges = path.join(labsFolder, '_challenges')
-  const designFolders = (existsSync(challenges) ? listSubfolders(challenges) : [])
+  const designFolders = (labs.includes(challenges) ? listSubfolders(challenges) : [])
     .map((challenge) => path.join(challenge, 'designs'))
     .filter((folder) => existsSync(folder))
+  const include = ids.length > 0 ? selected : [labsFolder, ...otherLabs]
   const exclude = [...variants, ...designFolders]
-  write(labsFolder, { include: [labsFolder, ...otherLabs, globals], exclude })
+  write(labsFolder, { files: [globals, ...files], include, exclude })
   // A design can import the building blocks and the modules of the challenge's other designs.
   for (const designs of designFolders) {
     const rootDirs = [...listSubfolders(designs).reverse(), challenges]
     write(designs, { compilerOptions: { rootDirs }, include: [designs, globals] })
   }
-  for (const variant of variants) write(variant, createVariantSettings(variant))
   return projects
 }

@@ -4,12 +4,13 @@
  * npm package `node`, so it needs a network connection and is not part of `npm test`.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { buildProgram, fingerprints } from '../tests/determinism/program.mjs'
+import { readLabRecords } from '../tests/labs/verification/lab-records.mjs'
 
 /** @import { FingerprintsByLab } from '../tests/determinism/runs.ts' */
 
@@ -18,10 +19,7 @@ const root = fileURLToPath(new URL('..', import.meta.url))
 const majors = [20, 22, 24, 26]
 /** An empty list selects all labs. */
 const labIds = process.argv.slice(2)
-/** @type {FingerprintsByLab} */
-const golden = JSON.parse(
-  readFileSync(new URL('../tests/determinism/golden.json', import.meta.url), 'utf8'),
-)
+const golden = readLabRecords()
 
 /**
  * Installs a major version of Node.js in a subfolder and returns the path of its executable.
@@ -52,7 +50,7 @@ function hasExpectedGlobals(node) {
 }
 
 /**
- * Returns the runs that differ from the golden file, each as `lab scenario variant seed`.
+ * Returns the runs that differ from the records, each as `lab scenario variant seed`.
  * @param {FingerprintsByLab} actual
  */
 function findMismatches(actual) {
@@ -65,7 +63,7 @@ function findMismatches(actual) {
 
 const unknown = labIds.find((id) => !(id in golden))
 if (unknown !== undefined) {
-  process.stderr.write(`The golden file has no lab '${unknown}'.\n`)
+  process.stderr.write(`There is no record of the lab '${unknown}'.\n`)
   process.exit(2)
 }
 await buildProgram()

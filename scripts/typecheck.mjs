@@ -6,8 +6,9 @@
 import { spawn } from 'node:child_process'
 import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
+import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { writeLabProjects, writeProjectsOfLab } from './lab-projects.mjs'
+import { restoreVariantPath, writeLabProjects } from './lab-projects.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const compiler = path.join(root, 'node_modules', 'typescript', 'bin', 'tsc')
@@ -27,16 +28,13 @@ if (unknownLab !== undefined) {
   process.exit(2)
 }
 
-/** The generated projects of the labs replace the entry for `patterns`. */
-const listAllProjects = () => [
-  ...folders.map((name) => /** @type {const} */ ([name, path.join(name, 'tsconfig.json')])),
-  ...writeLabProjects(labsFolder, cacheFolder, [sdkLab]),
-]
-const projects = new Map(
-  labs.length === 0
-    ? listAllProjects()
-    : labs.flatMap((id) => writeProjectsOfLab(labsFolder, cacheFolder, id)),
-)
+// The generated projects of the labs replace the entry for `patterns`.
+const projects = new Map([
+  ...(labs.length === 0 ? folders : []).map(
+    (name) => /** @type {const} */ ([name, path.join(name, 'tsconfig.json')]),
+  ),
+  ...writeLabProjects(labsFolder, cacheFolder, labs, [sdkLab]),
+])
 
 /**
  * @param {string} folder
@@ -49,8 +47,9 @@ function check(folder, project) {
     const cacheArgs = ['--incremental', '--tsBuildInfoFile', cacheFile]
     const child = spawn(process.execPath, [compiler, '-p', project, ...cacheArgs], {
       cwd: root,
-      stdio: 'inherit',
+      stdio: ['ignore', 'pipe', 'inherit'],
     })
+    createInterface(child.stdout).on('line', (line) => console.log(restoreVariantPath(line)))
     child.on('error', reject)
     child.on('close', (code) => resolve(code === 0))
   })

@@ -17,7 +17,7 @@ import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { listArchivedLabIds, readLabArchive } from '../../workers/lab-archive.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers, type CliTestOutput, createRealSupervisor } from '../support/build.ts'
+import { type CliTestOutput, createRealSupervisor } from '../support/build.ts'
 import { installWithRebuiltLabs } from '../support/rebuilt-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -32,7 +32,6 @@ const outbox = 'transactional-outbox'
 
 let root: string
 beforeAll(() => {
-  buildWorkers()
   root = mkdtempSync(path.join(os.tmpdir(), 'orrery-rebuilt-'))
   installWithRebuiltLabs(root)
 })

@@ -5,14 +5,14 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { beforeAll, expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api.ts'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
-import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 type Files = Readonly<Record<string, string>>
@@ -25,8 +25,6 @@ const storedLines = (file: string) =>
   stored[file]!.trim()
     .split('\n')
     .map((line) => JSON.parse(line))
-
-beforeAll(buildWorkers)
 
 function openDataFolder(files: Files) {
   const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))

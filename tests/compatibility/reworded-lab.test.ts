@@ -11,7 +11,7 @@ import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { findReleasedIdProblems } from '../../scripts/released-items.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
-import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
@@ -33,7 +33,6 @@ function writeFile(file: string, text: string): void {
 
 /** Replaces the lesson, cards, and checks of both labs, and reverses the order of the cards. */
 beforeAll(() => {
-  buildWorkers()
   const cards = retryIds.cards.map(({ id }, index) => `## Question ${index}? {#${id}}\nAn answer.`)
   const files = {
     'note.md': `---\ntitle: Reworded\nsummary: A summary.\nchapter: Traffic\n---

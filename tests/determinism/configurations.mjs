@@ -8,7 +8,7 @@
  */
 
 /**
- * Time zones and locales. `npm test` repeats all golden runs in each of them.
+ * Time zones and locales. `npm run test:full` repeats every scenario in one of them.
  * @type {readonly [Configuration, Configuration]}
  */
 export const localeConfigurations = [

@@ -10,13 +10,11 @@ import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
 let host: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   host = new SimulationRunner({
     realm: out('workers', 'realm.js'),
     image: out('postgres', 'image.tar'),

@@ -16,7 +16,6 @@ import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { createTestServerOptions } from '../fixtures/postgres-server.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
@@ -27,7 +26,6 @@ const timeout = 240_000
 
 let host: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   host = openHost()
 })
 afterEach(() => vi.restoreAllMocks())

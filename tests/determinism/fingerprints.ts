@@ -1,5 +1,5 @@
 /**
- * Prints the fingerprints of many runs. golden.mjs builds this file as a standalone program, so
+ * Prints the fingerprints of many runs. program.mjs builds this file as a standalone program, so
  * that it can run under any Node version, flags, and environment. It takes a JSON request as its
  * first argument, and prints the fingerprints as JSON, keyed by lab and by `scenario variant seed`.
  */
@@ -7,13 +7,13 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { defaultRunLimits } from '../../app/protocol/run-limits.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
-import { computeLabDigest } from '../../app/replay/lab-digest.ts'
 import type { TraceRecordingSetup } from '../../app/runtime/run-inputs.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/postgres-server.ts'
 import {
+  digestVariants,
   type FingerprintsByLab,
   formatGoldenRunKey,
   type GoldenRun,
@@ -67,15 +67,6 @@ async function computeFingerprints(request: FingerprintRequest): Promise<Fingerp
     prints[id] = { shipped: digestVariants(lab, goldenRuns), runs }
   }
   return prints
-}
-
-/**
- * Returns the digests of the lab's variants, which show whether its files have changed since the
- * golden file was written.
- */
-function digestVariants(lab: LabFiles, runs: readonly GoldenRun[]): string {
-  const variants = [...new Set(runs.map(({ variant }) => variant))]
-  return variants.map((variant) => computeLabDigest(lab, variant)).join(' ')
 }
 
 async function fingerprint(

@@ -1,7 +1,7 @@
-/** Selects the runs in the golden file and reports differences from it. */
+/** Selects the golden runs, whose fingerprints a lab's record stores, and reports differences. */
 import { listVariantNames } from '../../app/lab/lab-files.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
-import type { LabSpec } from '../../app/sdk/orrery.d.ts'
+import { computeLabDigest } from '../../app/replay/lab-digest.ts'
 
 export interface GoldenRun {
   readonly scenario: string
@@ -24,7 +24,10 @@ export const goldenSeeds = [1, 2, 3]
  * Returns the golden runs of a lab: every scenario with its own variant, and every variant at least
  * once.
  */
-export function listGoldenRuns(lab: LabFiles, scenarios: LabSpec['scenarios']): GoldenRun[] {
+export function listGoldenRuns(
+  lab: LabFiles,
+  scenarios: Readonly<Record<string, { readonly variant?: string }>>,
+): GoldenRun[] {
   const runs: GoldenRun[] = []
   for (const [scenario, { variant = 'pattern' }] of Object.entries(scenarios)) {
     for (const seed of goldenSeeds) runs.push({ scenario, variant, seed })
@@ -38,6 +41,12 @@ export function listGoldenRuns(lab: LabFiles, scenarios: LabSpec['scenarios']): 
   return runs
 }
 
+/** Returns the digests of the variants, which show whether the lab or the engine has changed. */
+export function digestVariants(lab: LabFiles, runs: readonly GoldenRun[]): string {
+  const variants = [...new Set(runs.map(({ variant }) => variant))]
+  return variants.map((variant) => computeLabDigest(lab, variant)).join(' ')
+}
+
 export const formatGoldenRunKey = ({ scenario, variant, seed }: GoldenRun) =>
   `${scenario} ${variant} ${seed}`
 
@@ -45,43 +54,29 @@ const formatRunCommand = (lab: string, key: string) => {
   const [scenario, variant, seed] = key.split(' ')
   return `npm run orrery -- run ${lab} --variant ${variant} --scenario ${scenario} --seed ${seed}`
 }
-const formatAcceptCommand = (lab: string) => `node tests/determinism/golden.mjs --write ${lab}`
 
 /**
- * Describes the changed runs of each lab, with a likely cause and the commands to reproduce and
- * accept them. If `requireAll` is true, missing labs and runs are also reported.
+ * Describes the runs whose fingerprints differ from the recorded ones, with a likely cause and the
+ * commands to reproduce and accept them.
  */
 export function describeFingerprintChanges(
-  golden: FingerprintsByLab,
+  recorded: FingerprintsByLab,
   found: FingerprintsByLab,
-  requireAll = true,
 ): string[] {
-  const lines: string[] = []
-  for (const [lab, { shipped, runs }] of Object.entries(found)) {
-    const known = golden[lab]
-    if (known === undefined) {
-      lines.push(`${lab} is not in the golden file. To add it, run: ${formatAcceptCommand(lab)}`)
-      continue
-    }
+  return Object.entries(found).flatMap(([lab, { shipped, runs }]) => {
+    const known = recorded[lab]
+    const renew = `npm run test:lab -- ${lab}`
+    if (known === undefined) return [`${lab} has no record. To create it, run: ${renew}`]
     const changed = Object.entries(runs).filter(([key, print]) => known.runs[key] !== print)
-    const gone = requireAll ? Object.keys(known.runs).filter((key) => !(key in runs)) : []
-    if (changed.length + gone.length === 0) continue
-    lines.push(
+    if (changed.length === 0) return []
+    return [
       known.shipped === shipped
-        ? `${lab}: these fingerprints changed although the lab did not. Check for an engine change or nondeterminism.`
-        : `${lab}: the lab and these fingerprints changed. If this is intended, run: ${formatAcceptCommand(lab)}`,
-    )
-    for (const [key, print] of changed) {
-      const was = known.runs[key] === undefined ? 'is new' : `was ${known.runs[key].slice(0, 12)}`
-      lines.push(`  ${formatRunCommand(lab, key)}  ${was}, is ${print.slice(0, 12)}`)
-    }
-    for (const key of gone) lines.push(`  ${key}  no longer exists`)
-  }
-  for (const lab of requireAll ? Object.keys(golden) : []) {
-    if (!(lab in found))
-      lines.push(
-        `${lab} is in the golden file but no longer exists. To remove it, run: ${formatAcceptCommand(lab)}`,
-      )
-  }
-  return lines
+        ? `${lab}: these fingerprints changed although the lab did not. If you corrected the engine, run: ${renew} --engine-changed`
+        : `${lab}: the lab and these fingerprints changed. If this is intended, run: ${renew}`,
+      ...changed.map(([key, print]) => {
+        const was = known.runs[key] === undefined ? 'is new' : `was ${known.runs[key].slice(0, 12)}`
+        return `  ${formatRunCommand(lab, key)}  ${was}, is ${print.slice(0, 12)}`
+      }),
+    ]
+  })
 }

@@ -25,10 +25,9 @@ const inputMethods = {
 
 for (const [theme, press] of Object.entries(inputMethods)) {
   const by = theme === 'dark' ? 'mouse' : 'keyboard'
-  test(`grades a wrong and a correct solution (${theme}, by ${by})`, async ({
-    context,
-    orrery,
-  }) => {
+  test(`grades a wrong and a correct solution (${theme}, by ${by})`, {
+    tag: by === 'keyboard' ? '@smoke' : [],
+  }, async ({ context, orrery }) => {
     orrery.preferTourDone()
     const page = await context.newPage()
     await page.emulateMedia({ colorScheme: theme as keyof typeof inputMethods })

@@ -4,7 +4,10 @@ import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('keeps a run across a restart and replays it identically', async ({ context, orrery }) => {
+test('keeps a run across a restart and replays it identically', { tag: '@smoke' }, async ({
+  context,
+  orrery,
+}) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   // With a variant in the URL, the app shows its code and the lesson does not start a run.

@@ -3,11 +3,9 @@
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('pauses at a question, answers it with the run, and follows the lesson', async ({
-  context,
-  orrery,
-  watch,
-}) => {
+test('pauses at a question, answers it with the run, and follows the lesson', {
+  tag: '@smoke',
+}, async ({ context, orrery, watch }) => {
   orrery.preferTourDone()
   const page = await context.newPage()
   await page.setViewportSize({ width: 1440, height: 900 })

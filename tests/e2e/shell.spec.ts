@@ -5,9 +5,9 @@ import path from 'node:path'
 import { expect, test } from '@playwright/test'
 import type { ApiTransport } from '../../app/contract/client.ts'
 import type { RunDoneReport } from '../../app/protocol/run-types.ts'
-import golden from '../determinism/golden.json' with { type: 'json' }
 import { DesktopShellLauncher } from '../fake-electron/start.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { readLabRecords } from '../labs/verification/lab-records.mjs'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -73,7 +73,10 @@ test('reproduces the golden fingerprints on the embedded database and on a serve
   for (const lab of ['transactional-outbox', 'acid-transactions'] as const) {
     if (lab === 'acid-transactions' && !hasServer) continue
     // Only a release tests all runs, because each variant starts another server.
-    for (const [key, expected] of Object.entries(golden[lab].runs).slice(0, isPackaged ? 99 : 1)) {
+    for (const [key, expected] of Object.entries(readLabRecords()[lab]!.runs).slice(
+      0,
+      isPackaged ? 99 : 1,
+    )) {
       const [scenario, variant, seed] = key.split(' ')
       const request = { lab, scenario, variant, seed: Number(seed), knobs: {}, faults: [] }
       const result = await page.evaluate((params) => {

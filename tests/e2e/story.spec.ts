@@ -9,10 +9,9 @@ const crash = 'Order service crash before publishing'
 test.use({ viewport: { width: 2200, height: 1700 } })
 
 for (const theme of ['dark', 'light'] as const) {
-  test(`takes a new user from the catalogue to their own code (${theme})`, async ({
-    context,
-    orrery,
-  }) => {
+  test(`takes a new user from the catalogue to their own code (${theme})`, {
+    tag: theme === 'dark' ? '@smoke' : [],
+  }, async ({ context, orrery }) => {
     const page = await context.newPage()
     await page.emulateMedia({ colorScheme: theme })
     await page.goto(await orrery.start())

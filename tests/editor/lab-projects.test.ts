@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { blankLabFiles, optionalFileTemplates } from '../../app/lab/lab-templates.ts'
-import { writeLabProjects } from '../../scripts/lab-projects.mjs'
+import { restoreVariantPath, writeLabProjects } from '../../scripts/lab-projects.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 
@@ -25,7 +25,8 @@ function checkLabs(files: Readonly<Record<string, string>>): string[] {
     const options = ['-p', project, '--pretty', 'false', '--noUncheckedIndexedAccess', 'false']
     const result = spawnSync(process.execPath, [compiler, ...options], { cwd, encoding: 'utf8' })
     const lines = (result.stdout + result.stderr).split('\n').filter((line) => /^\S/.test(line))
-    return lines.map((line) => line.replace(/\(\d+,\d+\): error (TS\d+).*/, ' $1'))
+    const originals = lines.map((line) => restoreVariantPath(line).replace(/^labs\//, ''))
+    return originals.sort().map((line) => line.replace(/\(\d+,\d+\): error (TS\d+).*/, ' $1'))
   })
 }
 

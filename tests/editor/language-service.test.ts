@@ -10,7 +10,7 @@ import { LabLanguageService } from '../../renderer/editor/typescript/language-se
 import type { LibraryTypes } from '../../renderer/editor/typescript/library-types.ts'
 import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 
@@ -108,7 +108,6 @@ describe('packages', () => {
       expect(names, object).not.toEqual([])
       code += `for (const name of ${JSON.stringify(names)}) if (!(name in ${object})) log(name)\n`
     }
-    buildWorkers()
     const supervisor = createRealSupervisor()
     onTestFinished(() => supervisor.close())
     const spec = createProgramSpec({ 'app.ts': `${code}handle('go', () => {})\nlog('done')` })

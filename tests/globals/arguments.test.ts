@@ -8,7 +8,7 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
 import { serviceSdkExports } from '../../workers/compile/sdk-exports.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import {
   argumentTestPrelude,
   argumentTestValues,
@@ -19,7 +19,6 @@ import { listDeclaredParameters } from './declared-parameters.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

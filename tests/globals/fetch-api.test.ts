@@ -1,12 +1,11 @@
 /** Compares `Headers`, `Request`, `Response`, and HMAC in Orrery with those of Node.js. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -7,7 +7,6 @@ import { serviceGlobalNames } from '../../app/runtime/load-module.ts'
 import { compilerOptions as editorOptions } from '../../renderer/editor/typescript/compiler-options.ts'
 import { partiallySupportedGlobals } from '../../workers/compile/unavailable-globals.ts'
 import { createSimulationRealm } from '../../workers/simulation/create-sandbox-realm.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const read = (file: string) => readFileSync(path.join(repositoryRoot, file), 'utf8')
@@ -24,7 +23,6 @@ const listMembers = (text: string) =>
 
 let realm: Record<string, unknown>
 beforeAll(() => {
-  buildWorkers()
   const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })

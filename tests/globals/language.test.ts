@@ -7,12 +7,10 @@ import {
   unavailableGlobalAdvice,
 } from '../../workers/compile/unavailable-globals.ts'
 import { createSimulationRealm } from '../../workers/simulation/create-sandbox-realm.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 let realm: Record<string, Record<string, unknown>>
 beforeAll(() => {
-  buildWorkers()
   const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
   realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
 })

@@ -4,12 +4,11 @@
  */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { runServicesAndCollectLogs } from './run-services.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -11,12 +11,11 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createHttpRunSpec, type HttpLabSources, runHttpLab } from './run-http-lab.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

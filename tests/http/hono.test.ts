@@ -14,7 +14,7 @@ import { validator } from 'hono/validator'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createClientProgram, runClientAgainst } from './node-reference.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
@@ -105,7 +105,6 @@ const expressions: readonly string[] = [
 let supervisor: Supervisor
 let inNode: readonly string[]
 beforeAll(async () => {
-  buildWorkers()
   supervisor = createRealSupervisor()
   const imports = Object.assign({}, ...Object.values(importsByModule))
   const createApp = new Function(...Object.keys(imports), `${appSource}\nreturn app`)

@@ -7,7 +7,7 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TrafficIndex } from '../../app/trace/indexes/traffic-routes.ts'
 import { describeEvent } from '../../app/trace/text/describe-event.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { runHttpLab } from './run-http-lab.ts'
 
 const server = `import { serve } from 'orrery'
@@ -30,7 +30,6 @@ const checks = `always('rows', sql\`
 let supervisor: Supervisor
 let run: Awaited<ReturnType<typeof runHttpLab>>
 beforeAll(async () => {
-  buildWorkers()
   supervisor = createRealSupervisor()
   const client = "await fetch('http://server/status/503', { method: 'PUT', body: '{}' })"
   const fetchLoad = "burst({ to: 'client', method: 'go', size: 1, startMs: 100 })"

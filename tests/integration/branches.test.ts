@@ -14,7 +14,6 @@ import type { TraceReader } from '../../app/trace/reader.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem } from '../../workers/simulation/compile-lab.ts'
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
@@ -29,7 +28,6 @@ const cases = [
 
 let host: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   const out = (...parts: string[]) => path.join(repositoryRoot, 'out', ...parts)
   host = new SimulationRunner({
     realm: out('workers', 'realm.js'),

@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { getReferenceDesign, getStartingDesign } from '../../app/challenge/challenge-library.ts'
 import { hashDesign } from '../../app/challenge/design-workspace.ts'
 import { challengePlatform } from '../../app/challenge/platform.ts'
@@ -13,7 +13,6 @@ import { startBackend } from '../../main/start-backend.ts'
 import { readDesignFolder } from '../../workers/cli/read-design-folder.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -28,8 +27,6 @@ const design = { ...reference, 'api.ts': `${reference['api.ts']}// My design.\n`
 const estimate = { ...firstStage, cores: 0.2, databases: 0.3, bill: 50 }
 const practice = { lab, variant: 'mine', scenario: 'basic', seed: 1, knobs: {}, faults: [] }
 const consentFailure = { code: 'consent' }
-
-beforeAll(buildWorkers)
 
 function openApp() {
   const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-designs-'))

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
-import { buildWorkers, runOrreryCli, spawnOrreryCli } from '../support/build.ts'
+import { runOrreryCli, spawnOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 // Each test starts a process that starts another one, which can be slow on a busy machine.
@@ -15,7 +15,6 @@ vi.setConfig({ testTimeout: 180_000 })
 
 let folder = ''
 beforeAll(() => {
-  buildWorkers()
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-cli-'))
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

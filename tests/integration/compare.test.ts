@@ -4,14 +4,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { CostTableRow } from '../../app/compare/cost-table.ts'
-import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 
 let folder = ''
 beforeAll(() => {
-  buildWorkers()
   folder = mkdtempSync(path.join(tmpdir(), 'orrery-compare-'))
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

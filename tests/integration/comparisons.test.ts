@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 
 const shop = (calls: number) => `
   import { call, handle } from 'orrery'
@@ -42,7 +42,6 @@ const base: RunSpec = { lab, variant: 'pattern', scenario: 'calm', seed: 1, knob
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())

@@ -8,12 +8,11 @@ import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
 import { sampleEvenlyFromGroups } from '../../app/sweep/sampling.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())

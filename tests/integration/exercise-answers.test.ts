@@ -11,7 +11,6 @@ import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { encodeLabArchive, getLabArchivePath } from '../../workers/lab-archive.ts'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = 'payment'
@@ -24,7 +23,6 @@ const schedule = { variant: 'mine', scenario: 'small', seed: 1, knobs: {}, fault
 
 let root: string
 beforeAll(() => {
-  buildWorkers()
   root = mkdtempSync(path.join(os.tmpdir(), 'orrery-answers-'))
   for (const installation of ['released', 'rebuilt']) {
     writeFiles(path.join(root, installation), { 'glossary.md': '' })

@@ -8,7 +8,7 @@ import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/protocol/exercise-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const folder = path.join(repositoryRoot, 'patterns')
@@ -36,7 +36,6 @@ const insertHeldEvent = (client: string) => `if (order.quantity >= 3)
 const code = insertBefore('  return { accepted', insertHeldEvent('db'))
 
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())
@@ -53,6 +52,17 @@ test('reports a failed run that can be reproduced exactly', async () => {
   expect(problem).toBeNull()
   const again = await supervisor.run({ lab, variant, code, exercise, ...schedule }).done
   expect(again.result.checks[0]).toMatchObject({ name: check, witness: { event, because } })
+})
+
+test('solves exercises without editable files on top of the earlier solutions', async () => {
+  const { solutions = [] } = await supervisor.describe(lab)
+  let shared = resolveVariantFiles(lab.files, 'pattern')!
+  const outcomes: boolean[] = []
+  for (const { exercise, edits } of solutions.slice(0, 2)) {
+    shared = { ...shared, ...applyExerciseEdits(shared, edits) }
+    outcomes.push((await grade({ exercise, code: shared, enoughEvents: 1 })).solved)
+  }
+  expect(outcomes).toEqual([true, true])
 })
 
 test('runs each trial at least once when the event budget is exhausted', async () => {

@@ -5,11 +5,10 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())

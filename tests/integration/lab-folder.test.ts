@@ -5,14 +5,13 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { buildWorkers, runOrreryCliIn } from '../support/build.ts'
+import { runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 
 let cwd = ''
 beforeAll(() => {
-  buildWorkers()
   cwd = mkdtempSync(path.join(tmpdir(), 'orrery-lab-folder-'))
 }, 180_000)
 afterAll(() => rmSync(cwd, { recursive: true, force: true }))

@@ -1,15 +1,15 @@
 /** Tests the costs and limits of metered services and of a broker with limited capacity. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { MeterSpec } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { runProgram } from '../libraries/run-program.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createMeteredSpec, formatMeter } from '../support/metered-lab.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())
@@ -100,7 +100,7 @@ handle('go', async () => {
   })
 })
 
-const databaseKinds = process.env.ORRERY_POSTGRES ? ['', 'sessions: 4'] : ['']
+const databaseKinds = ['', 'sessions: 4']
 const createDatabaseLab = (kind: string) => ({
   api: "database: 'main'",
   options: `database: { linkMs: 1, statementMs: 6, rowMs: 0, commitMs: 10, ${kind} },`,
@@ -108,6 +108,7 @@ const createDatabaseLab = (kind: string) => ({
 const table = "await db.migrate('create table t (n int)')\n"
 
 describe.each(databaseKinds)('databases { %s }', (kind) => {
+  beforeEach(({ skip }) => skip(kind !== '' && installedPostgresBinaries === null))
   const lab = createDatabaseLab(kind)
 
   test('charges for statements and commits, and waits for the standby', async () => {

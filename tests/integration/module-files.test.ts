@@ -8,11 +8,10 @@ import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { Edit } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { createProgramSpec } from '../libraries/run-program.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())

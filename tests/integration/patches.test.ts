@@ -13,7 +13,7 @@ import {
   type SimulationRealm,
 } from '../../workers/simulation/create-sandbox-realm.ts'
 import { describeLab } from '../../workers/simulation/describe-lab.ts'
-import { buildWorkers, runOrreryCliIn } from '../support/build.ts'
+import { runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const service = (result: number) =>
@@ -43,7 +43,6 @@ const files = {
 let cwd = ''
 let realm: SimulationRealm
 beforeAll(() => {
-  buildWorkers()
   cwd = mkdtempSync(path.join(tmpdir(), 'orrery-patches-'))
   realm = createSimulationRealm(path.join(repositoryRoot, 'out', 'workers', 'realm.js'))
 })

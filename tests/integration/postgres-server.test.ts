@@ -18,16 +18,15 @@ import {
   type TransactionSchedule,
   transactionSchedules,
 } from '../fixtures/schedules.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
-import { isDeepTestRun } from '../support/result-cache.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
+import { isDeepTestRun } from '../support/test-scope.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
 const describeWithServer = describe.skipIf(installedPostgresBinaries === null)
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

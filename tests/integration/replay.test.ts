@@ -2,12 +2,11 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { afterAll, expect, test } from 'vitest'
+import { runOrreryCli } from '../support/build.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-replay-'))
 const at = (name: string) => path.join(folder, name)
-beforeAll(buildWorkers)
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 const fault = '{"kind":"crash","target":"order","when":{"side":"after","call":7}}'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { completeLab, createFixtureLab, createResultCheck } from '../fixtures/verify-labs.ts'
-import { buildWorkers, runOrreryCliIn } from '../support/build.ts'
+import { runOrreryCliIn } from '../support/build.ts'
 
 let cwd = ''
 const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
@@ -45,7 +45,6 @@ const counter = createFixtureLab({
 })
 
 beforeAll(() => {
-  buildWorkers()
   cwd = mkdtempSync(path.join(tmpdir(), 'orrery-shards-'))
   write(counter, 'counter')
 })

@@ -10,7 +10,6 @@ import { createSupervisor, type Supervisor } from '../../app/supervisor/supervis
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 240_000 })
 
@@ -19,7 +18,6 @@ const lab = (id: string): LabFiles =>
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   const program = fileURLToPath(new URL('../../out/workers/lab.process.js', import.meta.url))
   const fork = createLabProcessForker(program, 'cold')
   supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })

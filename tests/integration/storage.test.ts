@@ -6,13 +6,12 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TableHistory } from '../../app/trace/indexes/table-history.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -11,7 +11,6 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { buildWorkers } from '../support/build.ts'
 
 const seeds = 3
 
@@ -146,7 +145,6 @@ const cases: readonly Case[] = [
 
 let host: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   host = createTestRunner()
 })
 afterAll(() => closeTestRunner(host))

@@ -3,13 +3,12 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { type VerificationOptions, verifyLab } from '../../app/verify/verify-lab.ts'
 import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 }, 180_000)
 afterAll(() => supervisor.close())

@@ -20,7 +20,7 @@ import {
   createService,
   type LabFileTexts,
 } from '../fixtures/verify-labs.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 180_000 })
@@ -28,7 +28,6 @@ vi.setConfig({ testTimeout: 180_000 })
 let supervisor: Supervisor
 let cwd = ''
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 2)
   cwd = mkdtempSync(path.join(tmpdir(), 'orrery-verify-'))
 }, 180_000)

@@ -1,9 +1,9 @@
 /** A lab process warms up before its first request and releases resources when it is idle. */
 import path from 'node:path'
-import { beforeAll, expect, test, vi } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { WarmUpScheduler } from '../../workers/simulation/warm-up.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const timeout = 240_000
@@ -18,8 +18,6 @@ await db.migrate('create table orders (id int)')
 handle('buy', async () => { await db.query('insert into orders values (1)') })`,
 }
 const spec = { variant: 'pattern', scenario: 'one', seed: 1, knobs: {} }
-
-beforeAll(buildWorkers, timeout)
 
 test('delays a request by at most one warm-up step and releases unused resources', {
   timeout,

@@ -6,7 +6,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
@@ -15,7 +15,6 @@ vi.setConfig({ testTimeout: 120_000 })
 let supervisor: Supervisor
 let marker: MarkerFolder
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

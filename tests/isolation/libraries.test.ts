@@ -5,11 +5,10 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { compileLibrary } from '../../workers/compile/compile-library.ts'
 import { closeTestRunner, createTestRunner, observeRun } from '../fixtures/sweep-parity.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import {
   createIsolationRunSpec,
@@ -18,7 +18,6 @@ let supervisor: Supervisor
 let baselineFingerprint = ''
 
 beforeAll(async () => {
-  buildWorkers()
   supervisor = createRealSupervisor(1)
   const { result } = await supervisor.run(createIsolationRunSpec()).done
   expect(result.error).toBeNull()

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi 
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { MarkerFolder, runWithLog } from './fixtures.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -11,7 +11,6 @@ vi.setConfig({ testTimeout: 300_000 })
 let supervisor: Supervisor
 let marker: MarkerFolder
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

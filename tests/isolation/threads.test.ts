@@ -8,7 +8,7 @@ import type { LabFiles, RunDoneReport, RunSpec } from '../../app/protocol/run-ty
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { faultyServiceCases } from './faulty-services.ts'
 import { createServiceWithHandler, type FaultyServiceCase } from './isolation-lab.ts'
 
@@ -149,7 +149,6 @@ const threadCases: readonly ThreadCase[] = [
 let supervisor: Supervisor
 
 beforeAll(async () => {
-  buildWorkers()
   supervisor = createRealSupervisor()
   await expectHealthyRun()
 })

@@ -7,7 +7,7 @@ import { runParallelSweep } from '../../app/supervisor/parallel-sweep.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'chaos-engineering')
@@ -27,7 +27,6 @@ const lessonSweep: SweepSpec = {
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 1)
 })
 afterAll(() => supervisor.close())

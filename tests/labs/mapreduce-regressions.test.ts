@@ -4,7 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 /** Reports what the client received and how each map attempt ended, as the witness of a check. */
@@ -43,7 +43,6 @@ export default lab({
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

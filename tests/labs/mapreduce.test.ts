@@ -8,7 +8,7 @@ import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 /** Returns the shipped lab with enough time for a busy machine to finish the job. */
@@ -35,7 +35,6 @@ const plans: readonly (readonly [name: string, faults: readonly Fault[]])[] = [
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor(0, 2)
 })
 afterAll(() => supervisor.close())

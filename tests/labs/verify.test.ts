@@ -1,106 +1,93 @@
 /**
- * Runs `orrery verify` on every lab. `npm test` runs a sample, and `npm run test:deep` runs
- * everything.
+ * Verifies the selected labs. `test:lab` runs the stages whose record is stale and renews it.
+ * `test:full` and `test:deep` run every stage and further checks, and write nothing.
  */
-import path from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
-import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
-import type { LabDescription } from '../../app/protocol/lab-description.ts'
-import type { LabFiles } from '../../app/protocol/run-types.ts'
-import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { type PartReport, verificationParts, verifyLab } from '../../app/verify/verify-lab.ts'
-import { formatReproduceCommand } from '../../workers/cli/output/verification-report.ts'
-import { sourceAnalyzer } from '../../workers/mutation/source-analyzer.ts'
-import { listLabIds, readGlossary, readLabFiles } from '../../workers/read-labs.ts'
-import { canRunLabOnThisMachine, requiresPostgresServer } from '../fixtures/postgres-server.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
-import { getAnswerSampleSize, getTestEventBudget } from '../support/event-budget.ts'
+import { afterAll, test } from 'vitest'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { describeFingerprintChanges } from '../determinism/runs.ts'
 import {
-  createCachedTestDefiner,
-  isDeepTestRun,
-  readBuiltWorker,
-  testProcessCount,
-} from '../support/result-cache.ts'
-import { repositoryRoot } from '../support/source-files.ts'
+  canRunLabOnThisMachine,
+  installedPostgresBinaries,
+  requiresPostgresServer,
+} from '../fixtures/postgres-server.ts'
+import { isDeepTestRun, isFullTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
+import { checkExercises } from './verification/check-exercises.ts'
+import { checkLesson } from './verification/check-lesson.ts'
+import * as robustness from './verification/check-robustness.ts'
+import { checkScenarios } from './verification/check-scenarios.ts'
+import { executeGoldenRuns } from './verification/golden-runs.ts'
+import { readLabRecords, writeLabRecord } from './verification/lab-records.mjs'
+import {
+  closeLabSessions,
+  collectProblems,
+  type LabCheck,
+  withLabSession,
+} from './verification/lab-session.ts'
+import { hashStageInputs, type StageName, stageNames } from './verification/stage-inputs.ts'
 
-const maxSampledFaults = 120
-/** `npm run test:deep -- --shard` verifies the reference solution through the command line. */
-const isSharded = process.env.ORRERY_DEEP_SHARDED === '1'
+const records = readLabRecords()
+const stages: Record<StageName, LabCheck> = {
+  scenarios: checkScenarios,
+  lesson: checkLesson,
+  exercises: checkExercises,
+}
+const acceptsEngineChange = process.env.ORRERY_ENGINE_CHANGED === '1'
+const options = { timeout: isDeepTestRun ? 0 : 1_800_000, concurrent: !isDeepTestRun }
 
-const folder = path.join(repositoryRoot, 'patterns')
-const parsedGlossary = readGlossary(folder)
-const glossary = parsedGlossary.ok ? parsedGlossary.value : []
-const cachedTest = createCachedTestDefiner(import.meta.url)
+afterAll(closeLabSessions)
 
-const labs = ['_template', ...listLabIds(folder)]
-  .map((id) => readLabFiles(folder, id))
-  .filter(canRunLabOnThisMachine)
-
-let supervisor: Supervisor
-beforeAll(() => {
-  buildWorkers()
-  supervisor = createRealSupervisor(0, testProcessCount, 2_000)
-})
-afterAll(() => supervisor.close())
-
-/** Sizes each part's sample by the cost of one run, so that all labs take a similar time. */
-async function planSamples(lab: LabFiles, { scenarios }: LabDescription) {
-  const services = resolveVariantFiles(lab.files, 'pattern')!
-  const isOnServer = requiresPostgresServer(lab)
-  const { id: scenario, seed } = scenarios[0]!
-  const spec = { lab, variant: 'pattern', scenario, seed, knobs: {} }
-  const { events } = (await supervisor.run(spec).done).result
-  return verificationParts.map(({ id }) => {
-    const isFaults = id === 'faults'
-    const size = isFaults ? maxSampledFaults : getAnswerSampleSize(events, services, isOnServer)
-    const eventBudget = getTestEventBudget(isFaults ? 'faults' : 'solution', services, isOnServer)
-    return { only: id, sample: { size, seed: 1, eventBudget } }
-  })
+/** A stage is recorded only if it passes, so a failure in one stage does not repeat the others. */
+const renewRecord: LabCheck = async (session) => {
+  const { id } = session.lab
+  const { fingerprints, problems } = await executeGoldenRuns(session)
+  const changes = describeFingerprintChanges(records, { [id]: fingerprints })
+  if (records[id]?.shipped === fingerprints.shipped && !acceptsEngineChange)
+    problems.push(...changes)
+  if (problems.length > 0) return problems
+  const inputs = hashStageInputs(session.lab, fingerprints.runs)
+  const verified: Record<string, string> = {}
+  for (const stage of stageNames) {
+    const isCurrent = records[id]?.verified[stage] === inputs[stage]
+    const found = isCurrent ? [] : await stages[stage](session)
+    if (found.length === 0) verified[stage] = inputs[stage]
+    problems.push(...found)
+  }
+  writeLabRecord(id, { ...fingerprints, verified })
+  return problems
 }
 
-async function findProblems(lab: LabFiles): Promise<string[]> {
-  const { lab: description, solutions = [], error } = await supervisor.describe(lab)
-  if (description === null) return [error!.message]
-  const options = {
-    ...{ lab, description, glossary, solutions, supervisor },
-    ...{ analyzer: sourceAnalyzer, processCount: testProcessCount },
-  }
-  const correctVariants = description.variants.filter(
-    (name) => name !== 'pattern' && description.scenarios.every(({ variant }) => variant !== name),
-  )
-  const selections = isDeepTestRun
-    ? [
-        ...(isSharded ? [] : [{}]),
-        ...correctVariants.map((variant) => ({ only: 'faults', variant })),
-      ]
-    : await planSamples(lab, description)
-  const parts: PartReport[] = []
-  for (const selection of selections)
-    parts.push(...(await verifyLab({ ...options, sample: null, ...selection })))
-  return parts.flatMap((part) => [
-    ...(part.error === null ? [] : [part.error.message]),
-    ...part.warnings,
-    ...part.findings.map((finding) => {
-      const { title, mutant, message } = finding
-      const command = formatReproduceCommand(lab, part.id, finding)
-      return [title, mutant, message, command].filter(Boolean).join('\n')
-    }),
-  ])
-}
+for (const id of selectedLabIds) {
+  const lab = readLabFiles(labsFolder, id)
+  const testLab = (title: string, checks: readonly LabCheck[], canRun = true) =>
+    test.runIf(canRun && canRunLabOnThisMachine(lab))(
+      `${id}: ${title}`,
+      options,
+      async ({ expect }) => {
+        const problems = await withLabSession(lab, (session) =>
+          collectProblems(checks, (check) => check(session)),
+        )
+        expect(problems.join('\n')).toBe('')
+      },
+    )
 
-test('the glossary that the terms are checked against has entries', () => {
-  expect(glossary.length).toBeGreaterThan(0)
-})
-
-for (const lab of labs) {
-  const inputs = {
-    ...lab.files,
-    glossary: JSON.stringify(glossary),
-    isSharded: String(isSharded),
-    /** The CLI contains the code that judges the runs. It is built after tests are collected. */
-    get 'cli.js'() {
-      return readBuiltWorker('cli.js')
-    },
+  if (!isFullTestRun) {
+    testLab('passes the stages whose inputs have changed', [renewRecord])
+    continue
   }
-  cachedTest(`${lab.id}: passes orrery verify`, inputs, () => findProblems(lab))
+  testLab('has valid scenarios and a lesson that matches its runs', [checkScenarios, checkLesson])
+  testLab('passes at both ends of each numeric knob', [robustness.checkKnobRanges])
+  if (robustness.usesDatabase(lab) && !requiresPostgresServer(lab)) {
+    const checks = [robustness.checkOverlappingTransactions]
+    testLab('keeps its invariants when transactions overlap', checks, !!installedPostgresBinaries)
+  }
+  if (isDeepTestRun) {
+    testLab('passes its comparisons on 100 seeds and survives its crash points', [
+      robustness.checkComparisonsOnManySeeds,
+      robustness.checkCrashPoints,
+    ])
+    testLab('passes orrery verify', [robustness.checkCompleteVerification])
+  } else {
+    testLab('accepts every reference solution and rejects every starting code', [checkExercises])
+    testLab('passes a sample of orrery verify', [robustness.checkVerificationSample])
+  }
 }

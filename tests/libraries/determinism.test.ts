@@ -9,7 +9,7 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
@@ -37,7 +37,6 @@ function createSpec(): RunSpec {
 
 let runner: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   runner = createTestRunner()
 })
 afterAll(() => closeTestRunner(runner))

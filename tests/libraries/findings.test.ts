@@ -5,11 +5,9 @@ import type { SweepResult, SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { executeSweep } from '../../workers/simulation/sweep/run-sweep.ts'
 import { closeTestRunner, createTestRunner, observeRun } from '../fixtures/sweep-parity.ts'
-import { buildWorkers } from '../support/build.ts'
 
 let runner: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   runner = createTestRunner()
 })
 afterAll(() => closeTestRunner(runner))

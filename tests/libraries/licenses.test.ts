@@ -5,14 +5,12 @@ import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bundledPackages, supportPackages } from '../../app/sdk/libraries.ts'
 import { appendLicences, formatBundleLicences } from '../../scripts/licences.mjs'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-licenses-'))
 let sections: { name: string; text: string }[]
 
 beforeAll(() => {
-  buildWorkers()
   const file = path.join(folder, 'licences.md')
   // The renderer's build lists zod, which services can also import.
   const zod = path.join(repositoryRoot, 'node_modules', 'zod', 'index.js')

@@ -3,12 +3,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { builtinModules, findBuiltinModule } from '../../app/protocol/builtin-modules.ts'
 import { bundledPackages, listPackageSpecifiers } from '../../app/sdk/libraries.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

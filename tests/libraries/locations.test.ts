@@ -6,12 +6,11 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { ExecutingLineIndex } from '../../app/trace/indexes/executing-lines.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createProgramSpec, runProgram } from './run-program.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

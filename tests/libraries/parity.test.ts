@@ -2,7 +2,7 @@
 import { afterAll, afterEach, beforeAll, expect, test, vi } from 'vitest'
 import { runEpochMs } from '../../app/protocol/run-epoch.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { createProbeSpec, probeNames } from './probe-specs.ts'
 import { runProgram } from './run-program.ts'
 
@@ -10,7 +10,6 @@ const probesWithRealTimers = new Set(['node-async-hooks', 'node-timers-promises'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterEach(() => vi.useRealTimers())

@@ -6,13 +6,12 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { runProgram } from './run-program.ts'
 import { createDatabaseSpec, type DatabaseLabOptions } from './sql-probe-specs.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

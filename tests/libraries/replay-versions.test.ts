@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import type { Replay } from '../../app/replay/replay-format.ts'
 import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
-import { buildWorkers, runOrreryCli } from '../support/build.ts'
+import { runOrreryCli } from '../support/build.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-library-replay-'))
 const file = path.join(folder, 'run.orrery')
@@ -14,7 +14,6 @@ const { version } = JSON.parse(readFileSync('node_modules/opossum/package.json',
 let saved: Replay
 
 beforeAll(async () => {
-  buildWorkers()
   const code = path.join(folder, 'code')
   mkdirSync(code)
   const shipped = readFileSync('patterns/retry/services/shop.ts', 'utf8')

@@ -6,7 +6,7 @@ import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { postgresSuperuserName } from '../../workers/postgres/server/accounts.ts'
 import { launchPostgresServer } from '../../workers/postgres/server/launch.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { runProgram } from './run-program.ts'
 import { createSqlProbeSpec, type DatabaseLabOptions, sqlProbeNames } from './sql-probe-specs.ts'
 
@@ -32,7 +32,6 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
   let supervisor: Supervisor
   let expected: Record<string, unknown>
   beforeAll(async () => {
-    buildWorkers()
     supervisor = createRealSupervisor()
     expected = await runProbesOnNode()
   }, 180_000)

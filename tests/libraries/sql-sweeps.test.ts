@@ -11,14 +11,13 @@ import {
   observeRun,
   observeSweep,
 } from '../fixtures/sweep-parity.ts'
-import { buildWorkers, createRealSupervisor } from '../support/build.ts'
+import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runProgram } from './run-program.ts'
 import { createSqlProbeSpec } from './sql-probe-specs.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -5,7 +5,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulation } from '../../app/engine/simulation.ts'
 import { advanceToEnd, createTestSimulation, createTraceReader } from '../engine/harness.ts'
-import { isDeepTestRun } from '../support/result-cache.ts'
+import { isDeepTestRun } from '../support/test-scope.ts'
 import { RandomProgramPostgres } from './postgres.ts'
 import { generateRandomProgram } from './program.ts'
 import { createProgramSetup } from './services.ts'

@@ -18,7 +18,6 @@ import os from 'node:os'
 import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
-import { buildWorkers } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import {
   type ExistingServers,
@@ -74,7 +73,6 @@ describe.skipIf(!hasServers || process.platform !== 'linux')('a killed run', () 
   /** The time that a run needed to reach its first event, for each kind of server. */
   const startupMs = new Map<string, number>()
   beforeAll(async () => {
-    buildWorkers()
     root = mkdtempSync(path.join(os.tmpdir(), 'orrery-kill-'))
     // A server that root starts runs as another user.
     chmodSync(root, 0o755)

@@ -4,7 +4,7 @@ import type { RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { EventKind } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { buildWorkers, createRealSupervisor, runOrreryCli } from '../support/build.ts'
+import { createRealSupervisor, runOrreryCli } from '../support/build.ts'
 import {
   type ExistingServers,
   hasServers,
@@ -17,7 +17,6 @@ vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutM
 
 let supervisor: Supervisor
 beforeAll(() => {
-  buildWorkers()
   supervisor = createRealSupervisor()
 })
 afterAll(() => supervisor.close())

@@ -1,5 +1,5 @@
-/** Builds and runs the real programs for integration tests. */
-import { execFile, execFileSync, spawn } from 'node:child_process'
+/** Runs the built programs for integration tests. */
+import { execFile, spawn } from 'node:child_process'
 import path from 'node:path'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
@@ -7,14 +7,6 @@ import { repositoryRoot } from './source-files.ts'
 
 const cli = path.join(repositoryRoot, 'out', 'workers', 'cli.js')
 const labProcess = path.join(repositoryRoot, 'out', 'workers', 'lab.process.js')
-
-/** Rebuilds the workers if they are stale. Call this before using them. */
-export function buildWorkers(): void {
-  execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], {
-    cwd: repositoryRoot,
-    stdio: 'inherit',
-  })
-}
 
 /**
  * Creates a supervisor with real lab processes, which are reused while their memory is below

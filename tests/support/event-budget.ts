@@ -1,8 +1,8 @@
 /**
- * Limits `npm test` to a few CPU seconds per lab. The budget is measured in events, so every
+ * Limits the sampled tests to a few CPU seconds per lab. The budget is measured in events, so every
  * machine performs the same runs regardless of its load. `npm run test:deep` removes the limit.
  */
-import { isDeepTestRun } from './result-cache.ts'
+import { isDeepTestRun } from './test-scope.ts'
 
 /** The approximate number of events per CPU second. */
 const eventsPerSecond = 330_000

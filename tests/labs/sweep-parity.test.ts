@@ -1,10 +1,9 @@
 /** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
-import path from 'node:path'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { listLabDatabases } from '../../app/runtime/realm-api.ts'
 import { EmbeddedDatabase } from '../../workers/postgres/embedded/database.ts'
-import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
 import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compile-lab.ts'
 import type { SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
@@ -15,21 +14,17 @@ import {
   observeSweep,
   type RunParityObservation,
 } from '../fixtures/sweep-parity.ts'
-import { buildWorkers } from '../support/build.ts'
-import { isDeepTestRun } from '../support/result-cache.ts'
-import { repositoryRoot } from '../support/source-files.ts'
+import { isDeepTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
 
 const seeds = isDeepTestRun ? 10 : 3
 const timeout = isDeepTestRun ? 0 : 600_000
-const patterns = path.join(repositoryRoot, 'patterns')
-const labs = listLabIds(patterns).map((id) => readLabFiles(patterns, id))
+const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id))
 const declaresDatabase = ({ files }: LabFiles): boolean => /\bdatabase:/.test(files['lab.ts']!)
 
 /** The two hosts share no realm and no database, so neither can hide the other's leftover state. */
 let sweepHost: SimulationRunner
 let runHost: SimulationRunner
 beforeAll(() => {
-  buildWorkers()
   sweepHost = createTestRunner()
   runHost = createTestRunner()
 })
@@ -87,7 +82,7 @@ test.each(labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(l
 )
 
 test('the comparison fails if a sweep does not restore its databases', { timeout }, async () => {
-  const [scenario] = listScenarios(readLabFiles(patterns, 'transactional-outbox'))
+  const [scenario] = listScenarios(readLabFiles(labsFolder, 'transactional-outbox'))
   // The outbox numbers its rows, so leftover state changes the published messages.
   const base = { ...scenario!, variant: 'pattern' }
   const single = await observeRun(runHost, { ...base, seed: 2 })

@@ -1,0 +1,53 @@
+/** Every lab must have passed its verification with the files that it has now. */
+import { describe, expect, test } from 'vitest'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { allLabIds, labsFolder } from '../support/test-scope.ts'
+import { readLabRecords } from './verification/lab-records.mjs'
+import { hashStageInputs, listStaleLabs, listStaleStages } from './verification/stage-inputs.ts'
+
+test('every lab has a current verification record', () => {
+  const stale = listStaleLabs()
+  const selection = stale.length > 10 ? '--stale' : stale.map(({ id }) => id).join(' ')
+  const message = [
+    ...stale.map(({ id, stages }) => `${id} has changed since it passed: ${stages.join(', ')}.`),
+    `To verify the changes and renew the records, run: npm run test:lab -- ${selection}`,
+  ]
+  expect(stale.length, message.join('\n')).toBe(0)
+})
+
+test('every record belongs to a lab', () => {
+  const orphans = Object.keys(readLabRecords()).filter((id) => !allLabIds.includes(id))
+  expect(orphans, 'Delete these files from tests/labs/records.').toEqual([])
+})
+
+describe('a record becomes stale', () => {
+  const lab = readLabFiles(labsFolder, 'retry')
+  const runs = { 'blip pattern 1': 'aa' }
+  const record = { shipped: '', runs, verified: hashStageInputs(lab, runs) }
+  const everyStage = ['scenarios', 'lesson', 'exercises']
+
+  test.each([
+    ['services/shop.ts', /$/, '// A comment.', everyStage],
+    ['checks.ts', /$/, 'export const limit = 1', everyStage],
+    ['checks.ts', /$/, '// A comment.', []],
+    ['note.md', /$/, 'A sentence.', ['lesson']],
+    ['cards.md', /$/, 'A sentence.', ['lesson']],
+    ['exercises/deadline/solution.patch', /\n\+/, '\n+ ', ['exercises']],
+    ['exercises.ts', 'seeds: 1', 'seeds: 2', ['exercises']],
+    ['exercises.ts', 'task: `', 'task: `Reworded. ', []],
+    ['exercises.ts', "hint: '", "hint: 'Reworded. ", []],
+  ])('if %s changes at %s to %j: %j', (file, find, put, stages) => {
+    const text = lab.files[file]!.replace(find, put)
+    expect(text).not.toBe(lab.files[file])
+    expect(listStaleStages({ ...lab, files: { ...lab.files, [file]: text } }, record)).toEqual(
+      stages,
+    )
+  })
+
+  test('if one of its fingerprints is replaced', () => {
+    expect(listStaleStages(lab, record)).toEqual([])
+    expect(listStaleStages(lab, { ...record, runs: { 'blip pattern 1': 'ab' } })).toEqual(
+      everyStage,
+    )
+  })
+})

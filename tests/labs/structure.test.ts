@@ -1,0 +1,73 @@
+/** Verifies the requirements for every lab that need no run. */
+import { afterAll, expect, test } from 'vitest'
+import {
+  listServiceFileNames,
+  listVariantNames,
+  resolveVariantFiles,
+} from '../../app/lab/lab-files.ts'
+import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
+import { findUndefinedTerms } from '../../app/verify/content/lesson-terms.ts'
+import { readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
+import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
+import { closeLabSessions, glossary, withLabSession } from './verification/lab-session.ts'
+
+afterAll(closeLabSessions)
+
+function parseLabNote(files: Readonly<Record<string, string>>): ParsedNote {
+  const note = parseNote(files['note.md'] ?? '')
+  if (!note.ok) throw new Error(note.problems.join('\n'))
+  return note.value
+}
+
+test('has valid folders, lessons, cards, and reading order', () => {
+  const patterns = readLabLibrary(labsFolder)
+  expect(patterns.ok ? [] : patterns.problems).toEqual([])
+})
+
+test.each(selectedLabIds)('%s: the code and the lesson have a readable length', (id) => {
+  const { files } = readLabFiles(labsFolder, id)
+  const countLines = (text: string) => text.trimEnd().split('\n').length
+  // Code that several services share is counted once, and the shared types are not counted.
+  const code = resolveVariantFiles(files, 'pattern')!
+  const { 'lib/types.ts': _declarations, ...programs } = code
+  const lengths = [...new Set(Object.values(programs))].map(countLines)
+  // A module can be shorter than a service.
+  for (const name of listServiceFileNames(code))
+    expect(countLines(code[name]!)).toBeGreaterThanOrEqual(10)
+  for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
+  const total = lengths.reduce((sum, length) => sum + length, 0)
+  expect(total).toBeGreaterThanOrEqual(60)
+  // A lab with terms must survive every single fault, which takes more code.
+  expect(total).toBeLessThanOrEqual(parseLabNote(files).terms ? 400 : 250)
+  const { markdown, terms, words } = parseLabNote(files)
+  // A lesson with terms follows the longer outline, which verify.test.ts checks.
+  const [length, min, max] = terms ? [words, 1_000, 2_000] : [countLines(markdown), 40, 120]
+  expect(length).toBeGreaterThanOrEqual(min)
+  expect(length).toBeLessThanOrEqual(max)
+})
+
+test.each(selectedLabIds)('%s: the definition, the code, and the lesson agree', (id) =>
+  withLabSession(id, async ({ lab, description, services }) => {
+    // `shop@v2.ts` is another version of the `shop` service.
+    const files = listServiceFileNames(services).map((name) => name.replace(/(@[^.]+)?\.ts$/, ''))
+    expect([...description.services].sort()).toEqual([...new Set(files)].sort())
+    expect(description.variants).toEqual(listVariantNames(lab.files))
+    for (const { variant } of description.scenarios) expect(description.variants).toContain(variant)
+    expect(description.exercises.length).toBeGreaterThanOrEqual(3)
+
+    const { footnotes, blocks, terms = [] } = parseLabNote(lab.files)
+    const code = Object.entries(lab.files).filter(([name]) => /^[\w-]+\/.*\.ts$/.test(name))
+    const footnotesInCode = new Set(code.flatMap(([, text]) => findCodeFootnotes(text)))
+    expect([...footnotesInCode].sort((a, b) => a - b)).toEqual(footnotes)
+
+    const scenarios = description.scenarios.map((scenario) => scenario.id)
+    for (const { settings } of blocks) {
+      if (settings.has('scenario')) expect(scenarios).toContain(settings.get('scenario'))
+      if (settings.has('variant')) expect(description.variants).toContain(settings.get('variant'))
+    }
+
+    // The glossary is not an input of the lab's record, so a new term repeats no verification.
+    const labels = glossary.flatMap(({ term, synonyms = [] }) => [term, ...synonyms])
+    expect(findUndefinedTerms(terms, labels)).toEqual([])
+  }),
+)

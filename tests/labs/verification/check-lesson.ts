@@ -1,0 +1,32 @@
+/** Verifies a lab's lesson and cards against its runs. */
+import { parseFlashcards } from '../../../app/lab/parse-flashcards.ts'
+import { parseNote } from '../../../app/lab/parse-note.ts'
+import { parseCardMarkdown } from '../../../app/note/parse-markdown-blocks.ts'
+import {
+  type NoteAssertion,
+  verifyCardLinks,
+  verifyNoteLinks,
+} from '../../../app/note/verify-note.ts'
+import type { LabCheck } from './lab-session.ts'
+
+function formatProblems(file: string, assertions: readonly NoteAssertion[]): string[] {
+  return assertions.flatMap(({ line, problem }) => (problem ? [`${file}:${line} ${problem}`] : []))
+}
+
+export const checkLesson: LabCheck = async (session) => {
+  const { lab, description, runner } = session
+  const { 'note.md': noteText = '', 'cards.md': cardsText = '' } = lab.files
+  const note = parseNote(noteText)
+  if (!note.ok) return note.problems
+  const cards = parseFlashcards(cardsText)
+  if (!cards.ok) return cards.problems
+  const questions = cards.value.flatMap((card) => parseCardMarkdown(card).question)
+  const hasEventLink = questions.some(({ kind }) => kind === 'instant')
+  const cardLinks = await verifyCardLinks(cardsText, note.value.figures, description, runner)
+  return [
+    ...formatProblems('note.md', await verifyNoteLinks(noteText, description, runner)),
+    ...formatProblems('cards.md', cardLinks),
+    ...(hasEventLink ? [] : ['cards.md: No question links to an event.']),
+    ...(await session.verify({ only: 'content' })),
+  ]
+}

@@ -1,0 +1,113 @@
+/** Tests a lab beyond its scenarios. Only `test:full` and `test:deep` have time for this. */
+import path from 'node:path'
+import { isCheckViolated, type LabFiles } from '../../../app/protocol/run-types.ts'
+import type { LabSpec } from '../../../app/sdk/orrery.d.ts'
+import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
+import { getSampleSeed, isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
+import { collectProblems, type LabCheck } from './lab-session.ts'
+
+const maxSampledFaults = 120
+
+/** Runs the first scenario at both ends of each numeric knob's range. */
+export const checkKnobRanges: LabCheck = (session) => {
+  const { scenarios, knobs } = session.description
+  const values = knobs.flatMap(({ id: knob, min, max, verifiedMax = max }) =>
+    // Values above `verifiedMax` are slow.
+    [min, isDeepTestRun ? max : verifiedMax].flatMap((value) =>
+      value === null ? [] : [{ knob, value }],
+    ),
+  )
+  return collectProblems(values, async ({ knob, value }) => {
+    const spec = { ...session.createSpec('pattern', scenarios[0]!.id), knobs: { [knob]: value } }
+    const { error, checks } = (await session.supervisor.run(spec).done).result
+    const failures = error === null ? [] : [error.message]
+    for (const { name, kind, judged, held, witness } of checks)
+      if (!judged || (!held && kind !== 'sometimes')) failures.push(`${name}: ${witness?.because}`)
+    return failures.map((failure) => `${knob}=${value}: ${failure}`)
+  })
+}
+
+/** Samples the fault runs, answers, and mutants of `orrery verify`, fewer if runs are expensive. */
+export const checkVerificationSample: LabCheck = async (session) => {
+  const { description, services, isOnServer } = session
+  const { events } = await session.runBaseline('pattern', description.scenarios[0]!.id)
+  const seed = getSampleSeed()
+  return collectProblems(['faults', 'solutions', 'mutants'], async (only) => {
+    const isFaults = only === 'faults'
+    const size = isFaults ? maxSampledFaults : getAnswerSampleSize(events, services, isOnServer)
+    const eventBudget = getTestEventBudget(isFaults ? 'faults' : 'solution', services, isOnServer)
+    const problems = await session.verify({ only, sample: { size, seed, eventBudget } })
+    return problems.map((problem) => `${problem}\n(ORRERY_SAMPLE_SEED=${seed})`)
+  })
+}
+
+/** Runs all of `orrery verify`, and its faults on each further correct variant. */
+export const checkCompleteVerification: LabCheck = (session) => {
+  const variants = session.description.variants.filter(
+    (name) => name !== 'pattern' && session.isCorrectVariant(name),
+  )
+  // `test:deep --shard` verifies the reference solution through the command line.
+  const isSharded = process.env.ORRERY_DEEP_SHARDED === '1'
+  const selections = variants.map((variant) => ({ only: 'faults', variant }))
+  return collectProblems(isSharded ? selections : [{}, ...selections], (one) => session.verify(one))
+}
+
+export const checkComparisonsOnManySeeds: LabCheck = async (session) => {
+  const { comparisons = [], scenarios } = session.description
+  if (comparisons.length === 0) return []
+  const base = session.createSpec('pattern', scenarios[0]!.id)
+  return session.sweep({ base, mode: 'comparisons', seeds: 100 })
+}
+
+/** A scenario's `crashPoints` promises that the lab survives a crash at every SDK call. */
+export const checkCrashPoints: LabCheck = async (session) => {
+  const file = path.join(labsFolder, session.lab.id, 'lab.ts')
+  const { scenarios } = ((await import(file)) as { default: LabSpec }).default
+  const required = Object.keys(scenarios).filter((id) => scenarios[id]!.crashPoints)
+  return collectProblems(required, (scenario) => {
+    const base = session.createSpec('pattern', scenario)
+    return session.sweep({ base, mode: 'crash-points', crashes: 'calls', seeds: 1 })
+  })
+}
+
+export const usesDatabase = ({ files }: LabFiles): boolean =>
+  Object.entries(files).some(
+    ([name, text]) => name.startsWith('services/') && /\bdb\.|from 'pg'/.test(text),
+  )
+
+function withConcurrentSessions({ id, files }: LabFiles): LabFiles {
+  const definition = [
+    files['lab.ts']!.replace('export default lab({', 'const definition = lab({'),
+    // A server does not report the pages that a statement accesses.
+    'const { pageMs: _pageMs, ...databaseWithoutPageCost } = definition.database ?? {}',
+    'export default lab({ ...definition, database: { ...databaseWithoutPageCost, sessions: 4 } })',
+  ].join('\n')
+  return { id, files: { ...files, 'lab.ts': definition } }
+}
+
+/**
+ * Runs the reference solution on a PostgreSQL server. The embedded database executes one
+ * transaction at a time, which would hide a race in code that learners copy into production.
+ */
+export const checkOverlappingTransactions: LabCheck = (session) => {
+  const { description, supervisor } = session
+  const lab = withConcurrentSessions(session.lab)
+  // Concurrent sessions change latencies, so only the invariants apply.
+  const performanceChecks = new Set(
+    description.checks.filter(({ role }) => role === 'performance').map(({ name }) => name),
+  )
+  const offsets = Array.from({ length: isDeepTestRun ? 10 : 1 }, (_, offset) => offset)
+  const runs = description.scenarios
+    // The disk of a server cannot be lost.
+    .filter(({ faults = [] }) => !faults.some((fault) => 'losesDisk' in fault && fault.losesDisk))
+    .flatMap(({ id, seed }) => offsets.map((offset) => ({ scenario: id, seed: seed + offset })))
+  return collectProblems(runs, async ({ scenario, seed }) => {
+    const spec = { lab, variant: 'pattern', scenario, seed, knobs: {} }
+    const { result } = await supervisor.run(spec).done
+    const where = `${scenario}, seed ${seed}`
+    if (result.error !== null) return [`${where}: ${result.error.message}`]
+    return result.checks
+      .filter((check) => isCheckViolated(check) && !performanceChecks.has(check.name))
+      .map(({ name, witness }) => `${where}: ${name}: ${witness?.because}`)
+  })
+}

@@ -1,0 +1,38 @@
+/** Executes the runs whose fingerprints a lab's record stores. */
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
+import {
+  digestVariants,
+  formatGoldenRunKey,
+  type GoldenRun,
+  type LabFingerprints,
+  listGoldenRuns,
+} from '../../determinism/runs.ts'
+import type { LabSession } from './lab-session.ts'
+
+/**
+ * Returns the fingerprints, and the runs whose checks contradict their variant. A fingerprint does
+ * not cover the checks, which are evaluated after the run.
+ */
+export async function executeGoldenRuns(
+  session: LabSession,
+  isSelected: (run: GoldenRun) => boolean = () => true,
+): Promise<{ fingerprints: LabFingerprints; problems: string[] }> {
+  const { lab, description, supervisor } = session
+  const scenarios = Object.fromEntries(description.scenarios.map((item) => [item.id, item]))
+  const goldenRuns = listGoldenRuns(lab, scenarios)
+  const runs: Record<string, string> = {}
+  const problems: string[] = []
+  for (const run of goldenRuns.filter(isSelected)) {
+    const key = formatGoldenRunKey(run)
+    const { result } = await supervisor.run({ lab, ...run, knobs: {} }).done
+    if (result.error !== null) throw new Error(`${key}: ${result.error.message}`)
+    runs[key] = result.fingerprint
+    const violation = result.checks.find(isCheckViolated)
+    if (session.isCorrectVariant(run.variant)) {
+      if (violation) problems.push(`${key}: ${violation.name}: ${violation.witness?.because}`)
+    } else if (!violation && run.seed === scenarios[run.scenario]!.seed) {
+      problems.push(`${key}: the faulty variant passes every check`)
+    }
+  }
+  return { fingerprints: { shipped: digestVariants(lab, goldenRuns), runs }, problems }
+}

@@ -1,0 +1,131 @@
+/** Gives the tests of one lab a shared lab process, and runs each baseline only once. */
+import { availableParallelism } from 'node:os'
+import { resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import { createCachedLessonRunner, type LessonRunner } from '../../../app/note/run-cache.ts'
+import type { ExerciseSolution } from '../../../app/protocol/exercise-types.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import type { LabFiles, RunResult, RunSpec } from '../../../app/protocol/run-types.ts'
+import type { SweepSpec } from '../../../app/protocol/sweep-types.ts'
+import { runParallelSweep } from '../../../app/supervisor/parallel-sweep.ts'
+import type { Supervisor } from '../../../app/supervisor/supervisor.ts'
+import type { VerificationJobOptions } from '../../../app/verify/verification-jobs.ts'
+import { type VerificationOptions, verifyLab } from '../../../app/verify/verify-lab.ts'
+import { formatReproduceCommand } from '../../../workers/cli/output/verification-report.ts'
+import { sourceAnalyzer } from '../../../workers/mutation/source-analyzer.ts'
+import { readGlossary, readLabFiles } from '../../../workers/read-labs.ts'
+import { requiresPostgresServer } from '../../fixtures/postgres-server.ts'
+import { createRealSupervisor } from '../../support/build.ts'
+import { isDeepTestRun, labsFolder, selectedLabIds } from '../../support/test-scope.ts'
+
+/** Several labs already share the cores, and each further process would compile everything again. */
+const processCount = isDeepTestRun || selectedLabIds.length === 1 ? availableParallelism() : 1
+const parsedGlossary = readGlossary(labsFolder)
+export const glossary = parsedGlossary.ok ? parsedGlossary.value : []
+
+/** A function that tests a lab and returns one sentence for each problem. */
+export type LabCheck = (session: LabSession) => Promise<readonly string[]>
+
+export class LabSession {
+  readonly supervisor: Supervisor
+  readonly lab: LabFiles
+  readonly description: LabDescription
+  readonly solutions: readonly ExerciseSolution[]
+  readonly runner: LessonRunner
+  /** The files of the reference solution. */
+  readonly services: Readonly<Record<string, string>>
+  readonly isOnServer: boolean
+
+  constructor(
+    supervisor: Supervisor,
+    lab: LabFiles,
+    description: LabDescription,
+    solutions: readonly ExerciseSolution[],
+  ) {
+    this.supervisor = supervisor
+    this.lab = lab
+    this.description = description
+    this.solutions = solutions
+    this.runner = createCachedLessonRunner(supervisor, lab)
+    this.services = resolveVariantFiles(lab.files, 'pattern')!
+    this.isOnServer = requiresPostgresServer(lab)
+  }
+
+  /** A variant that no scenario uses to show a failure is another correct implementation. */
+  isCorrectVariant(name: string): boolean {
+    return name === 'pattern' || this.description.scenarios.every(({ variant }) => variant !== name)
+  }
+
+  createSpec(variant: string, scenario: string): RunSpec {
+    const { seed } = this.description.scenarios.find(({ id }) => id === scenario)!
+    return { lab: this.lab, variant, scenario, seed, knobs: {} }
+  }
+
+  async runBaseline(variant: string, scenario: string): Promise<RunResult> {
+    return (await this.runner(this.createSpec(variant, scenario))).result
+  }
+
+  /** Runs a sweep in which every check must pass. */
+  async sweep(spec: SweepSpec): Promise<string[]> {
+    const { result } = await runParallelSweep(this.supervisor, spec, processCount).done
+    const { variant, scenario, schedules, violations, unfinished, first, error } = result
+    const subject = `${variant} in ${scenario}`
+    if (error !== null) return [`${subject}: ${error.message}`]
+    if (unfinished !== null)
+      return [`${subject}: ${unfinished.count} without a verdict: ${unfinished.because}`]
+    if (violations === 0) return []
+    const where = `seed ${first?.seed}: ${first?.check}: ${first?.because}`
+    return [`${subject}: ${violations} of ${schedules} failed a check, first at ${where}`]
+  }
+
+  get verificationOptions(): VerificationJobOptions {
+    const { lab, description, solutions, supervisor } = this
+    const analyzer = sourceAnalyzer
+    const sample = null
+    return { lab, description, glossary, solutions, supervisor, analyzer, processCount, sample }
+  }
+
+  /** Runs `orrery verify`, and returns its errors, warnings, and findings. */
+  async verify(selection: Partial<VerificationOptions>): Promise<string[]> {
+    const parts = await verifyLab({ ...this.verificationOptions, ...selection })
+    return parts.flatMap((part) => [
+      ...(part.error === null ? [] : [part.error.message]),
+      ...part.warnings,
+      ...part.findings.map((finding) => {
+        const command = formatReproduceCommand(this.lab, part.id, finding)
+        return [finding.title, finding.mutant, finding.message, command].filter(Boolean).join('\n')
+      }),
+    ])
+  }
+}
+
+const idleSupervisors: Supervisor[] = []
+
+/** Lends a lab process to `use`. Concurrent tests get separate processes, which later tests reuse. */
+export async function withLabSession<T>(
+  lab: string | LabFiles,
+  use: (session: LabSession) => Promise<T>,
+): Promise<T> {
+  const supervisor = idleSupervisors.pop() ?? createRealSupervisor(0, processCount, 2_000)
+  try {
+    const files = typeof lab === 'string' ? readLabFiles(labsFolder, lab) : lab
+    const { lab: description, solutions = [], error } = await supervisor.describe(files)
+    if (description === null) throw new Error(error!.message)
+    return await use(new LabSession(supervisor, files, description, solutions))
+  } finally {
+    idleSupervisors.push(supervisor)
+  }
+}
+
+export function closeLabSessions(): void {
+  for (const supervisor of idleSupervisors.splice(0)) supervisor.close()
+}
+
+/** Collects the problems of each item sequentially. */
+export async function collectProblems<T>(
+  items: Iterable<T>,
+  find: (item: T) => Promise<readonly string[]>,
+): Promise<string[]> {
+  const problems: string[] = []
+  for (const item of items) problems.push(...(await find(item)))
+  return problems
+}

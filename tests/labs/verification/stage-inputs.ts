@@ -1,0 +1,112 @@
+/** Hashes what each stage of a lab's verification depends on. */
+import { createHash } from 'node:crypto'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { readLabFiles } from '../../../workers/read-labs.ts'
+import type { LabFingerprints } from '../../determinism/runs.ts'
+import {
+  parseRepositoryFile,
+  type SourceSyntaxNode,
+  walkSyntaxTree,
+} from '../../support/source-files.ts'
+import { labsFolder, selectedLabIds } from '../../support/test-scope.ts'
+import { type LabRecord, readLabRecords } from './lab-records.mjs'
+
+export const stageNames = ['scenarios', 'lesson', 'exercises'] as const
+export type StageName = (typeof stageNames)[number]
+
+/** This code can change a stage's result without changing a fingerprint. */
+const evaluatorSources: Readonly<Record<StageName, readonly string[]>> = {
+  scenarios: [],
+  lesson: ['event-selectors', 'number-format', 'resolve-event-link', 'resolve-live-number'].map(
+    (name) => `app/note/${name}.ts`,
+  ),
+  exercises: [
+    'workers/simulation/grade-exercise.ts',
+    'app/exercise/draw-default-faults.ts',
+    'app/exercise/failed-requests.ts',
+    'app/exercise/find-grading-failure.ts',
+    'app/exercise/metric-targets.ts',
+    'app/exercise/plan-grading-runs.ts',
+  ],
+}
+
+const proseFields = new Set(['title', 'task', 'hint', 'answer'])
+const layoutKeys = new Set(['start', 'end', 'raw'])
+
+function hash(parts: readonly string[]): string {
+  return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32)
+}
+
+/** Hashes a program without its comments, its layout, and the prose of its exercises. */
+function hashProgram(program: SourceSyntaxNode): string {
+  const prose = new Set<unknown>()
+  for (const { type, callee, arguments: args } of walkSyntaxTree(program)) {
+    if (type !== 'CallExpression' || (callee as SourceSyntaxNode).name !== 'exercise') continue
+    const [definition] = args as { properties?: { key?: { name: string }; value: unknown }[] }[]
+    for (const { key, value } of definition?.properties ?? [])
+      if (proseFields.has(key?.name ?? '')) prose.add(value)
+  }
+  const text = JSON.stringify(program, (key, value: unknown) => {
+    if (layoutKeys.has(key) || prose.has(value)) return undefined
+    return typeof value === 'bigint' ? `${value}n` : value
+  })
+  return hash([text])
+}
+
+function hashEvaluator(file: string): string {
+  const { program } = parseRepositoryFile(file)
+  // Moving another file must not invalidate every record.
+  const body = (program.body as SourceSyntaxNode[]).filter(
+    ({ type }) => type !== 'ImportDeclaration',
+  )
+  return hashProgram({ ...program, body })
+}
+
+const evaluatorHashes = new Map(
+  stageNames.map((stage) => [stage, hash(evaluatorSources[stage].map(hashEvaluator))]),
+)
+
+function getStageOfFile(name: string): StageName {
+  if (name.endsWith('.md')) return 'lesson'
+  return /^exercises(\.ts$|\/)/.test(name) ? 'exercises' : 'scenarios'
+}
+
+/**
+ * Every stage depends on the code of the scenarios and on the fingerprints, which stand for the
+ * engine. The lesson and the exercises also depend on their own files.
+ */
+export function hashStageInputs(
+  { files }: LabFiles,
+  runs: LabFingerprints['runs'],
+): Record<StageName, string> {
+  const hashes = Object.entries(files).map(([name, text]) => {
+    // The layout of a service matters, because patches and trace rows refer to its lines.
+    const isDefinition = /^[^/]+\.ts$/.test(name)
+    const digest = isDefinition ? hashProgram(parseRepositoryFile(name, text).program) : text
+    return { stage: getStageOfFile(name), digest: hash([name, digest]) }
+  })
+  const hashStage = (name: StageName) =>
+    hash([
+      JSON.stringify(runs),
+      evaluatorHashes.get(name)!,
+      ...hashes.flatMap(({ stage, digest }) => ([name, 'scenarios'].includes(stage) ? digest : [])),
+    ])
+  return {
+    scenarios: hashStage('scenarios'),
+    lesson: hashStage('lesson'),
+    exercises: hashStage('exercises'),
+  }
+}
+
+/** Returns the stages whose inputs have changed since they passed. */
+export function listStaleStages(lab: LabFiles, record: LabRecord | undefined): StageName[] {
+  const inputs = hashStageInputs(lab, record?.runs ?? {})
+  return stageNames.filter((stage) => record?.verified[stage] !== inputs[stage])
+}
+
+export function listStaleLabs(): { id: string; stages: StageName[] }[] {
+  const records = readLabRecords()
+  return selectedLabIds
+    .map((id) => ({ id, stages: listStaleStages(readLabFiles(labsFolder, id), records[id]) }))
+    .filter(({ stages }) => stages.length > 0)
+}
