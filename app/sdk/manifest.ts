@@ -71,6 +71,8 @@ const moduleExports = {
   sometimes: labExport,
   compare: labExport,
   sql: labExport,
+  atMost: labExport,
+  formatMs: labExport,
   checkLinearizability: labExport,
   exercise: labExport,
 } as const satisfies Record<keyof typeof Sdk, ManifestEntry>
@@ -186,6 +188,8 @@ export const sdkTypeExports: readonly string[] = [
   'CheckIdentity',
   'CheckOptions',
   'Measurement',
+  'LimitOptions',
+  'Outage',
   'CallView',
   'HttpCallView',
   'HttpMessageView',

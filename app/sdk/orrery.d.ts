@@ -1369,6 +1369,27 @@ export function eventually(name: string, test: CheckTest, options?: CheckOptions
  */
 export function sometimes(name: string, test: CheckTest, options?: CheckOptions): Check
 
+/** The options of {@link atMost}. */
+export interface LimitOptions {
+  /** The unit of the value and the limit, such as `ms` or `%`. */
+  unit?: string
+  /** The event that shows the violation. Defaults to the last event of the run. */
+  event?: number
+}
+/**
+ * Compares a measured value with its limit. Returns an empty array if `value <= limit`. Otherwise,
+ * returns one witness, such as "P95 latency is 120 ms; expected at most 100 ms" for the subject
+ * `P95 latency`. A value of `NaN` is a violation.
+ */
+export function atMost(
+  subject: string,
+  value: number,
+  limit: number,
+  options?: LimitOptions,
+): Witness[]
+/** Formats a duration for a message, rounded to whole milliseconds, as in `1250 ms`. */
+export function formatMs(ms: number): string
+
 /** One of the runs in a comparison. Omitted settings use the lab's defaults. */
 export interface ComparedRun {
   /** The variant to run. Defaults to `pattern`. */
@@ -1489,6 +1510,8 @@ export interface CallView {
   readonly event: number
   /** The number of the trace event at which the call ended, or -1 if it is pending. */
   readonly endEvent: number
+  /** The event to name in a witness: `endEvent`, or `event` if the call is pending. */
+  readonly lastEvent: number
   /** The instance or load that sent the call. */
   readonly from: string
   /** The instance that was selected. An empty string if no instance was running. */
@@ -1511,12 +1534,19 @@ export interface CallView {
    * is `timeout` if the reason is a `TimeoutError`, and `aborted` otherwise.
    */
   readonly outcome: 'ok' | 'refused' | 'failed' | 'timeout' | 'lost' | 'aborted' | 'pending'
+  /**
+   * Whether the outcome is anything but `ok`. A pending call counts as failed, so a service that
+   * never responds cannot pass a check. An HTTP response with a 4xx status does not count.
+   */
+  readonly failed: boolean
   /** The response, or undefined unless the outcome is `ok`. */
   readonly result: any
   /** The message of the handler's error, or the reason why no response arrived. */
   readonly error: string | undefined
   /** The value of `endMs - sentMs`, or undefined if the call is pending. */
   readonly latencyMs: number | undefined
+  /** The latency, or the time from `sentMs` to the end of the run if the call is pending. */
+  readonly waitedMs: number
   /** The ID of the end-to-end request that the call belongs to. */
   readonly request: number
   /**
@@ -1641,6 +1671,27 @@ export interface MetricView {
     readonly max?: number
   }[]
 }
+/** A period in which an instance, a database, or the broker was down, paused, or partitioned. */
+export interface Outage {
+  /** The cause of the outage. */
+  readonly kind: 'crash' | 'pause' | 'partition'
+  /** The number of the trace event at which the outage started. */
+  readonly event: number
+  /**
+   * The affected instance, such as `shop#2`, `database/shop`, or `broker`. For a partition, its
+   * first side as the fault names it, which can also be a service, a location, or `*`.
+   */
+  readonly instance: string
+  /** The second side of a partition. An empty string for the other kinds. */
+  readonly peer: string
+  /** The time at which the outage started. */
+  readonly fromMs: number
+  /**
+   * The time at which the outage ended, or the end of the run if it did not. A crash ends at the
+   * restart, after which the instance can need more time to become ready.
+   */
+  readonly untilMs: number
+}
 /** A finished run, which is passed to checks. */
 export interface Run {
   /** The parameter values of the run. */
@@ -1654,8 +1705,23 @@ export interface Run {
    * the loads sent.
    */
   calls(service?: string, method?: string): readonly CallView[]
-  /** Returns the requests that the loads sent, in order. */
-  requests(): readonly CallView[]
+  /**
+   * Returns the requests that the loads sent, in order. With an argument, returns only those for
+   * one method, such as `buy` or `GET /orders/:id`.
+   */
+  requests(method?: string): readonly CallView[]
+  /**
+   * Returns the crashes, pauses, and partitions, in the order of their starts. With a fault target
+   * such as `shop`, `shop#2`, or `database/shop`, returns only those that involve the target. A
+   * partition involves both of its sides.
+   */
+  outages(target?: string): readonly Outage[]
+  /**
+   * Returns whether the trace contains a crash, a pause, a slowdown, a partition, a clock skew, or
+   * a message that was lost, duplicated, or delayed. The scenario's own faults and the random
+   * losses of a link count. Starting or stopping an instance does not.
+   */
+  hasFaults(): boolean
   /** Returns the messages that the broker accepted for a topic or queue. */
   published(name: string): readonly MessageView[]
   /** Returns the deliveries of a topic's or queue's messages to consumers. */

@@ -3,9 +3,10 @@
  * the wrong answers of each exercise are the patches in exercises/<id>/, which the `patch` command
  * writes. A differently built solution shows that the check grades behavior and not one design.
  */
-import { always, crash, delay, exercise, pause, type Run, type Witness } from 'orrery'
+import { always, crash, delay, exercise, formatMs, pause, type Run, type Witness } from 'orrery'
 import {
   findConcurrentCalls,
+  findExcessCalls,
   findStalePrices,
   getAgeMs,
   listPricingCalls,
@@ -30,10 +31,8 @@ const maxStaleMs = 2_000
 const slowResponse = { faults: [delay('pricing', 'shop', 1, 450)] }
 
 function checkExpiry(run: Run): Witness[] {
-  const count = listPricingCalls(run).length
-  const because = `pricing received ${count} calls, but the limit is ${maxPricingCalls}`
-  const isOverLimit = run.scenario === 'steady-traffic' && count > maxPricingCalls
-  return [...findStalePrices(run.requests(), ttlMs, 'endMs'), ...(isOverLimit ? [{ because }] : [])]
+  const excessCalls = run.scenario === 'steady-traffic' ? findExcessCalls(run, maxPricingCalls) : []
+  return [...findStalePrices(run.requests(), ttlMs, 'endMs'), ...excessCalls]
 }
 
 function checkCoalescing(run: Run): Witness[] {
@@ -43,8 +42,8 @@ function checkCoalescing(run: Run): Witness[] {
 /** Finds the failed requests for which the shop had received a recent enough price. */
 function findAvoidableFailures(run: Run): Witness[] {
   const quotes = listSuccesses(listPricingCalls(run))
-  return run.requests().flatMap(({ event, outcome, payload, sentMs, endMs = run.endMs }) => {
-    if (outcome === 'ok') return []
+  return run.requests().flatMap(({ event, failed, payload, sentMs, endMs = run.endMs }) => {
+    if (!failed) return []
     const usable = quotes.find(
       (quote) =>
         quote.payload.productId === payload.productId &&
@@ -52,8 +51,11 @@ function findAvoidableFailures(run: Run): Witness[] {
         endMs - quote.sentMs < maxStaleMs - toleranceMs,
     )
     if (usable === undefined) return []
-    const ageMs = Math.round(sentMs - usable.sentMs)
-    return { event, because: `the request failed, but a ${ageMs} ms old price was available` }
+    const age = formatMs(sentMs - usable.sentMs)
+    return {
+      event,
+      because: `the request failed while a ${age} old price was available; expected that price`,
+    }
   })
 }
 

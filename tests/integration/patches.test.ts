@@ -70,6 +70,17 @@ test('evaluates imports again for each run, inside the realm', () => {
   expect(first.exercises[0]!.solution).not.toBeInstanceOf(Object)
 })
 
+test("a lab's own function can have the name of an SDK function", () => {
+  const { exercises } = load({
+    'checks.ts': `export const formatMs = () => 'own'\nexport default []`,
+    'exercises.ts': `import { exercise } from 'orrery'
+      import { formatMs } from './checks.ts'
+      function atMost() { return formatMs() }
+      export default [exercise({ id: 'two', title: atMost(), scenario: 'steady', check: { name: 'a' } })]`,
+  }) as LabDefinition
+  expect(exercises[0]!.title).toBe('own')
+})
+
 test('loads the definition again if only a patch has changed', () => {
   load()
   const changed = load({ [patchFile]: createPatch('a', 'metric') }) as LabDefinition

@@ -59,6 +59,15 @@ class CallRecord implements CallView {
     const end = this.endMs
     return end === undefined ? undefined : end - this.sentMs
   }
+  get waitedMs(): number {
+    return (this.endMs ?? this.#calls.endMs) - this.sentMs
+  }
+  get failed(): boolean {
+    return this.outcome !== 'ok'
+  }
+  get lastEvent(): number {
+    return Math.max(this.event, this.endEvent)
+  }
   get request(): number {
     return this.#reader.request(this.event) || this.event
   }
@@ -79,13 +88,16 @@ class CallRecord implements CallView {
 /** An index of the calls in one trace and their outcomes. */
 export class CallViewIndex {
   readonly all: CallRecord[] = []
+  /** The time until which a pending call has waited. */
+  readonly endMs: number
   readonly #reader: TraceReader
   /** The calls, indexed by the row at which they begin. */
   readonly #callsByRow: (CallRecord | undefined)[]
   /** Built on first use, because few checks read a call's parent. */
   #handlers: HandlerByRowIndex | null = null
 
-  constructor(reader: TraceReader) {
+  constructor(reader: TraceReader, endMs = reader.time(reader.count) / 1000) {
+    this.endMs = endMs
     this.#reader = reader
     this.#callsByRow = new Array(reader.count + 1)
     for (let row = 1; row <= reader.count; row++) this.#processRow(row)

@@ -100,6 +100,8 @@ test('does not evaluate checks that read a truncated trace, but evaluates checks
       cut,
     ),
   ).toMatchObject(notEvaluated)
+  for (const read of [(run: Run) => void run.outages(), (run: Run) => void run.hasFaults()])
+    expect(evaluateCheck(always('a', read), cut)).toMatchObject(notEvaluated)
   const counts = always('a', (run) => (run.requests().length === 0 ? undefined : []))
   expect(evaluateCheck(counts, cut)).toMatchObject({ judged: true, held: true })
   const lost = always('a', (run) => (run.table('shop', 'orders').length === 1 ? undefined : []))

@@ -208,6 +208,8 @@ function trackIncompleteReads(view: Run, remainder: DataBeyondTruncatedTrace): R
     published: markIncomplete(view.published),
     deliveries: markIncomplete(view.deliveries),
     events: markIncomplete(view.events),
+    outages: markIncomplete(view.outages),
+    hasFaults: markIncomplete(view.hasFaults),
     state: markIncomplete(view.state),
   }
 }

@@ -18,8 +18,15 @@ class UntracedRequestView implements CallView {
   readonly #reader: TraceReader
   readonly #remainder: DataBeyondTruncatedTrace
   readonly #index: number
+  readonly #runEndMs: number
 
-  constructor(reader: TraceReader, remainder: DataBeyondTruncatedTrace, index: number) {
+  constructor(
+    reader: TraceReader,
+    remainder: DataBeyondTruncatedTrace,
+    index: number,
+    runEndMs: number,
+  ) {
+    this.#runEndMs = runEndMs
     this.#reader = reader
     this.#remainder = remainder
     this.#index = index
@@ -55,6 +62,15 @@ class UntracedRequestView implements CallView {
   get latencyMs(): number | undefined {
     const end = this.endMs
     return end === undefined ? undefined : end - this.sentMs
+  }
+  get waitedMs(): number {
+    return (this.endMs ?? this.#runEndMs) - this.sentMs
+  }
+  get failed(): boolean {
+    return this.outcome !== 'ok'
+  }
+  get lastEvent(): number {
+    return Math.max(this.event, this.endEvent)
   }
   get request(): number {
     return this.event
@@ -94,10 +110,12 @@ export function mergeUntracedRequests(
   traced: readonly CallView[],
   reader: TraceReader,
   remainder: DataBeyondTruncatedTrace,
+  endMs: number,
 ): CallView[] {
   const untraced = new Map<number, UntracedRequestView>()
   for (let index = 0; index < remainder.requests.count; index++) {
-    untraced.set(remainder.requests.row(index), new UntracedRequestView(reader, remainder, index))
+    const request = new UntracedRequestView(reader, remainder, index, endMs)
+    untraced.set(request.event, request)
   }
   const all = traced.map((call) => {
     const ended = untraced.get(call.event)

@@ -4,7 +4,15 @@ import {
   singleBurstLoad,
   type TestRunSetup,
 } from '../../../tests/engine/harness.ts'
-import { crash, delay, drop, duplicate, partition } from '../../../tests/engine/lab-builders.ts'
+import {
+  crash,
+  delay,
+  drop,
+  duplicate,
+  partition,
+  pause,
+  slow,
+} from '../../../tests/engine/lab-builders.ts'
 import type { Fault } from '../../sdk/orrery.d.ts'
 import { createRunView, percentile } from './run-view.ts'
 
@@ -280,4 +288,61 @@ test('computes nearest-rank percentiles', () => {
   const values = [15, 20, 35, 40, 50]
   expect([0.05, 0.3, 0.4, 0.5, 1].map((p) => percentile(values, p))).toEqual([15, 20, 20, 35, 50])
   expect(percentile([], 0.5)).toBe(0)
+})
+
+test('reports the failure, the waited time, and the last event of each request', async () => {
+  const view = await runAndView({
+    services: {
+      web: ({ handle, sleep }) => {
+        handle('fast', () => sleep(10))
+        handle('broken', () => Promise.reject(new Error('broken')))
+        handle('stuck', () => new Promise(() => {}))
+      },
+    },
+    loads: ['fast', 'broken', 'stuck'].map((name) => singleBurstLoad('web', name, { startMs: 5 })),
+  })
+  const summarize = (method: string) =>
+    view.requests(method).map((call) => {
+      const expectedEvent = call.outcome === 'pending' ? call.event : call.endEvent
+      return [call.outcome, call.failed, call.waitedMs, call.lastEvent === expectedEvent]
+    })
+  expect(['fast', 'broken', 'stuck', 'unknown'].map(summarize)).toEqual([
+    [['ok', false, 10, true]],
+    [['failed', true, 0, true]],
+    [['pending', true, 995, true]],
+    [],
+  ])
+})
+
+const runWithFaults = (...faults: Fault[]) =>
+  runAndView({ links, services: shop, loads: [singleBurstLoad('web', 'page')], faults })
+
+test('lists outages in order and selects those of a target', async () => {
+  const view = await runWithFaults(
+    partition('web', '*').from(10).until(30),
+    partition('web', '*').from(20).until(40),
+    pause('store').from(100).until(900),
+    crash('store').at(200, { restartAfterMs: 50 }),
+    pause('web').from(300).until(400),
+    crash('web').at(500, { restartAfterMs: 5_000 }),
+  )
+  const summarize = (target?: string) =>
+    view
+      .outages(target)
+      .map((it) => `${it.kind} ${it.instance}|${it.peer} ${it.fromMs}-${it.untilMs}`)
+  const partitions = ['partition web|* 10-30', 'partition web|* 20-40']
+  const ofStore = ['pause store| 100-200', 'crash store| 200-250']
+  const ofWeb = ['pause web| 300-400', 'crash web| 500-1000']
+  expect(summarize()).toEqual([...partitions, ...ofStore, ...ofWeb])
+  expect(summarize('store#1')).toEqual([...partitions, ...ofStore])
+  expect(summarize('unknown')).toEqual([])
+})
+
+test.each<[string, Fault[], boolean]>([
+  ['no fault', [], false],
+  ['a fault that never occurs', [drop('web', 'store', 99)], false],
+  ['a duplicate', [duplicate('web', 'store', 1)], true],
+  ['a slowdown', [slow('store', 2).from(0).until(10)], true],
+])('tells whether a run has faults: %s', async (_, faults, expected) => {
+  expect((await runWithFaults(...faults)).hasFaults()).toBe(expected)
 })

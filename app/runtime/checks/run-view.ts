@@ -17,6 +17,7 @@ import type { TraceReader } from '../../trace/reader.ts'
 import { CallViewIndex } from './call-views.ts'
 import { type DataBeyondTruncatedTrace, mergeUntracedRequests } from './merge-untraced-requests.ts'
 import { findRowsOfKind, groupMessageViewsByName } from './message-views.ts'
+import { listOutages, selectOutages } from './outages.ts'
 import { findStateChangeRows, reconstructInstanceState } from './state-view.ts'
 
 type Tables = Readonly<Record<string, Readonly<Record<string, readonly unknown[]>> | undefined>>
@@ -84,19 +85,25 @@ function memoize<T>(find: (key: string) => T[]): (key: string) => T[] {
 }
 
 /** Creates lazy queries over the trace. Nothing is computed until a check requests it. */
-function createQueries(reader: TraceReader, remainder: DataBeyondTruncatedTrace | null) {
+function createQueries(
+  reader: TraceReader,
+  remainder: DataBeyondTruncatedTrace | null,
+  endMs: number,
+) {
   let calls: CallViewIndex | undefined
   let published: Map<string, MessageView[]> | undefined
   let delivered: Map<string, MessageView[]> | undefined
   const allCalls = () => {
-    calls ??= new CallViewIndex(reader)
+    calls ??= new CallViewIndex(reader, endMs)
     return calls.all
   }
   const isLoad = ({ event }: CallView) => reader.lane(reader.instance(event)).kind === 'load'
   return {
     requests: memoize((): CallView[] => {
       const recorded = allCalls().filter(isLoad)
-      return remainder === null ? recorded : mergeUntracedRequests(recorded, reader, remainder)
+      return remainder === null
+        ? recorded
+        : mergeUntracedRequests(recorded, reader, remainder, endMs)
     }),
     callsTo: memoize((service) => allCalls().filter((call) => call.service === service)),
     published: (name: string) => {
@@ -147,10 +154,28 @@ function createStateReader(reader: TraceReader): Run['state'] {
   }
 }
 
+/** Starting and stopping an instance are ordinary operations, so they are not listed. */
+const faultEventKinds = [
+  'crash',
+  'pause',
+  'slow',
+  'partition',
+  'drop',
+  'duplicate',
+  'delay',
+  'skew',
+]
+
 /** Creates the view that checks receive. */
 export function createRunView(input: RunViewInput): Run {
   const { reader, tables, knobs, scenario, endMs, measures, remainder = null } = input
-  const { requests, callsTo, published, delivered, events } = createQueries(reader, remainder)
+  const { requests, callsTo, published, delivered, events } = createQueries(
+    reader,
+    remainder,
+    endMs,
+  )
+  const outages = memoize(() => listOutages(events, endMs))
+  let hasFaults: boolean | undefined
   return {
     knobs,
     scenario,
@@ -160,7 +185,14 @@ export function createRunView(input: RunViewInput): Run {
       const found = callsTo(service)
       return method === undefined ? found : found.filter((call) => call.method === method)
     },
-    requests: () => requests(''),
+    requests: (method) =>
+      method === undefined ? requests('') : requests('').filter((call) => call.method === method),
+    outages: (target) =>
+      target === undefined ? outages('') : selectOutages(outages(''), target, reader.lanes),
+    hasFaults: () => {
+      hasFaults ??= faultEventKinds.some((kind) => events(kind).length > 0)
+      return hasFaults
+    },
     published,
     deliveries: delivered,
     events,

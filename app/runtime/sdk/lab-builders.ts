@@ -14,6 +14,7 @@ import type {
   SqlQuery,
 } from '../../sdk/orrery.d.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
+import { atMost, formatMs } from './check-messages.ts'
 import { faultBuilders } from './fault-builders.ts'
 import { createHttpLoadPayload } from './http-load.ts'
 
@@ -99,5 +100,7 @@ export const labDefinitionBuilders: Readonly<Record<string, unknown>> = Object.f
   eventually: createCheckBuilder('eventually'),
   compare,
   sql,
+  atMost,
+  formatMs,
   checkLinearizability,
 } satisfies Record<SdkName<{ scope: 'lab' }>, unknown>)
