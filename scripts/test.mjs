@@ -1,6 +1,6 @@
 /**
  * `npm test` runs the static checks, the unit and integration tests, every lab, and the browser
- * tests that are tagged `@smoke`. A failed step does not stop later steps, unless `--bail` is given.
+ * tests that are tagged `@smoke`. A failed step does not stop later steps, except with `--bail`.
  * `--all-browser-tests` adds the remaining browser tests.
  */
 import {

@@ -17,7 +17,7 @@ import { requiresPostgresServer } from '../../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../../support/build.ts'
 import { isDeepTestRun, labsFolder, selectedLabIds } from '../../support/test-scope.ts'
 
-/** Several labs already share the cores, and each further process would compile everything again. */
+/** Several labs already share the cores, and a further process would compile everything again. */
 const processCount = isDeepTestRun || selectedLabIds.length === 1 ? availableParallelism() : 1
 const parsedGlossary = readGlossary(labsFolder)
 export const glossary = parsedGlossary.ok ? parsedGlossary.value : []
@@ -100,7 +100,7 @@ export class LabSession {
 
 const idleSupervisors: Supervisor[] = []
 
-/** Lends a lab process to `use`. Concurrent tests get separate processes, which later tests reuse. */
+/** Lends a lab process to `use`. Concurrent tests get separate ones, which later tests reuse. */
 export async function withLabSession<T>(
   lab: string | LabFiles,
   use: (session: LabSession) => Promise<T>,
