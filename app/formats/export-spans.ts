@@ -10,6 +10,7 @@ import { EventKind, terminatesInstance } from '../trace/format.ts'
 import { HandlerByRowIndex } from '../trace/indexes/handler-by-row.ts'
 import { findRequestRow } from '../trace/message-endpoints.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { readDisplayPayload } from '../trace/text/display-payload.ts'
 
 /** A span. Times are in virtual microseconds. */
 export interface ExportSpan {
@@ -209,7 +210,8 @@ function endSpan(
   open.delete(startRow)
   span.endRow = row
   span.endUs = trace.time(row)
-  if (failureKinds.has(trace.kind(row))) span.failure = getFailureMessage(trace.payload(row))
+  if (failureKinds.has(trace.kind(row)))
+    span.failure = getFailureMessage(readDisplayPayload(trace, row))
 }
 
 /** Extends a span that has no end event to include this row. */

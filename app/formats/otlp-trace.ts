@@ -7,6 +7,7 @@ import { EventKind } from '../trace/format.ts'
 import { getRouteOfCall, type HttpRequestMessage } from '../trace/http-message-payloads.ts'
 import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
 import type { TraceReader } from '../trace/reader.ts'
+import { readDisplayPayload } from '../trace/text/display-payload.ts'
 import { formatSpanId } from '../trace/traceparent.ts'
 import { buildExportSpans, type ExportSpan, type ExportSpanIndex } from './export-spans.ts'
 import { stringifyLosslessJson } from './lossless-json.ts'
@@ -230,7 +231,7 @@ function buildSpanEvent(trace: TraceReader, row: number) {
 }
 
 function buildExceptionAttributes(trace: TraceReader, row: number): OtlpAttributes {
-  const { name, code, message } = (trace.payload(row) ?? {}) as Record<string, unknown>
+  const { name, code, message } = (readDisplayPayload(trace, row) ?? {}) as Record<string, unknown>
   return {
     'exception.type': String(name ?? code ?? 'Error'),
     'exception.message': message === undefined ? undefined : String(message),
@@ -238,7 +239,7 @@ function buildExceptionAttributes(trace: TraceReader, row: number): OtlpAttribut
 }
 
 function formatEventText(trace: TraceReader, row: number): string | undefined {
-  const payload = trace.payload(row)
+  const payload = readDisplayPayload(trace, row)
   const text =
     typeof payload === 'string'
       ? payload

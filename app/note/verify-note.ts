@@ -4,7 +4,7 @@ import { suggestAlternatives } from '../lab/name-suggestions.ts'
 import { parseFlashcards } from '../lab/parse-flashcards.ts'
 import { parseNote } from '../lab/parse-note.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
-import { formatTraceRow } from '../trace/text/format-trace.ts'
+import { formatRecordedTraceRow, formatTraceRow } from '../trace/text/format-trace.ts'
 import {
   findLinksWithSpaces,
   findPredictionQuestions,
@@ -45,13 +45,15 @@ export interface NoteAssertion {
    * The actual number in the lesson's format, or a description of the event. Null if unresolved.
    */
   readonly found: string | null
+  /** The description of the event in standard wording. `found` has the recorded wording. */
+  readonly displayText?: string
   /** The resolved row, for an event link. */
   readonly event: number | null
   /** An error message if the lesson does not match the run. */
   readonly problem: string | null
 }
 
-type Outcome = Pick<NoteAssertion, 'run' | 'found' | 'event' | 'problem'>
+type Outcome = Pick<NoteAssertion, 'run' | 'found' | 'displayText' | 'event' | 'problem'>
 const unresolved = { run: null, found: null, event: null }
 const createFailure = (problem: string, run: ResolvedRunReference | null = null): Outcome => ({
   ...unresolved,
@@ -209,7 +211,9 @@ async function verifyEventLink(
   const event = resolveEventLink(link, lab, finishedRun)
   if (typeof event === 'string')
     return createFailure(`${event} (${formatResolvedRunReference(run)})`, run)
-  return { run, found: formatTraceRow(finishedRun.trace, event, 0).trim(), event, problem: null }
+  const found = formatRecordedTraceRow(finishedRun.trace, event, 0).trim()
+  const displayText = formatTraceRow(finishedRun.trace, event, 0).trim()
+  return { run, found, displayText, event, problem: null }
 }
 
 /** The pane names that an event link's title can use, in addition to chart titles. */

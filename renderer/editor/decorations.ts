@@ -1,5 +1,6 @@
 /** Computes editor decorations for footnotes, the executing line, and problems. */
 import type { RunProblem, RunWarning } from '../../app/protocol/run-types.ts'
+import { toStandardWording } from '../../app/trace/text/standard-wording.ts'
 import { t } from '../i18n/translate.ts'
 import { parseCodeFootnotes } from '../note/footnotes.ts'
 
@@ -89,7 +90,8 @@ export function locateProblems(
 ): LocatedProblem[] {
   const located = new Map<string, LocatedProblem>()
   for (const problem of problems) {
-    const { file, line, message } = problem
+    const { file, line } = problem
+    const message = toStandardWording(problem.message)
     const name = file === undefined || files.includes(file) ? file : stripLabFolder(file)
     if (name === undefined || line === undefined || !files.includes(name)) continue
     const key = `${name} ${line} ${message}`

@@ -1,6 +1,7 @@
 /** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
 import type { FlashcardFailingRun, StudyCard } from '../../app/contract/study.ts'
 import { type CheckResult, isRealTimeHost } from '../../app/protocol/run-types.ts'
+import { toStandardWording } from '../../app/trace/text/standard-wording.ts'
 import { locateFailedChecks } from '../current-run/locate-failed-checks.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -61,7 +62,7 @@ function createDraft(check: CheckResult): StudyCard {
     checkId: check.id,
   }
   const atMs = (reader.time(event) / 1_000).toFixed(3)
-  const because = check.witness?.because ?? t('study.conditionNotMet')
+  const because = toStandardWording(check.witness?.because ?? t('study.conditionNotMet'))
   return {
     lab,
     question: t('study.failureCardQuestion', { title, variant, seed, atMs }),

@@ -16,7 +16,10 @@ import { allSdkBindingNames, createSdkBindingLookup } from '../../app/runtime/sd
 import type { Fault, LinkSpec, Load } from '../../app/sdk/orrery.d.ts'
 import { EventKind, type EventKindName } from '../../app/trace/format.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { computeLaneColumnWidth, formatTraceRow } from '../../app/trace/text/format-trace.ts'
+import {
+  computeLaneColumnWidth,
+  formatRecordedTraceRow,
+} from '../../app/trace/text/format-trace.ts'
 
 /** The SDK and the simulated timer functions that a test service receives. */
 export type TestServiceSdk = typeof import('../../app/sdk/orrery.d.ts') & {
@@ -183,7 +186,7 @@ export async function runTestSimulation(setup: TestRunSetup): Promise<TestRunRes
     for (let row = 1; row <= trace.count; row++) {
       const kind = trace.kind(row)
       if (kinds.length === 0 ? kind !== EventKind.ready : wanted.has(kind))
-        lines.push(formatTraceRow(trace, row, width).trimStart())
+        lines.push(formatRecordedTraceRow(trace, row, width).trimStart())
     }
     return `\n${lines.join('\n')}\n`
   }

@@ -5,6 +5,7 @@ import { findRequestRow } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import { describeBrokerEvent } from './describe-broker-event.ts'
 import { describeHttpMessage } from './describe-http.ts'
+import { selectDisplayReader } from './display-payload.ts'
 import { formatDuration, formatSqlStatement, formatValue, pluralize } from './format-value.ts'
 
 const departures = new Set<number>([
@@ -49,6 +50,11 @@ export function formatEventPeer(trace: TraceReader, row: number): string {
 
 /** Describes an event's payload, statement, reason, or duration. The result can be empty. */
 export function describeEventDetail(trace: TraceReader, row: number, maxLength = 200): string {
+  return describeRecordedDetail(selectDisplayReader(trace, row), row, maxLength)
+}
+
+/** Like {@link describeEventDetail}, but quotes the engine's messages as the reader returns them. */
+export function describeRecordedDetail(trace: TraceReader, row: number, maxLength: number): string {
   const kind = trace.kind(row)
   const brokerDetail = describeBrokerEvent(trace, row)
   if (brokerDetail !== undefined) return brokerDetail

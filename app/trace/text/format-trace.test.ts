@@ -70,7 +70,7 @@ test('formats a message that the broker delivers twice', () => {
           2.000 ms  stock     log      out of lenses
           2.000 ms  stock     state    free.lens = { left: 0 }
           2.100 ms  stock     nack     → broker order.created Error: no lens, will be redelivered
-          2.150 ms  broker    requeue  · stock order.created requeued: its handler threw
+          2.150 ms  broker    requeue  · stock order.created requeued: the handler threw an error
           2.200 ms  stock     deliver  ← broker order.created attempt 2, { id: 'o-1' }
           2.300 ms  broker    deadLetter · stock order.created dead-lettered: delivered 2 times
           2.400 ms  stock     work     3.25 ms

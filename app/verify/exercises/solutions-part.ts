@@ -6,6 +6,7 @@ import type { SourceAnalyzer } from '../../protocol/mutation-types.ts'
 import type { LabFiles } from '../../protocol/run-types.ts'
 import { sampleEvenlyFromGroups } from '../../sweep/sampling.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
+import { toStandardWording } from '../../trace/text/standard-wording.ts'
 import { createSkippedResult, type Finding, type VerificationPart } from '../verification-part.ts'
 import {
   type Answer,
@@ -151,7 +152,9 @@ function findRejectionProblems(
     return [['answer-accepted', `${subject} is accepted. Add a trial or tighten the check.`]]
   if (verdict.failed === null)
     return [['answer-invalid', `${subject} cannot be graded. ${describeRejection(verdict)}`]]
-  if (verdict.failed.because.includes(told)) return []
+  // An author can copy the expected text from a report, which shows it in standard wording.
+  const { because } = verdict.failed
+  if (because.includes(told) || toStandardWording(because).includes(told)) return []
   const message = `${subject} is rejected, but the message does not contain "${told}".`
   return [['unexpected-rejection', `${message} ${describeRejection(verdict)}`]]
 }

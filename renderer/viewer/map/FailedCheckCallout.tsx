@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { IconButton } from '../../controls/Button.tsx'
 import { Icon } from '../../controls/Icon.tsx'
 import { t } from '../../i18n/translate.ts'
@@ -19,7 +20,7 @@ export function FailedCheckCallout(props: {
   const [hiddenCheck, setHiddenCheck] = useState<typeof check | null>(null)
   const heading = t('map.checkFailed', { otherCount })
   const name = check.name.replaceAll('`', '')
-  const message = check.witness?.because?.replaceAll('`', '') ?? name
+  const message = toStandardWording(check.witness?.because?.replaceAll('`', '') ?? name)
   const { x, y, w, lines, showsName } = useMemo(
     () => placeCallout(map, listCalloutSizes({ heading, name, message }), card, unusedNodes),
     [map, card, heading, name, message, unusedNodes],

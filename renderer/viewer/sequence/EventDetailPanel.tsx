@@ -7,6 +7,7 @@ import {
   formatEventKind,
   formatEventPeer,
 } from '../../../app/trace/text/describe-event.ts'
+import { readDisplayPayload } from '../../../app/trace/text/display-payload.ts'
 import {
   formatCount,
   formatDuration,
@@ -113,7 +114,9 @@ function Payload({ trace, row }: { trace: TraceReader; row: number }) {
     const description = describeEventDetail(trace, row, 4_000)
     return description === '' ? null : <p>{description}</p>
   }
-  return <pre className="payload">{formatPayloadIndented(trace.payload(sourceRow))}</pre>
+  return (
+    <pre className="payload">{formatPayloadIndented(readDisplayPayload(trace, sourceRow))}</pre>
+  )
 }
 
 /** Lists the causal chain of an event, oldest first. Clicking an entry moves the cursor to it. */

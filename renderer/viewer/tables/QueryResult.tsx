@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import type { SqlQueryResult as SqlAnswer } from '../../../app/protocol/sql-query.ts'
+import { rewordTraceQueryRows } from '../../../app/trace/text/display-sql-rows.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
@@ -32,7 +33,8 @@ export function SqlQueryResult() {
     }
     return lastQuery === null ? <p className="sql-hint">{t('tables.queryHelp')}</p> : null
   }
-  return <ResultTable result={result} isWhole={isWholeRun && scope === traceTablesQueryScope} />
+  const isTrace = scope === traceTablesQueryScope
+  return <ResultTable result={result} isTrace={isTrace} isWhole={isWholeRun && isTrace} />
 }
 
 /** Parses the result of `explain`. Returns null for any other result. */
@@ -43,9 +45,11 @@ const extractPlan = ({ columns, rows }: SqlAnswer) =>
 
 const ResultTable = memo(function ResultTable({
   result,
+  isTrace,
   isWhole,
 }: {
   result: SqlAnswer
+  isTrace: boolean
   isWhole: boolean
 }) {
   const { columns, rows, notes, problem, tag, at } = result
@@ -61,6 +65,7 @@ const ResultTable = memo(function ResultTable({
     )
   }
   const plan = extractPlan(result)
+  const shownRows = isTrace ? rewordTraceQueryRows(columns, rows) : rows
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll sql-answer" tabIndex={0} aria-label={t('tables.queryResult')}>
@@ -69,6 +74,7 @@ const ResultTable = memo(function ResultTable({
           {note}
         </p>
       ))}
+      {shownRows !== rows && <p className="sql-note">{t('tables.standardWording')}</p>}
       {plan !== null ? (
         <QueryPlanTree plan={plan} />
       ) : columns.length === 0 ? (
@@ -89,13 +95,13 @@ const ResultTable = memo(function ResultTable({
             </tr>
           </thead>
           <tbody>
-            {rows.map((row, i) => (
+            {shownRows.map((row, i) => (
               <tr key={i}>
                 {row.map((cell, place) => (
                   <td
                     key={`${place} ${columns[place]!.name}`}
                     className={numericTypes.test(columns[place]!.type) ? 'number' : ''}
-                    title={cell ?? 'null'}
+                    title={rows[i]![place] ?? 'null'}
                   >
                     {cell ?? <i className="null">null</i>}
                   </td>

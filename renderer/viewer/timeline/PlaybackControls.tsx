@@ -1,6 +1,7 @@
 import { useEffect } from 'react'
 import { isCheckViolated, isRealTimeHost } from '../../../app/protocol/run-types.ts'
 import { formatCount, formatTime } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { formatShortcut, runCommand, useCommandHandlers } from '../../commands/command-registry.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { CodeText } from '../../controls/CodeText.tsx'
@@ -203,7 +204,11 @@ function RunStatus() {
   const rows = useRun((run) => run.rows)
   if (problem !== null) {
     return (
-      <span className="failed cut" role="status" title={stripCodeSpans(problem.message)}>
+      <span
+        className="failed cut"
+        role="status"
+        title={stripCodeSpans(toStandardWording(problem.message))}
+      >
         <CodeText text={problem.message} />
       </span>
     )

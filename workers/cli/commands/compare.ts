@@ -12,7 +12,7 @@ import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
 import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay-format.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
-import { formatTraceRow } from '../../../app/trace/text/format-trace.ts'
+import { formatRecordedTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest, RunArgs } from '../args/parsed-command-types.ts'
 import { loadReplayLab } from '../load-lab.ts'
@@ -183,7 +183,7 @@ function toJsonResult({ a, b, divergence, alignment, costs }: CompareReportData)
   const text = ({ trace }: ComparedRun) =>
     divergence === null || divergence.row > trace.count
       ? null
-      : formatTraceRow(trace, divergence.row).trim()
+      : formatRecordedTraceRow(trace, divergence.row).trim()
   return {
     lab,
     scenario,

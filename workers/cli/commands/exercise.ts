@@ -8,6 +8,7 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { loadLab } from '../load-lab.ts'
@@ -145,7 +146,9 @@ function formatVerdict(
   return [
     head,
     ...wrapText(`${check}:`, width).map((line) => `           ${line}`),
-    ...wrapText(because, width).map((line) => `           ${terminal.style('bold', line)}`),
+    ...wrapText(toStandardWording(because), width).map(
+      (line) => `           ${terminal.style('bold', line)}`,
+    ),
     ...(numbers.length > 0 ? [heading, ...numbers] : []),
     terminal.style('dim', `           ${where} ${formatRerunCommand(own, { code })}`),
   ]

@@ -21,7 +21,11 @@ import {
 } from '../../../app/replay/verify-replay.ts'
 import { explainReplayVersionDivergence } from '../../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
-import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
+import {
+  computeLaneColumnWidth,
+  formatRecordedTraceRow,
+  formatTraceRow,
+} from '../../../app/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { loadReplayLab } from '../load-lab.ts'
@@ -194,7 +198,7 @@ function toJsonResult(replayed: Replayed) {
   const line = (source: TraceReader | null) =>
     source === null || at === null || at.event !== at.until || at.event > source.count
       ? null
-      : formatTraceRow(source, at.event, 0).trim()
+      : formatRecordedTraceRow(source, at.event, 0).trim()
   return {
     file,
     lab,

@@ -6,6 +6,7 @@ import { suggestAlternatives } from '../../../app/lab/name-suggestions.ts'
 import type { SqlQueryResult } from '../../../app/protocol/sql-query.ts'
 import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
+import { rewordTraceQueryRows } from '../../../app/trace/text/display-sql-rows.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { convertSqlCellToJson, formatCsvLine } from '../../sql/cells-to-json-and-csv.ts'
 import { UsageError } from '../args/parse.ts'
@@ -29,6 +30,8 @@ const shortTypes = new Map([
   ['double precision', 'double'],
   ['character varying', 'varchar'],
 ])
+const rewordingNote =
+  'Messages are shown in standard wording. Conditions match the recorded text, which --json prints.'
 const timePattern = /^\d+(\.\d+)?ms$/
 
 /** Returns the exit code, which is also 1 if Postgres rejects the query. */
@@ -65,7 +68,10 @@ export async function executeSqlCommand(
     return 1
   }
   if (request.output === 'text') await terminal.print(formatRunTitle(terminal, title, spec))
-  await print(terminal, request.output, answer)
+  const isReworded = request.output === 'text' && service === null
+  const shownRows = isReworded ? rewordTraceQueryRows(answer.columns, answer.rows) : answer.rows
+  await print(terminal, request.output, { ...answer, rows: shownRows })
+  if (shownRows !== answer.rows) terminal.printError(rewordingNote)
   for (const note of answer.notes) terminal.printError(note)
   return error === null ? 0 : 1
 }

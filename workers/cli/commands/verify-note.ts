@@ -78,7 +78,8 @@ export async function executeVerifyNoteCommand(
   end()
   const isWrong = (assertion: NoteAssertion) =>
     assertion.problem !== null && !isWritten(assertion, write)
-  if (json) await terminal.print(stringifyLosslessJson(results))
+  if (json)
+    await terminal.print(stringifyLosslessJson(results.map(({ displayText: _, ...rest }) => rest)))
   else {
     for (const file of new Set(results.map((assertion) => assertion.file))) {
       const own = results.filter((assertion) => assertion.file === file)
@@ -142,7 +143,7 @@ function formatAssertion(
   if (problem !== null) {
     if (isWritten(assertion, write)) add('green', `updated to ${found}`)
     else add('red', problem)
-  } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${found}`)
+  } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${assertion.displayText}`)
   if (missing.length > 0) {
     add('yellow', `missing on ${missing.length} of ${seeds} seeds: ${missing.join(', ')}`)
   }

@@ -3,6 +3,7 @@ import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../../app/protocol/run-types.ts'
 import type { ComparisonResult, SweepResult } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { checkResultWidth, formatRerunCommand } from './run-report.ts'
 import { formatSignificantDigits, groupDigits, wrapText } from './table.ts'
@@ -55,7 +56,10 @@ export function formatComparisonResults(
       `${terminal.style(judged ? color : 'yellow', label.padEnd(checkResultWidth))}  ${name}${seedCounts}`,
     )
     if (!judged)
-      for (const line of wrapText(because, terminal.width - checkResultWidth - 2))
+      for (const line of wrapText(
+        toStandardWording(because),
+        terminal.width - checkResultWidth - 2,
+      ))
         lines.push(indent(line))
     for (const { name: runName, value, ...settings } of judged ? runs : []) {
       lines.push(indent(`${runName}: ${formatSignificantDigits(value)} ${unit}`.trimEnd()))

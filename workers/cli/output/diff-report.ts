@@ -24,6 +24,7 @@ import {
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { checkResultWidth, formatCheckResultCell as verdictOf } from './run-report.ts'
 import { formatTextTable, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
@@ -181,7 +182,7 @@ function formatChecks(terminal: Terminal, { a, b }: CompareReportData): string[]
       const check = side.done.result.checks.find((result) => result.name === name)
       if (check === undefined || !isCheckViolated(check) || check.witness === null) continue
       for (const line of wrapText(
-        `${letter}: ${check.witness.because}`,
+        `${letter}: ${toStandardWording(check.witness.because)}`,
         terminal.width - nameColumn,
       )) {
         lines.push(`${' '.repeat(nameColumn)}${terminal.style('dim', line)}`)

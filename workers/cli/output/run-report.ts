@@ -14,6 +14,7 @@ import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { resolveSourcePath, type SourceSelection } from '../lab-folder/source-paths.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
@@ -47,7 +48,8 @@ function formatProblemLocation(problem: RunProblem): string {
  * location is the file's path.
  */
 export function formatProblemLine(problem: RunProblem, sources?: SourceSelection): string {
-  const { file, line, message } = problem
+  const { file, line } = problem
+  const message = toStandardWording(problem.message)
   if (file === undefined) return message
   const path = sources === undefined ? file : resolveSourcePath(sources, file)
   const place = formatProblemLocation({ ...problem, file: path })
@@ -109,7 +111,8 @@ export function formatChecksSection(
       : ''
     const times = count > 1 ? `first of ${groupDigits(count)}` : ''
     const known = [where, times].filter((part) => part !== '').join(', ')
-    const text = known === '' ? witness.because : `${witness.because} (${known})`
+    const because = toStandardWording(witness.because)
+    const text = known === '' ? because : `${because} (${known})`
     for (const line of wrapText(text, terminal.width - nameColumn)) {
       lines.push(`${' '.repeat(nameColumn)}${terminal.style('dim', line)}`)
     }
@@ -207,7 +210,7 @@ export function formatWarningsSection(
 ): string[] {
   const lines = result.remarks.map(({ file, line, message }) => {
     const path = sources === undefined ? file : resolveSourcePath(sources, file)
-    return `${path}:${line}: ${message}`
+    return `${path}:${line}: ${toStandardWording(message)}`
   })
   return formatShortSection(terminal, 'Warnings', lines)
 }

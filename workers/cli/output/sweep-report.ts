@@ -7,6 +7,7 @@ import type {
   SweepViolation,
 } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { formatComparisonResults } from './comparisons-report.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import { formatProblemLine, formatRerunCommand, formatRunTitle } from './run-report.ts'
@@ -96,7 +97,8 @@ export function formatSweepFindings(
     // The shrunk schedule may fail the check with a different message than the original.
     const { check, because } = found
     lines.push('', `${terminal.style('red', '✗')} ${terminal.style('bold', check)}`)
-    for (const line of wrapText(because, terminal.width - 4)) lines.push(`  ${line}`)
+    for (const line of wrapText(toStandardWording(because), terminal.width - 4))
+      lines.push(`  ${line}`)
     lines.push(...formatFinding(spec, result, found, code))
   }
   return lines
@@ -111,7 +113,7 @@ function formatCaveats({ pruned, limited, unfinished }: SweepResult): string[] {
   if (limited) lines.push('  More schedules are available. Increase --max to run them.')
   if (unfinished !== null) {
     lines.push(
-      `  ${pluralize(unfinished.count, 'run')} could not be evaluated: ${unfinished.because}`,
+      `  ${pluralize(unfinished.count, 'run')} could not be evaluated: ${toStandardWording(unfinished.because)}`,
     )
   }
   return lines

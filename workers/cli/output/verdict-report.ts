@@ -2,6 +2,7 @@
 import type { Challenge } from '../../../app/challenge/challenge-library.ts'
 import { formatMeasurement } from '../../../app/challenge/format-requirement.ts'
 import type { DesignVerdict, RequirementResult } from '../../../app/challenge/verdict-types.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
 import { groupDigits, wrapText } from './table.ts'
@@ -27,7 +28,7 @@ export function formatDesignVerdict(
     const [color, mark] = marks[status]
     const value = formatMeasurement(requirement) || 'not evaluated'
     const line = `  ${terminal.style(color, mark)} ${name}: ${terminal.style('dim', value)}`
-    return [line, ...(reason === undefined ? [] : indent(reason))]
+    return [line, ...(reason === undefined ? [] : indent(toStandardWording(reason)))]
   }
   const lines = [...new Set(requirements.map(({ trial }) => trial))].flatMap((trial) => {
     const rows = requirements.filter((item) => item.trial === trial).flatMap(formatRequirement)

@@ -4,6 +4,7 @@ import { formatList } from '../../../app/lab/name-suggestions.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { groupBy } from '../../../app/sweep/sampling.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import type { Finding } from '../../../app/verify/verification-part.ts'
 import type { PartReport } from '../../../app/verify/verify-lab.ts'
 import { cliCommandPrefix } from '../program-name.ts'
@@ -26,7 +27,7 @@ export function formatReproduceCommand(lab: LabFiles, part: string, finding: Fin
 
 export function formatPartReport(terminal: Terminal, lab: LabFiles, part: PartReport): string[] {
   const wrap = (prefix: string, text: string) =>
-    wrapText(text, terminal.width - prefix.length).map(
+    wrapText(toStandardWording(text), terminal.width - prefix.length).map(
       (line, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + line,
     )
   const lines = ['', `${terminal.style('bold', part.title)}: ${formatStatus(terminal, part)}`]

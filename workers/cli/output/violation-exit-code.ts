@@ -2,6 +2,7 @@
 import { isCheckViolated, type RunResult } from '../../../app/protocol/run-types.ts'
 import type { ComparisonResult, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -49,7 +50,9 @@ export function evaluateSweep(spec: SweepSpec, result: SweepResult): Verdict {
   const { schedules, unfinished, limited, coverage, audit, comparisons } = result
   const gaps: string[] = []
   if (unfinished !== null)
-    gaps.push(`${pluralize(unfinished.count, 'run')} could not be evaluated: ${unfinished.because}`)
+    gaps.push(
+      `${pluralize(unfinished.count, 'run')} could not be evaluated: ${toStandardWording(unfinished.because)}`,
+    )
   if (comparisons !== undefined) {
     if (comparisons.length === 0) gaps.push('The lab has no comparisons.')
   } else if (schedules === 0) gaps.push('The sweep found no schedule to run.')
