@@ -1,4 +1,4 @@
-/** Tracks the course sections that have no lab and verifies that covered sections are cited. */
+/** Verifies that every course section has a lab, and that the labs cite their sections. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseNote } from '../../app/lab/parse-note.ts'
@@ -62,16 +62,11 @@ test('cites each covered section in at least one of its labs', () => {
   expect(uncited).toEqual([])
 })
 
-test('lists the sections without a lab in open-sections.md', async () => {
-  const open = courses.flatMap(({ title, outline }) => {
-    const lines = outline
+test('covers every section of the courses with a lab', () => {
+  const uncovered = courses.flatMap(({ id, outline }) =>
+    outline
       .filter(({ labs }) => !labs.some((lab) => sources.has(lab)))
-      .map(({ heading, labs }) => `- ${heading}: ${labs.join(', ')}`)
-    return lines.length === 0 ? [] : [`## ${title}\n\n${lines.join('\n')}\n`]
-  })
-  const head = `# Sections of the courses that no lab covers yet
-
-Each section is followed by the labs that are planned to cover it. Run \`npx vitest run tests/labs/sections.test.ts -u\` to regenerate this list.
-`
-  await expect([head, ...open].join('\n')).toMatchFileSnapshot('../../patterns/open-sections.md')
+      .map(({ heading }) => `${id}: ${heading}`),
+  )
+  expect(uncovered).toEqual([])
 })
