@@ -52,10 +52,10 @@ const errorPhrases: readonly Rewording[] = [
     'the database died while this transaction was open: nothing of it was kept',
     'the database crashed, so the open transaction was rolled back',
   ),
-  anywhere(String.raw`(waits for a lock held by another)(?=$|[.'"])`, '$1 session'),
+  anywhere(`(waits for a lock held by another)(?=$|[.'"])`, '$1 session'),
   anywhere(String.raw`(deadlock detected: \S+ waits for a lock) of `, '$1 held by '),
   anywhere(String.raw`(?<=^|: |['"(])(\S+) died: `, '$1 crashed: '),
-  anywhere(String.raw`(?<=^|: |['"(])its start failed: `, 'startup failed: '),
+  anywhere(`(?<=^|: |['"(])its start failed: `, 'startup failed: '),
   anywhere(String.raw`(\S) was stopped before it had started`, '$1 was stopped during startup'),
 ]
 
@@ -86,7 +86,7 @@ const reasons: readonly (readonly [recorded: string, standard: string])[] = [
     'too late: the broker has taken it back',
     'ignored because the broker had already requeued the message',
   ],
-  [String.raw`((?:before|after|at|right after) [^,]+), with its disk`, '$1, with disk loss'],
+  ['((?:before|after|at|right after) [^,]+), with its disk', '$1, with disk loss'],
   [String.raw`(before|after) its SDK call (\d+)`, '$1 SDK call $2'],
   ['it had finished', 'no requests were in flight'],
   ['it was not running', 'the instance was not running'],
