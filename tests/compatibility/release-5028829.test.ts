@@ -2,8 +2,7 @@
  * Verifies that a data folder and replay files from the first release still open completely. That
  * release wrote the samples, so they must never be regenerated.
  */
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { readdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
@@ -16,15 +15,12 @@ import { UserFiles } from '../../main/storage/user-files.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import released from './data-folder.json' with { type: 'json' }
+import { expectFolderToContain, writeDataFolder } from './release-samples.ts'
 
 const stored: Readonly<Record<string, string>> = released
 let folder: string
 beforeAll(() => {
-  folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))
-  for (const [name, text] of Object.entries(stored)) {
-    mkdirSync(path.join(folder, path.dirname(name)), { recursive: true })
-    writeFileSync(path.join(folder, name), text)
-  }
+  folder = writeDataFolder(stored)
 })
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
@@ -47,9 +43,7 @@ test('opens a data folder from the first release without changing it', async () 
   expect(await files.note('retry')).toBe('Backoff *with* jitter.')
   await files.flush()
   expect(events).toEqual([])
-  for (const [name, text] of Object.entries(stored)) {
-    expect(readFileSync(path.join(folder, name), 'utf8'), name).toBe(text)
-  }
+  expectFolderToContain(folder, stored)
 })
 
 /** Asserts that a replay parses, is valid for its lab, and contains all of its events. */

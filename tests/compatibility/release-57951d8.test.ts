@@ -2,61 +2,16 @@
  * Everything that release 57951d8 stores still opens: a data folder, an export, and replay files.
  * That release wrote the samples, so they must never be regenerated or reformatted.
  */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import os from 'node:os'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
-import type { ApiMethodName, ApiParams, ApiResult } from '../../app/contract/api.ts'
+import { expect, test } from 'vitest'
 import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
-import { startBackend } from '../../main/start-backend.ts'
-import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
-import { runOrreryCli } from '../support/build.ts'
-import { repositoryRoot } from '../support/source-files.ts'
+import { expectFolderToContain, openDataFolder, ReleaseSamples } from './release-samples.ts'
 
-type Files = Readonly<Record<string, string>>
-
-const readSample = (name: string) =>
-  readFileSync(path.join(repositoryRoot, 'tests/compatibility/57951d8', name), 'utf8')
-const stored: Files = JSON.parse(readSample('data-folder.json'))
-const exported: Files = JSON.parse(readSample('export.json')).files
-const storedLines = (file: string) =>
-  stored[file]!.trim()
-    .split('\n')
-    .map((line) => JSON.parse(line))
-
-function openDataFolder(files: Files) {
-  const dataFolder = mkdtempSync(path.join(os.tmpdir(), 'orrery-released-'))
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(path.join(dataFolder, path.dirname(name)), { recursive: true })
-    writeFileSync(path.join(dataFolder, name), text)
-  }
-  const app = startBackend({
-    version: '0.0.0',
-    host: 'node',
-    dataFolder,
-    patternsFolder: path.join(repositoryRoot, 'patterns'),
-    fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
-  })
-  onTestFinished(async () => {
-    await app.close()
-    rmSync(dataFolder, { recursive: true, force: true })
-  })
-  const notices: unknown[] = []
-  const session = app.host.connect((event, payload) => {
-    if (event === 'notice') notices.push(payload)
-  })
-  async function call<M extends ApiMethodName>(
-    method: M,
-    params: ApiParams<M>,
-  ): Promise<ApiResult<M>> {
-    const response = await session.call(method, params)
-    if ('failure' in response) throw new Error(`${method}: ${response.failure.message}`)
-    return response.result as ApiResult<M>
-  }
-  return { app, call, dataFolder, notices }
-}
+const samples = new ReleaseSamples('57951d8')
+const { stored, exported } = samples
 
 test('opens a data folder from release 57951d8 without changing it', async () => {
   const { app, call, dataFolder, notices } = openDataFolder(stored)
@@ -77,11 +32,13 @@ test('opens a data folder from release 57951d8 without changing it', async () =>
   const [first, second] = cards.filter(({ lab }) => lab === 'retry')
   const questions = [first, second, first].map((card) => card!.question)
   expect(reviews).toMatchObject(
-    storedLines('reviews.jsonl').map((review, i) => ({ ...review, question: questions[i] })),
+    samples.parseLines('reviews.jsonl').map((review, i) => ({ ...review, question: questions[i] })),
   )
-  expect(cards.filter(({ run }) => run !== undefined)).toMatchObject(storedLines('cards.jsonl'))
+  expect(cards.filter(({ run }) => run !== undefined)).toMatchObject(
+    samples.parseLines('cards.jsonl'),
+  )
   const { results } = await call('exerciseResults', { lab: 'sharding' })
-  expect(results).toEqual(storedLines('results.jsonl'))
+  expect(results).toEqual(samples.parseLines('results.jsonl'))
 
   const { runs } = await call('pastRuns', {})
   expect(runs.map(({ lab }) => lab)).toEqual(['transactional-outbox', 'retry'])
@@ -99,10 +56,7 @@ test('opens a data folder from release 57951d8 without changing it', async () =>
 
   await app.close()
   expect(notices).toEqual([])
-  for (const [name, text] of Object.entries(stored)) {
-    if (name.startsWith('cache/')) continue
-    expect(readFileSync(path.join(dataFolder, name), 'utf8'), name).toBe(text)
-  }
+  expectFolderToContain(dataFolder, stored)
 })
 
 test('57951d8: a removed lab can be restored', async () => {
@@ -118,16 +72,14 @@ test('imports every file of an export from release 57951d8', async () => {
   expect(Object.keys(exported).length).toBeGreaterThan(15)
   for (const [file, text] of Object.entries(exported)) await call('restoreDataFile', { file, text })
   await app.close()
-  for (const [name, text] of Object.entries(exported)) {
-    expect(readFileSync(path.join(dataFolder, name), 'utf8'), name).toBe(text)
-  }
+  expectFolderToContain(dataFolder, exported)
 })
 
 test.each(['with-code', 'without-code'])(
   'opens the replay %s from release 57951d8',
   async (name) => {
     const { call } = openDataFolder({})
-    const { replay } = await call('readReplay', { text: readSample(`${name}.orrery`) })
+    const { replay } = await call('readReplay', { text: samples.read(`${name}.orrery`) })
     expect(replay.simulation).toBe(2)
     expect(Object.keys(replay.code)).toEqual(name === 'with-code' ? ['order.ts'] : [])
     const trace = (await decodeReplayRows(replay.rows)) as TraceReader
@@ -135,17 +87,8 @@ test.each(['with-code', 'without-code'])(
   },
 )
 
-async function replaySample(name: string) {
-  const { code, out } = await runOrreryCli(
-    'replay',
-    `tests/compatibility/57951d8/${name}.orrery`,
-    '--json',
-  )
-  return { code, reason: JSON.parse(out).reason }
-}
-
 test.each(['with-code', 'without-code'])('57951d8: the replay %s is identical', async (name) => {
-  expect(await replaySample(name)).toEqual({ code: 0, reason: null })
+  expect(await samples.replay(name)).toEqual({ code: 0, reason: null })
 })
 
 test.each([
@@ -154,7 +97,7 @@ test.each([
   ['paused-consumer', 'consumer groups follow Kafka'],
 ])('57951d8: the replay %s explains the corrected result', async (name, explanation) => {
   const reason = expect.stringContaining(explanation)
-  expect(await replaySample(name)).toEqual({ code: 1, reason })
+  expect(await samples.replay(name)).toEqual({ code: 1, reason })
 })
 
 test('57951d8: a differing replay without events lists the later corrections', () => {

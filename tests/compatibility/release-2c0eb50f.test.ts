@@ -1,0 +1,155 @@
+/**
+ * Everything that release 2c0eb50f stores still opens: a data folder, an export, and replay files.
+ * That release wrote the samples, so they must never be regenerated or reformatted.
+ */
+import { rmSync } from 'node:fs'
+import path from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { decodeReplayRows } from '../../app/replay/rows-codec.ts'
+import type { TraceReader } from '../../app/trace/reader.ts'
+import { runOrreryCli } from '../support/build.ts'
+import {
+  expectFolderToContain,
+  openDataFolder,
+  ReleaseSamples,
+  writeDataFolder,
+} from './release-samples.ts'
+
+const samples = new ReleaseSamples('2c0eb50f')
+const { stored, exported } = samples
+const designLab = 'challenge-url-shortener'
+
+/** Returns the stored files below a folder, by their path in it. */
+function listStoredFiles(folder: string): Record<string, string> {
+  const files = Object.entries(stored).filter(([name]) => name.startsWith(`${folder}/`))
+  expect(files, folder).not.toEqual([])
+  return Object.fromEntries(files.map(([name, text]) => [name.slice(folder.length + 1), text]))
+}
+
+test('opens a data folder from release 2c0eb50f without changing it', async () => {
+  const { app, call, dataFolder, notices } = openDataFolder(stored)
+  expect(await call('readPreferences', {})).toEqual(JSON.parse(stored['preferences.json']!))
+
+  const retry = await call('openLab', { lab: 'retry' })
+  expect(retry.edits).toEqual(listStoredFiles('workspace/retry@2'))
+  expect(retry.ownNote).toBe(stored['notes/retry.md'])
+  expect(retry.summary).toMatchObject({ progress: 'run', solved: ['cap-the-wait'], edited: true })
+  const answer = retry.exerciseCode?.find(({ exercise }) => exercise === 'cap-the-wait')
+  expect(answer?.edits).toEqual(listStoredFiles('answers/retry@2/cap-the-wait'))
+  const { results } = await call('exerciseResults', { lab: 'retry' })
+  expect(results).toEqual(samples.parseLines('results.jsonl'))
+  // The prediction was correct, and it is shown in the current wording of that option.
+  const [prediction] = Object.values(retry.answers)
+  expect(prediction).toEqual({ said: expect.any(String), shown: prediction?.said })
+
+  const archived = await call('openLab', { lab: 'response-time' })
+  expect(archived.revisions).toMatchObject({ revision: 1, archived: true })
+  expect(archived.edits).toEqual(listStoredFiles('workspace/response-time@1'))
+
+  const { cards, reviews } = await call('study', {})
+  // Each review is shown with the current wording of its card.
+  const findQuestion = (id: unknown) =>
+    cards.find((card) => card.lab === 'retry' && card.id === id)!.question
+  expect(reviews).toEqual(
+    samples
+      .parseLines('reviews.jsonl')
+      .map((review) => ({ ...review, question: findQuestion(review.id) })),
+  )
+  const customCards = cards.filter(({ run }) => run !== undefined)
+  expect(customCards).toMatchObject(samples.parseLines('cards.jsonl'))
+
+  const { runs } = await call('pastRuns', {})
+  const history = samples.parseLines('history.jsonl').toReversed()
+  expect(runs.map(({ title }) => title)).toEqual(history.map(({ title }) => title))
+  for (const { at, fingerprint } of runs)
+    expect(await call('readReplay', { at })).toMatchObject({ replay: { fingerprint } })
+  expect(await call('keptReplays', {})).toMatchObject({
+    replays: [{ lab: 'retry', seed: 7, edited: true }],
+    unread: [],
+  })
+
+  const design = await call('openLab', { lab: designLab })
+  expect(design.edits).toEqual(listStoredFiles(`workspace/${designLab}`))
+  const [estimate, submission] = samples.parseLines('challenges.jsonl')
+  const progress = await call('challengeProgress', { challenge: 'url-shortener' })
+  expect(progress).toMatchObject({ passedStages: 1, estimates: [estimate] })
+  expect(progress.results).toMatchObject([{ passed: true, requirements: submission!.requirements }])
+  // The record also has fields that the contract does not return.
+  expect(submission).toMatchObject(progress.results[0]!)
+
+  const custom = await call('openLab', { lab: 'my-lab' })
+  expect(custom.faults).toEqual([])
+  expect(custom.summary).toMatchObject({ title: 'Zähler ✓', own: true, problem: null })
+  expect(custom.summary.description?.exercises).toMatchObject([{ id: 'count' }])
+
+  // Both labs have an imported file, and the user approved only the first.
+  expect(await call('reviewCode', { lab: 'circuit-breaker' })).toEqual({ files: [] })
+  expect(await call('reviewCode', { lab: 'caching' })).toMatchObject({
+    files: [{ file: 'lib/pending.ts' }],
+  })
+
+  await app.close()
+  expect(notices).toEqual([])
+  expectFolderToContain(dataFolder, stored)
+})
+
+test('2c0eb50f: grades the imported patches of a custom lab', async () => {
+  const folder = writeDataFolder(listStoredFiles('labs'))
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const lab = path.join(folder, 'my-lab')
+  const { code, out } = await runOrreryCli('verify', lab, '--only', 'solutions')
+  // The answers are the starting code, two solutions, and two wrong answers.
+  expect(out).toContain('5 answers')
+  expect(code, out).toBe(0)
+})
+
+test('imports every file of an export from release 2c0eb50f', async () => {
+  const { app, call, dataFolder } = openDataFolder({})
+  const bytes = new TextEncoder().encode(samples.read('export.json'))
+  await call('uploadImport', { offset: 0, bytes })
+  const { files, rejected } = await call('previewImport', {})
+  expect(rejected).toEqual([])
+  // An export contains everything except the approvals.
+  const expected = Object.keys(stored).filter((name) => !name.startsWith('consent/'))
+  expect(files.map(({ file }) => file).sort()).toEqual(expected.sort())
+  for (let remaining = files.length; remaining > 0; ) {
+    const batch = await call('applyImport', {})
+    expect(batch.rejected).toEqual([])
+    remaining = batch.remaining
+  }
+  await app.close()
+  expectFolderToContain(dataFolder, exported)
+})
+
+test('2c0eb50f: every replay opens and is identical', async () => {
+  const { call, runToEnd } = openDataFolder(stored)
+  const codeByReplay = {
+    'without-code': {},
+    'with-code': listStoredFiles('workspace/retry@2'),
+    'exercise-answer': listStoredFiles('answers/retry@2/cap-the-wait'),
+    design: listStoredFiles(`workspace/${designLab}`),
+  }
+  for (const [name, code] of Object.entries(codeByReplay)) {
+    const { replay, revision } = await call('readReplay', { text: samples.read(`${name}.orrery`) })
+    expect(replay.code, name).toMatchObject(code)
+    if (name.endsWith('-code')) {
+      const trace = (await decodeReplayRows(replay.rows)) as TraceReader
+      expect(trace.count, name).toBe(replay.events)
+    }
+    const { lab, variant, scenario, seed, knobs, faults, exercise } = replay
+    const result = await runToEnd({
+      lab,
+      ...(revision === undefined ? {} : { revision }),
+      ...(exercise ? { exercise } : {}),
+      ...(name === 'without-code'
+        ? { variant }
+        : { variant: 'mine', base: variant, code: replay.code }),
+      scenario,
+      seed,
+      knobs,
+      faults: [...faults],
+      history: false,
+    })
+    expect(result, name).toMatchObject({ error: null, fingerprint: replay.fingerprint })
+  }
+})
