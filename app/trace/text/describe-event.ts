@@ -53,7 +53,7 @@ export function describeEventDetail(trace: TraceReader, row: number, maxLength =
   return describeRecordedDetail(selectDisplayReader(trace, row), row, maxLength)
 }
 
-/** Like {@link describeEventDetail}, but quotes the engine's messages as the reader returns them. */
+/** Like {@link describeEventDetail}, but keeps the wording that the reader returns. */
 export function describeRecordedDetail(trace: TraceReader, row: number, maxLength: number): string {
   const kind = trace.kind(row)
   const brokerDetail = describeBrokerEvent(trace, row)
