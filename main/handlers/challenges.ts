@@ -70,8 +70,8 @@ export function createChallengeHandlers(
       const controller = new AbortController()
       submissions.set(caller, controller)
       const { signal } = controller
-      const lab = await labService.lab(getChallengeLabId(challenge))
-      const files = await labService.readApprovedDesign(lab, challenge, { code })
+      const workspace = await labService.workspaces.openDesign(challenge)
+      const files = await workspace.readApprovedDesign(code)
       const verdict = await judge(supervisor, { challenge, files, stage }, signal, (progress) =>
         caller.emit('submissionProgress', progress),
       ).catch((error: unknown) => {

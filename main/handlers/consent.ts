@@ -8,7 +8,9 @@ import { hashCodeForConsent } from '../consent/approval-records.ts'
 import { extractLabCode } from '../consent/collect-code-sources.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { LabRepository } from '../labs/lab-repository.ts'
-import { type LabService, userVariantId } from '../labs/lab-service.ts'
+import type { LabService } from '../labs/lab-service.ts'
+import { readAnswers } from '../labs/workspaces/answer-workspace.ts'
+import { userVariantId } from '../labs/workspaces/workspace.ts'
 
 /** Aligning two files can take time in proportion to the product of their line counts. */
 const maxAlignedLinePairs = 4_000_000
@@ -28,13 +30,15 @@ export function createConsentHandlers(
     }) => {
       const usesEdits = variant === userVariantId
       const names = { variants: usesEdits ? [] : [variant], files: Object.keys(code) }
-      const lab = await labService.lab(id, { revision, names, prefersCurrent: !usesEdits })
+      const request = { revision, names, prefersCurrent: !usesEdits }
+      const workspace = await labService.workspaces.open(id, request)
+      const { lab } = workspace
       const original = extractLabCode(catalogue.findOriginal(id)?.files.files ?? {})
       const services = resolveVariantFiles(lab.files.files, usesEdits ? 'pattern' : variant) ?? {}
       const inLab = consent.inspectLab(lab.files)
-      const inWorkspace = usesEdits ? await labService.pendingEdits(lab) : {}
+      const inWorkspace = usesEdits ? await workspace.readPendingEdits() : {}
       // Reading the answers also allows their starting code, which the run may contain.
-      const answers = consent.hasPending ? (await labService.answers.list(lab)).answers : []
+      const answers = consent.hasPending ? (await readAnswers(workspace)).answers : []
       const inAnswers = (usesEdits ? answers : []).flatMap(({ exercise, pending, starting }) =>
         describeFiles('workspace', pending, starting.files).map((file) => ({
           ...file,
@@ -57,9 +61,9 @@ export function createConsentHandlers(
         consent.approve(hashes)
       } finally {
         // This lifts the restrictions now, so the next change in an external editor is trusted.
-        const lab = await labService.lab(id)
-        await labService.pendingEdits(lab)
-        if (consent.hasPending) await labService.answers.list(lab)
+        const workspace = await labService.workspaces.open(id)
+        await workspace.readPendingEdits()
+        if (consent.hasPending) await readAnswers(workspace)
         labService.notifyChanged(id)
       }
       return {}

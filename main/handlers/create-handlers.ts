@@ -46,7 +46,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
   const labService = new LabService(options)
   const runs = new RunManager(options.supervisor)
   const searchService = new SearchService(options.catalogue, files, options.study, {
-    findWorkspace: (lab) => labService.findWorkspace(lab),
+    findWorkspace: (lab) => labService.workspaces.findName(lab),
     listAnsweredQuestions: (lab) => Object.keys(labService.study.readAnswers(lab)),
   })
   return {
@@ -75,7 +75,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     startRun: async (params, caller) => {
       const { history, exercise, host } = params
       const exerciseOption = exercise === undefined ? {} : { exercise }
-      const planned = await labService.createRunSpec(params)
+      const planned = await labService.workspaces.planRun(params)
       const spec = {
         ...planned.spec,
         history,
@@ -87,7 +87,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     },
     startSweep: async (params, caller) => {
       return runs.startSweep(
-        createSweepSpec((await labService.createRunSpec(params)).spec, params),
+        createSweepSpec((await labService.workspaces.planRun(params)).spec, params),
         caller,
       )
     },
@@ -130,7 +130,7 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
   saveFile: async (params) => {
     const { lab, file, text, baseHash } = params
     const { saved } = await labService.runSerially(async () => {
-      const workspace = await labService.beforeSaveEdit(params)
+      const workspace = await labService.workspaces.prepareSave(params)
       const wasEdited = files.isEdited(lab)
       const saved = files.saveEdit(workspace, file, text, baseHash)
       if (!wasEdited) labService.notifyChanged(lab)
@@ -142,12 +142,9 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
     return {}
   },
   resetFile: async (params, { emit }) => {
-    const { lab, revision, file, baseHashes } = params
+    const { lab, file, baseHashes } = params
     const { removed, saved } = await labService.runSerially(async () => {
-      const answer = await labService.findEditedAnswer(params)
-      const workspace =
-        answer?.workspace ??
-        (await labService.findWorkspace(lab, { revision, names: { files: [file] } }))
+      const workspace = await labService.workspaces.findNameToReset(params)
       return files.removeEdits(workspace, file, baseHashes)
     })
     labService.notifyChanged(lab)
@@ -157,7 +154,7 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
   },
   saveNote: async ({ lab, text, baseHash }) => {
     const { saved } = await labService.runSerially(async () => {
-      await labService.serviceFiles(lab)
+      await labService.workspaces.requireKnownLab(lab)
       return { saved: files.saveNote(lab, text, baseHash) }
     })
     await saved

@@ -8,6 +8,7 @@ import { createOrreryError } from '../../app/contract/errors.ts'
 import type { ConsentManager } from '../consent/consent.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
+import { readAnswers } from '../labs/workspaces/answer-workspace.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
 export function createCustomLabHandlers(
@@ -32,24 +33,23 @@ export function createCustomLabHandlers(
       }),
     copyLab: ({ lab, revision }) =>
       labService.runSerially(async () => {
-        const original = await labService.lab(lab, { revision })
-        if (original.challenge)
+        const original = await labService.workspaces.open(lab, { revision })
+        if (original.lab.challenge)
           throw createOrreryError('invalid', 'A design challenge cannot be copied into a lab.')
-        const edits = await files.edits(original.workspace)
-        labService.requireConsent(original, edits)
-        const { answers } = await labService.answers.list(original)
-        for (const answer of answers) labService.requireAnswerConsent(original, answer)
+        const edits = await original.readApprovedEdits()
+        const { answers } = await readAnswers(original)
+        const answerEdits = await Promise.all(answers.map((answer) => answer.readApprovedEdits()))
         // An edit of a file that the lab lacks cannot be reviewed, so a pending one is not copied.
-        const pending = consent.inspectWorkspace(original.workspace, edits)
+        const pending = consent.inspectWorkspace(original.name, edits)
         const approved = Object.entries(edits).filter(([file]) => !(file in pending))
-        const copy = await customLabs.copy(original.files, Object.fromEntries(approved), (id) =>
+        const copy = await customLabs.copy(original.lab.files, Object.fromEntries(approved), (id) =>
           files.hasDataFor(id),
         )
         consent.releaseLab(copy.lab)
         await Promise.all(
-          answers.flatMap(({ exercise, edits }) => {
+          answers.flatMap(({ exercise }, index) => {
             const workspace = getAnswerWorkspaceName(copy.lab, 1, exercise.id)
-            return Object.entries(edits).map(([file, text]) =>
+            return Object.entries(answerEdits[index]!).map(([file, text]) =>
               files.saveEdit(workspace, file, text),
             )
           }),

@@ -7,6 +7,7 @@ import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { LabService } from '../labs/lab-service.ts'
+import { openExerciseWorkspace } from '../labs/workspaces/answer-workspace.ts'
 import type { RunManager } from '../run-manager.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
@@ -20,24 +21,25 @@ export function createExerciseHandlers(
 ): Pick<ApiHandlers, keyof typeof exerciseMethods> {
   const requireExercise = async ({ lab, revision, exercise, code }: ApiParams<'judgeExercise'>) => {
     const names = { exercise, files: Object.keys(code ?? {}) }
-    const resolved = await labService.lab(lab, { revision, names })
-    labService.requireConsent(resolved)
-    const found = (await labService.exercises(resolved)).find(({ id }) => id === exercise)
+    const workspace = await labService.workspaces.open(lab, { revision, names })
+    workspace.requireConsent()
+    const found = (await workspace.listExercises()).find(({ id }) => id === exercise)
     if (found === undefined)
       throw createOrreryError('not-found', `${lab} has no exercise ${exercise}.`)
-    return { resolved, found }
+    return { workspace, found }
   }
   return {
     judgeExercise: async (params, caller) => {
       const { lab, exercise, code, seeds } = params
-      const { resolved } = await requireExercise(params)
-      const attempt = await labService.createSubmission(resolved, exercise, code)
+      const { workspace } = await requireExercise(params)
+      const graded = await openExerciseWorkspace(workspace, exercise)
+      const attempt = await graded.createSubmission(exercise, code)
       const submission = seeds === undefined ? attempt : { ...attempt, seeds }
       return runs.grade(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict
         // If the lab has since become unreadable, the error is reported when the lab is next
         // opened.
-        if (solved) labService.markExercise(resolved, exercise, true).catch(() => {})
+        if (solved) labService.markExercise(workspace, exercise, true).catch(() => {})
         if (!solved && (error !== null || measured.length === 0)) return
         const at = new Date().toISOString()
         const result = { lab, exercise, at, solved, seeds: verdict.seeds }
@@ -48,8 +50,8 @@ export function createExerciseHandlers(
     exerciseResults: ({ lab }) => ({ results: results.all().filter((item) => item.lab === lab) }),
     exerciseSolution: async (params) => {
       const { exercise } = params
-      const { resolved, found: described } = await requireExercise(params)
-      const shipped = resolved.files
+      const { workspace, found: described } = await requireExercise(params)
+      const shipped = workspace.lab.files
       const { solutions = [], error } = await supervisor.describe(shipped)
       const solution = solutions.find((item) => item.exercise === exercise)
       if (solution === undefined) {
@@ -62,8 +64,8 @@ export function createExerciseHandlers(
     },
     markExercise: ({ lab, revision, exercise, solved }) =>
       labService.runSerially(async () => {
-        const { resolved } = await requireExercise({ lab, revision, exercise })
-        await labService.markExercise(resolved, exercise, solved)
+        const { workspace } = await requireExercise({ lab, revision, exercise })
+        await labService.markExercise(workspace, exercise, solved)
         return { solved: files.progress.solved(lab), progress: files.progress.getStage(lab) }
       }),
   }

@@ -43,7 +43,7 @@ export function createReplayHandlers(
   const recordCode = async (replay: Replay): Promise<void> => {
     const { lab, code } = replay
     if (Object.keys(code).length === 0) return
-    const workspace = await labService.findWorkspace(lab, { replay })
+    const workspace = await labService.workspaces.findName(lab, { replay })
     const edits = await userFiles.edits(workspace)
     const pending = consent.inspectWorkspace(workspace, edits)
     const own = Object.entries(edits).flatMap(([file, text]) => (file in pending ? [] : [text]))

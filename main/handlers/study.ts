@@ -9,7 +9,8 @@ async function addRevision(labService: LabService, card: StudyCard): Promise<Stu
   const { lab, run } = card
   if (run === undefined || run.revision !== undefined) return card
   // A card can outlive its custom lab.
-  const { revisions } = (await labService.labForRun({ lab, ...run }).catch(() => null)) ?? {}
+  const workspace = await labService.workspaces.openForRun({ lab, ...run }).catch(() => null)
+  const revisions = workspace?.lab.revisions
   return revisions ? { ...card, run: { ...run, revision: revisions.revision } } : card
 }
 

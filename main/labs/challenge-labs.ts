@@ -4,25 +4,12 @@
  */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import {
-  assembleDesignLab,
-  createDesignRunSpec,
-  prepareDesign,
-} from '../../app/challenge/assemble-lab.ts'
+import { assembleDesignLab, prepareDesign } from '../../app/challenge/assemble-lab.ts'
 import {
   type Challenge,
   challengesFolder,
-  type DesignFiles,
-  getBuildingBlocks,
   getStartingDesign,
 } from '../../app/challenge/challenge-library.ts'
-import { DesignError } from '../../app/challenge/design-error.ts'
-import { analyzeSystem } from '../../app/challenge/design-workspace.ts'
-import { formatPlatformRules, formatRequirements } from '../../app/challenge/format-brief.ts'
-import { systemFile } from '../../app/challenge/parse-system.ts'
-import type { LabContents } from '../../app/contract/api.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
-import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { blankNote, type LoadedLab } from './lab-folders.ts'
 
@@ -55,48 +42,5 @@ export class ChallengeLabs {
     const { files } = assembleDesignLab(prepareDesign(challenge, getStartingDesign(challenge)))
     const note = { ...blankNote, title, summary, chapter: 'Design challenges' }
     return { id, files: { id, files }, note, cards: [], faults: [], own: false, challenge }
-  }
-}
-
-/**
- * Returns a lab with the design's services and scenarios but none of its code, so that it can be
- * described without consent and despite syntax errors. Returns null if `system.ts` is invalid.
- */
-export function createDesignOutline(challenge: Challenge, edits: DesignFiles): LabFiles | null {
-  const source = edits[systemFile] ?? getStartingDesign(challenge)[systemFile]!
-  const { resolved } = analyzeSystem(source, challenge.spec)
-  if (resolved === null) return null
-  const services = Object.values(resolved.files).map((file) => [file, 'export {}\n'])
-  const design = prepareDesign(challenge, { ...Object.fromEntries(services), [systemFile]: source })
-  return { ...assembleDesignLab(design), id: getChallengeLabId(challenge) }
-}
-
-/** Returns the lab and the limits of a practice run. Throws `invalid` if the design cannot run. */
-export function createPracticeRun(
-  challenge: Challenge,
-  files: DesignFiles,
-  { scenario, seed }: Pick<RunSpec, 'scenario' | 'seed'>,
-): RunSpec {
-  try {
-    const spec = createDesignRunSpec(prepareDesign(challenge, files), scenario, seed)
-    return { ...spec, lab: { ...spec.lab, id: getChallengeLabId(challenge) } }
-  } catch (error) {
-    throw error instanceof DesignError ? createOrreryError('invalid', error.message) : error
-  }
-}
-
-/** Returns the fields that replace the generated files of the lab with those of the design. */
-export function createChallengeContents(challenge: Challenge): Partial<LabContents> {
-  return {
-    variants: { pattern: { ...getStartingDesign(challenge) } },
-    definition: {},
-    faults: [],
-    challenge: {
-      id: challenge.id,
-      spec: challenge.spec,
-      requirements: formatRequirements(challenge),
-      platformRules: formatPlatformRules(challenge),
-      blocks: { ...getBuildingBlocks(challenge) },
-    },
   }
 }

@@ -1,0 +1,58 @@
+/** Builds what a window receives when it opens a lab. */
+import type { LabContents } from '../../app/contract/api.ts'
+import { selectLessonGlossary } from '../../app/lab/glossary.ts'
+import {
+  describeUnusedEdits,
+  listVariantNames,
+  listVariantOverrides,
+  resolveVariantFiles,
+} from '../../app/lab/lab-files.ts'
+import type { StudyHistory } from './study-history.ts'
+import { readAnswers } from './workspaces/answer-workspace.ts'
+import type { LabWorkspace } from './workspaces/lab-workspace.ts'
+
+export async function readLabContents(
+  workspace: LabWorkspace,
+  study: StudyHistory,
+): Promise<Omit<LabContents, 'summary'>> {
+  const { lab } = workspace
+  const { catalogue, files } = workspace.context
+  const [edits, ownNote, glossary] = await Promise.all([
+    workspace.readEdits(),
+    files.note(lab.id),
+    catalogue.glossary(),
+  ])
+  const { answers, problems } = await readAnswers(workspace)
+  const hasPendingAnswer = answers.some(({ pending }) => Object.keys(pending).length > 0)
+  const all = lab.files.files
+  const variants = listVariantNames(all)
+  return {
+    ...(lab.revisions && { revisions: lab.revisions }),
+    note: {
+      markdown: lab.note.markdown,
+      sources: lab.note.sources.map((source) => ({ ...source })),
+      models: [...lab.note.models],
+      doesNotModel: [...lab.note.doesNotModel],
+      figures: { ...lab.note.figures },
+    },
+    variants: Object.fromEntries(
+      variants.map((name) => [name, { ...resolveVariantFiles(all, name) }]),
+    ),
+    differs: Object.fromEntries(
+      variants.map((name) => [name, [...listVariantOverrides(all, name)]]),
+    ),
+    edits,
+    ...(answers.length > 0 && { exerciseCode: answers.map((answer) => answer.toExerciseCode()) }),
+    unsaved: [workspace, ...answers].flatMap(({ name }) => files.unsaved(name)),
+    needsConsent: hasPendingAnswer || workspace.listPendingFiles(edits).length > 0,
+    faults: [...lab.faults, ...describeUnusedEdits(all, edits), ...problems],
+    cards: lab.cards.map((card) => ({ ...card })),
+    ownNote,
+    answers: study.readAnswers(lab),
+    optionSeed: `${files.userSeed} ${lab.id}`,
+    glossary: selectLessonGlossary(glossary, lab.id, lab.note).map(({ term, meaning }) => {
+      return { term, meaning }
+    }),
+    ...workspace.getContents(),
+  }
+}

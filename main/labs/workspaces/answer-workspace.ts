@@ -1,0 +1,143 @@
+import { getAnswerWorkspaceName } from '../../../app/contract/data-folder-paths.ts'
+import { createOrreryError } from '../../../app/contract/errors.ts'
+import type { ExerciseCode } from '../../../app/contract/exercises.ts'
+import {
+  findReadOnlyViolation,
+  resolveStartingCode,
+  type StartingCode,
+} from '../../../app/exercise/exercise-files.ts'
+import type { LabFileMap } from '../../../app/lab/lab-files.ts'
+import { formatList } from '../../../app/lab/name-suggestions.ts'
+import type { ExerciseSubmission } from '../../../app/protocol/exercise-types.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { createConsentError } from '../../consent/require-consent.ts'
+import type { LabWorkspace } from './lab-workspace.ts'
+import { getRunSettings, type PlannedRun, type RunParams, type Workspace } from './workspace.ts'
+
+type Exercise = LabDescription['exercises'][number]
+
+/** Returns whether a request runs an exercise's starting code instead of the user's answer. */
+export function isStartingCodeRun({ variant, exercise }: RunParams): boolean {
+  return variant === 'starting-code' && exercise !== undefined
+}
+
+/** The user's answer to an exercise that declares `editable`, on top of its starting code. */
+export class AnswerWorkspace implements Workspace {
+  readonly name: string
+  readonly exercise: Exercise
+  readonly starting: StartingCode
+  /** The files of the answer that were imported and are not approved. */
+  pending: LabFileMap = {}
+  /** Explains each saved file that is ignored, such as a changed copy of a read-only file. */
+  readonly problems: string[] = []
+  /** The saved files that the exercise accepts. */
+  readonly #edits: Record<string, string> = {}
+  readonly #parent: LabWorkspace
+
+  private constructor(parent: LabWorkspace, exercise: Exercise) {
+    const { id, revisions, files } = parent.lab
+    this.name = getAnswerWorkspaceName(id, revisions?.revision ?? 1, exercise.id)
+    this.exercise = exercise
+    this.#parent = parent
+    try {
+      this.starting = resolveStartingCode(files.files, exercise)
+    } catch (error) {
+      throw createOrreryError('invalid', (error as Error).message)
+    }
+  }
+
+  /** Reads the saved answer. Throws `invalid` if the starting code does not match the lab. */
+  static async read(parent: LabWorkspace, exercise: Exercise): Promise<AnswerWorkspace> {
+    const { consent, files } = parent.context
+    const answer = new AnswerWorkspace(parent, exercise)
+    const { name, starting, problems } = answer
+    consent.allowStartingCode(parent.lab.files, starting.overrides)
+    for (const [file, text] of Object.entries(await files.edits(name))) {
+      const violation = findReadOnlyViolation(exercise, starting.files, { [file]: text })
+      if (violation !== null) problems.push(`${name}/${file} is not used. ${violation.message}`)
+      else if (!answer.#isReadOnly(file)) answer.#edits[file] = text
+    }
+    answer.pending = consent.inspectWorkspace(name, answer.#edits)
+    return answer
+  }
+
+  async readApprovedEdits(): Promise<LabFileMap> {
+    this.#parent.requireConsent()
+    const pending = Object.keys(this.pending)
+    if (pending.length > 0) throw createConsentError(pending)
+    return this.#edits
+  }
+
+  beforeSave(file: string, text: string): void {
+    if (this.#isReadOnly(file)) {
+      const { id, editable = [] } = this.exercise
+      throw createOrreryError(
+        'invalid',
+        `${file} was not saved because it is read-only in the exercise '${id}'. ` +
+          `You can edit ${formatList(editable)} and add new modules.`,
+      )
+    }
+    this.#requireUnchangedEnvironment({ [file]: text })
+  }
+
+  async planRun(params: RunParams): Promise<PlannedRun> {
+    this.#parent.requireConsent()
+    const edits = isStartingCodeRun(params) ? {} : await this.readApprovedEdits()
+    this.#requireUnchangedEnvironment(params.code ?? {})
+    const lab = this.#parent.getFilesToRun(params)
+    const code = { ...this.starting.overrides, ...edits, ...params.code }
+    return { spec: { lab, variant: this.exercise.variant, code, ...getRunSettings(params) } }
+  }
+
+  /** Grading adds the starting code and reports a change to a read-only file in its verdict. */
+  async createSubmission(exercise: string, unsaved: LabFileMap = {}): Promise<ExerciseSubmission> {
+    const code = { ...(await this.readApprovedEdits()), ...unsaved }
+    return { lab: this.#parent.lab.files, exercise, code }
+  }
+
+  /** Returns the form in which a window receives the answer. */
+  toExerciseCode(): ExerciseCode {
+    const { id, variant, editable = [] } = this.exercise
+    const { files, overrides } = this.starting
+    const editableFiles = Object.fromEntries(editable.map((file) => [file, files[file]!]))
+    const start = { ...overrides, ...editableFiles }
+    return { exercise: id, variant, editable: [...editable], start, edits: this.#edits }
+  }
+
+  #isReadOnly(file: string): boolean {
+    return Object.hasOwn(this.starting.files, file) && !this.exercise.editable?.includes(file)
+  }
+
+  /** Throws `invalid` if the code alters the environment. An unchanged copy is accepted. */
+  #requireUnchangedEnvironment(code: LabFileMap): void {
+    const violation = findReadOnlyViolation(this.exercise, this.starting.files, code)
+    if (violation !== null) throw createOrreryError('invalid', violation.message)
+  }
+}
+
+/** Returns the answer to an exercise, or the lab's workspace if the exercise has no separate one. */
+export async function openExerciseWorkspace(
+  parent: LabWorkspace,
+  id: string | undefined,
+): Promise<Workspace> {
+  if (id === undefined) return parent
+  const exercise = (await parent.listExercises()).find((candidate) => candidate.id === id)
+  return exercise?.editable === undefined ? parent : AnswerWorkspace.read(parent, exercise)
+}
+
+/** Reads a lab's answers. The problems include each exercise whose starting code is invalid. */
+export async function readAnswers(
+  parent: LabWorkspace,
+): Promise<{ answers: AnswerWorkspace[]; problems: string[] }> {
+  const answers: AnswerWorkspace[] = []
+  const problems: string[] = []
+  for (const exercise of await parent.listExercises()) {
+    if (exercise.editable === undefined) continue
+    try {
+      answers.push(await AnswerWorkspace.read(parent, exercise))
+    } catch (error) {
+      problems.push((error as Error).message)
+    }
+  }
+  return { answers, problems: [...problems, ...answers.flatMap((answer) => answer.problems)] }
+}

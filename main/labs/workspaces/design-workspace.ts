@@ -1,0 +1,106 @@
+import {
+  assembleDesignLab,
+  createDesignRunSpec,
+  prepareDesign,
+} from '../../../app/challenge/assemble-lab.ts'
+import {
+  type Challenge,
+  type DesignFiles,
+  getBuildingBlocks,
+  getStartingDesign,
+} from '../../../app/challenge/challenge-library.ts'
+import { DesignError } from '../../../app/challenge/design-error.ts'
+import { analyzeSystem } from '../../../app/challenge/design-workspace.ts'
+import { formatPlatformRules, formatRequirements } from '../../../app/challenge/format-brief.ts'
+import { systemFile } from '../../../app/challenge/parse-system.ts'
+import type { LabContents } from '../../../app/contract/api.ts'
+import { createOrreryError } from '../../../app/contract/errors.ts'
+import { createConsentError } from '../../consent/require-consent.ts'
+import type { LoadedLab } from '../lab-folders.ts'
+import type { ResolvedLab } from '../revision-resolver.ts'
+import { LabWorkspace } from './lab-workspace.ts'
+import {
+  getRunSettings,
+  type PlannedRun,
+  type RunParams,
+  userVariantId,
+  type WorkspaceContext,
+} from './workspace.ts'
+
+/** The user's design for a challenge, on top of the starting design. */
+export class DesignWorkspace extends LabWorkspace {
+  readonly #challenge: Challenge
+
+  constructor(lab: ResolvedLab, context: WorkspaceContext, challenge: Challenge) {
+    super(lab, context)
+    this.#challenge = challenge
+  }
+
+  /** Any file can be a service of a design. */
+  override acceptsFile(): boolean {
+    return true
+  }
+
+  /**
+   * Returns the files of a design. The variant `mine` is the user's design, and `pattern` is the
+   * starting design. Throws `consent` if a file is not approved.
+   */
+  async readApprovedDesign(unsaved?: DesignFiles, variant = userVariantId): Promise<DesignFiles> {
+    if (variant !== userVariantId && variant !== 'pattern')
+      throw createOrreryError('not-found', `${this.lab.id} has no variant ${variant}.`)
+    const edits = variant === userVariantId ? await this.readEdits() : {}
+    this.requireConsent(edits)
+    const design = { ...getStartingDesign(this.#challenge), ...edits, ...unsaved }
+    const pending = this.context.consent.admit(this.lab.files, design)
+    if (pending.length > 0) throw createConsentError(pending)
+    return design
+  }
+
+  /** Plans a practice run. Throws `invalid` if the design cannot run. */
+  override async planRun(params: RunParams): Promise<PlannedRun> {
+    const code = await this.readApprovedDesign(params.code, params.variant)
+    try {
+      const design = prepareDesign(this.#challenge, code)
+      const run = createDesignRunSpec(design, params.scenario, params.seed)
+      const spec = { ...run, lab: { ...run.lab, id: this.lab.id }, ...getRunSettings(params) }
+      return { spec, replaySource: { lab: this.lab.files, code } }
+    } catch (error) {
+      throw error instanceof DesignError ? createOrreryError('invalid', error.message) : error
+    }
+  }
+
+  /**
+   * Returns a lab with the design's services and scenarios but none of its code, so that it can be
+   * described without consent and despite syntax errors. Returns null if `system.ts` is invalid.
+   */
+  override async findLabToDescribe(): Promise<LoadedLab | null> {
+    const challenge = this.#challenge
+    const source = (await this.readEdits())[systemFile] ?? getStartingDesign(challenge)[systemFile]!
+    const { resolved } = analyzeSystem(source, challenge.spec)
+    if (resolved === null) return null
+    const stubs = Object.values(resolved.files).map((file) => [file, 'export {}\n'])
+    const design = prepareDesign(challenge, { ...Object.fromEntries(stubs), [systemFile]: source })
+    return { ...this.lab, files: { ...assembleDesignLab(design), id: this.lab.id } }
+  }
+
+  override async listExercises(): Promise<[]> {
+    return []
+  }
+
+  /** Replaces the generated files of the lab with those of the design. */
+  override getContents(): Pick<LabContents, 'variants' | 'definition' | 'faults' | 'challenge'> {
+    const challenge = this.#challenge
+    return {
+      variants: { pattern: { ...getStartingDesign(challenge) } },
+      definition: {},
+      faults: [],
+      challenge: {
+        id: challenge.id,
+        spec: challenge.spec,
+        requirements: formatRequirements(challenge),
+        platformRules: formatPlatformRules(challenge),
+        blocks: { ...getBuildingBlocks(challenge) },
+      },
+    }
+  }
+}

@@ -1,0 +1,128 @@
+import type { LabContents } from '../../../app/contract/api.ts'
+import { createOrreryError } from '../../../app/contract/errors.ts'
+import { isUsableEdit, type LabFileMap, resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import type { ExerciseSubmission } from '../../../app/protocol/exercise-types.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { createConsentError } from '../../consent/require-consent.ts'
+import type { LoadedLab } from '../lab-folders.ts'
+import type { ResolvedLab } from '../revision-resolver.ts'
+import {
+  getRunSettings,
+  type PlannedRun,
+  type RunParams,
+  userVariantId,
+  type Workspace,
+  type WorkspaceContext,
+} from './workspace.ts'
+
+/** The user's edits of a shipped lab. The other kinds of labs override what differs. */
+export class LabWorkspace implements Workspace {
+  readonly name: string
+  readonly lab: ResolvedLab
+  readonly context: WorkspaceContext
+  readonly #patternFiles: LabFileMap
+
+  constructor(lab: ResolvedLab, context: WorkspaceContext) {
+    this.name = lab.workspace
+    this.lab = lab
+    this.context = context
+    this.#patternFiles = resolveVariantFiles(lab.files.files, 'pattern') ?? {}
+  }
+
+  readEdits(): Promise<LabFileMap> {
+    return this.context.files.edits(this.name)
+  }
+
+  async readApprovedEdits(): Promise<LabFileMap> {
+    const edits = await this.readEdits()
+    this.requireConsent(edits)
+    return edits
+  }
+
+  /** Returns the edits that were imported and are not approved. */
+  async readPendingEdits(): Promise<LabFileMap> {
+    return this.context.consent.hasPending ? this.#findPendingEdits(await this.readEdits()) : {}
+  }
+
+  #findPendingEdits(edits: LabFileMap): LabFileMap {
+    const pending = this.context.consent.inspectWorkspace(this.name, edits)
+    return filterFiles(pending, (file) => this.acceptsFile(file))
+  }
+
+  /** Returns the names of the lab's files and of the edits that are not approved. */
+  listPendingFiles(edits: LabFileMap): string[] {
+    const inLab = this.context.consent.findPendingInLab(this.lab.files)
+    return Object.keys({ ...inLab, ...this.#findPendingEdits(edits) })
+  }
+
+  /**
+   * Throws `consent` if the stored lab or the stored edits are not approved. The supervisor's own
+   * check cannot replace this one, because an unsaved change hides a pending file from it.
+   */
+  requireConsent(edits: LabFileMap = {}): void {
+    const pending = this.listPendingFiles(edits)
+    if (pending.length > 0) throw createConsentError(pending)
+  }
+
+  /** Edits of services that the lab no longer has remain on disk, but they are not used. */
+  acceptsFile(file: string): boolean {
+    return isUsableEdit(this.#patternFiles, file)
+  }
+
+  beforeSave(file: string, _text: string): void {
+    if (!this.acceptsFile(file))
+      throw createOrreryError('not-found', `${this.lab.id} has no service file ${file}.`)
+  }
+
+  async planRun(params: RunParams): Promise<PlannedRun> {
+    const usesEdits = params.variant === userVariantId
+    const variant = usesEdits ? (params.base ?? 'pattern') : params.variant
+    const services = resolveVariantFiles(this.lab.files.files, variant)
+    if (services === null)
+      throw createOrreryError('not-found', `${this.lab.id} has no variant ${variant}.`)
+    const edits = usesEdits ? await this.readEdits() : {}
+    this.requireConsent(edits)
+    const code = filterFiles({ ...edits, ...params.code }, (file) => isUsableEdit(services, file))
+    return { spec: { lab: this.getFilesToRun(params), variant, code, ...getRunSettings(params) } }
+  }
+
+  async createSubmission(exercise: string, unsaved: LabFileMap = {}): Promise<ExerciseSubmission> {
+    const edits = { ...(await this.readApprovedEdits()), ...unsaved }
+    const code = filterFiles(edits, (file) => this.acceptsFile(file))
+    // The user's files always override the pattern variant, whichever variant they started from.
+    // Without user files, the exercise's starting code is graded.
+    const hasUserCode = Object.keys(code).length > 0
+    return { lab: this.lab.files, exercise, code, ...(hasUserCode && { variant: 'pattern' }) }
+  }
+
+  getFilesToRun(_params: RunParams): LabFiles {
+    return this.lab.files
+  }
+
+  /** Returns the lab whose description applies, or null if the edits make it invalid. */
+  async findLabToDescribe(): Promise<LoadedLab | null> {
+    return this.lab
+  }
+
+  async listExercises(): Promise<LabDescription['exercises']> {
+    const { description } = await this.context.catalogue.description(this.lab)
+    return description?.exercises ?? []
+  }
+
+  /** Returns the fields of the opened lab that depend on its kind. */
+  getContents(): Pick<LabContents, 'definition'> & Partial<LabContents> {
+    // The other files of a shipped lab would reveal the solutions of its exercises.
+    return { definition: pickFiles(this.lab.files.files, ['lab.ts', 'checks.ts']) }
+  }
+}
+
+function filterFiles(files: LabFileMap, keep: (file: string) => boolean): LabFileMap {
+  return pickFiles(files, Object.keys(files).filter(keep))
+}
+
+export function pickFiles(files: LabFileMap, names: readonly string[]): LabFileMap {
+  return Object.fromEntries(
+    names.filter((name) => name in files).map((name) => [name, files[name]!]),
+  )
+}

@@ -1,0 +1,129 @@
+import type { Challenge } from '../../../app/challenge/challenge-library.ts'
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { createOrreryError } from '../../../app/contract/errors.ts'
+import type { RequestedNames } from '../../../app/revisions/match-names.ts'
+import { getChallengeLabId } from '../challenge-labs.ts'
+import type { ResolvedLab, RevisionRequest } from '../revision-resolver.ts'
+import { isStartingCodeRun, openExerciseWorkspace } from './answer-workspace.ts'
+import { CustomLabWorkspace } from './custom-lab-workspace.ts'
+import { DesignWorkspace } from './design-workspace.ts'
+import { LabWorkspace } from './lab-workspace.ts'
+import { RevisionWorkspace } from './revision-workspace.ts'
+import {
+  type PlannedRun,
+  type RunParams,
+  userVariantId,
+  type Workspace,
+  type WorkspaceContext,
+} from './workspace.ts'
+
+/** Finds the workspace that a call refers to. */
+export class WorkspaceResolver {
+  readonly #context: WorkspaceContext
+  /** The workspace that was last opened for each lab. Every keystroke triggers a save. */
+  readonly #lastOpened = new Map<string, LabWorkspace>()
+
+  constructor(context: WorkspaceContext) {
+    this.#context = context
+  }
+
+  /** Throws `not-found` if the lab or the requested revision does not exist. */
+  async open(id: string, request: RevisionRequest = {}): Promise<LabWorkspace> {
+    const workspace = this.#create(await this.#context.revisions.resolve(id, request))
+    this.#lastOpened.set(id, workspace)
+    return workspace
+  }
+
+  #create(lab: ResolvedLab): LabWorkspace {
+    if (lab.challenge) return new DesignWorkspace(lab, this.#context, lab.challenge)
+    if (lab.revisions) return new RevisionWorkspace(lab, this.#context)
+    if (!lab.own) return new LabWorkspace(lab, this.#context)
+    // A lab that holds pending code must be restricted before any change to it is saved or run.
+    this.#context.consent.inspectLab(lab.files)
+    return new CustomLabWorkspace(lab, this.#context)
+  }
+
+  async openDesign(challenge: Challenge): Promise<DesignWorkspace> {
+    const lab = await this.#context.revisions.resolve(getChallengeLabId(challenge), {})
+    return new DesignWorkspace(lab, this.#context, challenge)
+  }
+
+  /** Throws `not-found` unless the lab exists or has been opened before. */
+  async requireKnownLab(id: string): Promise<void> {
+    if (!this.#lastOpened.has(id)) await this.open(id)
+  }
+
+  /** Opens the revision of a lab that a run uses. */
+  openForRun(params: RunParams): Promise<LabWorkspace> {
+    const usesEdits = params.variant === userVariantId
+    const names: RequestedNames = {
+      variants: [usesEdits || isStartingCodeRun(params) ? params.base : params.variant],
+      scenario: params.scenario,
+      exercise: params.exercise,
+      knobs: Object.entries(params.knobs),
+      files: Object.keys(params.code ?? {}),
+      services: params.services ?? [],
+      faults: params.faults,
+    }
+    return this.open(params.lab, { revision: params.revision, names, prefersCurrent: !usesEdits })
+  }
+
+  async planRun(params: RunParams): Promise<PlannedRun> {
+    const parent = await this.openForRun(params)
+    const mayUseAnswer = params.variant === userVariantId || isStartingCodeRun(params)
+    const workspace = mayUseAnswer ? await openExerciseWorkspace(parent, params.exercise) : parent
+    return workspace.planRun(params)
+  }
+
+  /**
+   * Validates an edit and returns the name of its workspace. It must be called before the edit is
+   * saved, so that editing pending code does not approve it.
+   */
+  async prepareSave(params: ApiParams<'saveFile'>): Promise<string> {
+    const { lab, revision, file, text } = params
+    const { consent, files } = this.#context
+    const cached = this.#isVersioned(lab, revision) ? undefined : this.#lastOpened.get(lab)
+    const workspace =
+      (await this.#findEditedAnswer(params)) ??
+      (cached?.acceptsFile(file)
+        ? cached
+        : await this.open(lab, { revision, names: { files: [file] } }))
+    workspace.beforeSave(file, text)
+    const { name } = workspace
+    if (consent.hasPending) consent.beforeSaveEdit(name, file, text, await files.edits(name))
+    return name
+  }
+
+  /** Returns the name of the workspace that a reset changes. */
+  async findNameToReset(params: ApiParams<'resetFile'>): Promise<string> {
+    const { lab, revision, file } = params
+    const answer = await this.#findEditedAnswer(params)
+    return answer?.name ?? this.findName(lab, { revision, names: { files: [file] } })
+  }
+
+  /** Returns the name of a revision's workspace. The lab itself does not have to exist. */
+  async findName(id: string, request: RevisionRequest = {}): Promise<string> {
+    return this.#isVersioned(id, request.revision) ? (await this.open(id, request)).name : id
+  }
+
+  #isVersioned(id: string, revision: RevisionRequest['revision']): boolean {
+    return revision !== undefined || this.#context.catalogue.hasArchive(id)
+  }
+
+  /**
+   * Returns the answer that a save or a reset changes, or null if it changes the lab's workspace.
+   * An unknown exercise is an error, so that its answer never replaces the lab's edits.
+   */
+  async #findEditedAnswer(
+    params: Pick<ApiParams<'saveFile'>, 'lab' | 'revision' | 'exercise'>,
+  ): Promise<Workspace | null> {
+    const { lab: id, revision, exercise } = params
+    if (exercise === undefined) return null
+    const parent = await this.open(id, { revision, names: { exercise } })
+    const { description, problem } = await this.#context.catalogue.description(parent.lab)
+    if (!description?.exercises.some((candidate) => candidate.id === exercise))
+      throw createOrreryError('not-found', problem?.message ?? `${id} has no exercise ${exercise}.`)
+    const workspace = await openExerciseWorkspace(parent, exercise)
+    return workspace === parent ? null : workspace
+  }
+}

@@ -1,0 +1,50 @@
+/** Defines what the main process needs from every kind of code that the user edits. */
+import type { ApiHandlers } from '../../../app/contract/dispatcher.ts'
+import type { LabFileMap } from '../../../app/lab/lab-files.ts'
+import type { ExerciseSubmission } from '../../../app/protocol/exercise-types.ts'
+import type { RunSpec } from '../../../app/protocol/run-types.ts'
+import type { ConsentManager } from '../../consent/consent.ts'
+import type { UserFiles } from '../../storage/user-files.ts'
+import type { LabRepository } from '../lab-repository.ts'
+import type { RevisionResolver } from '../revision-resolver.ts'
+
+/** A folder of the user's edits, together with the code that those edits overlay. */
+export interface Workspace {
+  /** The name under which {@link UserFiles} stores the edits. */
+  readonly name: string
+  /** Throws `consent` if the stored lab or the stored edits are not approved. */
+  readApprovedEdits(): Promise<LabFileMap>
+  /** Must be called before an edit is saved. Throws if the workspace does not accept the file. */
+  beforeSave(file: string, text: string): void
+  /** Builds a run specification from the request and the current files. */
+  planRun(params: RunParams): Promise<PlannedRun>
+  /** Builds an exercise submission from the stored edits and the unsaved ones. */
+  createSubmission(exercise: string, unsaved?: LabFileMap): Promise<ExerciseSubmission>
+}
+
+export interface WorkspaceContext {
+  readonly catalogue: LabRepository
+  readonly files: UserFiles
+  readonly consent: ConsentManager
+  readonly revisions: RevisionResolver
+}
+
+/** The name of the variant that consists of the user's edited files. */
+export const userVariantId = 'mine'
+
+/** The parameters that runs and sweeps have in common. */
+export type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' | 'host'> & {
+  readonly services?: readonly string[] | undefined
+}
+
+export interface PlannedRun {
+  readonly spec: RunSpec
+  /** What a replay records, if that differs from the generated lab in `spec`. */
+  readonly replaySource?: Pick<RunSpec, 'lab' | 'code'>
+}
+
+/** Returns the fields of a run specification that do not depend on the workspace. */
+export function getRunSettings(params: RunParams): Omit<RunSpec, 'lab' | 'variant'> {
+  const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = params
+  return { scenario, seed, knobs, faults, withoutScenarioFaults }
+}
