@@ -1,7 +1,8 @@
 import type { ChallengeSummary } from '../../app/contract/challenges.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore, labStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
+import { labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { LabProgressDot } from './LabGrid.tsx'
 

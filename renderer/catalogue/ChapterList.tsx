@@ -1,6 +1,6 @@
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 import { listChaptersWithLabs } from './chapters.ts'
 import { LabGrid, LabLinks } from './LabGrid.tsx'
 

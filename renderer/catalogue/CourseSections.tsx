@@ -2,7 +2,7 @@ import { useMemo } from 'react'
 import type { SourceCourse } from '../../patterns/courses.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import {
   buildCourseOutlineTree,

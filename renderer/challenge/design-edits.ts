@@ -3,8 +3,10 @@ import { analyzeSystem, createServiceTemplate } from '../../app/challenge/design
 import { editSystem, type SystemEdit } from '../../app/challenge/edit-system.ts'
 import { systemFile } from '../../app/challenge/parse-system.ts'
 import { getDesignFiles } from '../store/design-files.ts'
+import { showLabFile } from '../store/displayed-code.ts'
+import { replaceUserFiles } from '../store/edit-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import { labStore, replaceUserFiles, showLabFile } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** Edits `system.ts`, and creates the file of each service that has none. */

@@ -1,4 +1,5 @@
-import { labStore, setComparedVariant } from '../store/lab.ts'
+import { setComparedVariant } from '../store/displayed-code.ts'
+import { labStore } from '../store/lab.ts'
 import { runComparison } from './comparison-store.ts'
 
 /** Ends the comparison of runs, and the comparison of code, which would start it again. */

@@ -21,7 +21,7 @@ import {
 } from '../../app/lab/plan-lab-changes.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { createModuleTemplate } from '../store/lab.ts'
+import { createModuleTemplate } from '../store/edit-code.ts'
 import { parseModulePath } from '../store/module-path.ts'
 import {
   getServiceNameForFile,

@@ -7,9 +7,11 @@ import {
 } from '../../app/lab/plan-lab-changes.ts'
 import { createStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { replaceLabFiles } from '../store/edit-code.ts'
 import { reloadLabFiles } from '../store/file-sync.ts'
-import { codeDrafts, flushPendingCodeEdits, labStore, replaceLabFiles } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
 import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
+import { codeDrafts, flushPendingCodeEdits } from '../store/save-code.ts'
 import type { FileTextsByName } from '../store/variant-files.ts'
 import { getWorkspaceEdits } from '../store/workspaces.ts'
 

@@ -7,19 +7,13 @@ import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { findFootnoteForLine } from '../note/footnotes.ts'
 import { showFootnoteInLesson } from '../note/note-navigation.ts'
-import { editsLabDirectly } from '../store/custom-lab-files.ts'
-import {
-  canEditCurrentFile,
-  editFile,
-  flushPendingCodeEdits,
-  type LabState,
-  labStore,
-  resetUserEdits,
-  showNextVariant,
-  undoUserEditsReset,
-} from '../store/lab.ts'
+import { showNextVariant } from '../store/displayed-code.ts'
+import { canEditCurrentFile, editFile } from '../store/edit-code.ts'
+import { type LabState, labStore } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-variant.ts'
+import { resetUserEdits, undoUserEditsReset } from '../store/reset-edits.ts'
 import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
 import {
   getVariantFileText,
   isUserAddedModule,
@@ -27,6 +21,7 @@ import {
   userVariant,
 } from '../store/variant-files.ts'
 import { windowViewStore } from '../store/window-view.ts'
+import { getWorkspace } from '../store/workspace-kinds.ts'
 import { findExerciseCode } from '../store/workspaces.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
 import { computeEditorLineMarks } from './decorations.ts'
@@ -92,7 +87,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
     [runProblems, file],
   )
   const editable = canEditCurrentFile(state)
-  const isInPlace = variant === userVariant || editsLabDirectly(state)
+  const isInPlace = variant === userVariant || getWorkspace({ ...state, contents }).editsLabDirectly
   const footnotes = useMemo(() => findFootnoteNumbers(contents.note.markdown), [contents])
   const displayedFile = useMemo(
     () => ({

@@ -5,17 +5,14 @@ import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../controls/Men
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { setComparedVariant } from '../store/displayed-code.ts'
 import { editorPositionStore } from '../store/editor-position.ts'
-import {
-  type LabState,
-  labStore,
-  resetUserEdits,
-  setComparedVariant,
-  undoUserEditsReset,
-} from '../store/lab.ts'
+import { type LabState, labStore } from '../store/lab.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
+import { resetUserEdits, undoUserEditsReset } from '../store/reset-edits.ts'
 import { showError } from '../store/rpc-client-and-notices.ts'
 import { isUserAddedModule, listLabVariants, userVariant } from '../store/variant-files.ts'
+import { getWorkspace } from '../store/workspace-kinds.ts'
 import { FollowRunButton } from './FollowRunButton.tsx'
 import { MaximizeButton } from './MaximizeButton.tsx'
 import { VariantSelector } from './VariantSelector.tsx'
@@ -93,7 +90,8 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
   const { file, edits, variant, comparedVariant, removed } = state
   const changed = file in edits
   const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
-  const hasStartingCode = state.exercise !== null || contents.challenge !== undefined
+  const { kind } = getWorkspace({ ...state, contents })
+  const hasStartingCode = kind === 'answer' || kind === 'design'
   const resetLabel = changed
     ? t(hasStartingCode ? 'editor.resetToStartingCode' : 'editor.resetToPattern', {
         file,
@@ -103,7 +101,7 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
   return (
     <>
       <Button
-        hidden={contents.challenge !== undefined}
+        hidden={kind === 'design'}
         weight="quiet"
         icon="compare"
         tooltip={t(comparedVariant === null ? 'editor.compareTip' : 'editor.endComparison')}

@@ -5,7 +5,9 @@ import { IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../controls/Menu.tsx'
 import { t } from '../i18n/translate.ts'
-import { canEditCurrentFile, type LabState, showLabFile } from '../store/lab.ts'
+import { showLabFile } from '../store/displayed-code.ts'
+import { canEditCurrentFile } from '../store/edit-code.ts'
+import type { LabState } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-variant.ts'
 import {
   getServiceNameForFile,

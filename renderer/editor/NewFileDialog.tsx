@@ -4,10 +4,11 @@ import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { editsLabDirectly } from '../store/custom-lab-files.ts'
+import { createModule, isModuleNameTaken } from '../store/edit-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import { createModule, isModuleNameTaken, labStore } from '../store/lab.ts'
+import { isLabOpen, labStore } from '../store/lab.ts'
 import { defaultModuleFolder, parseModulePath } from '../store/module-path.ts'
+import { getWorkspace } from '../store/workspace-kinds.ts'
 import './new-file-dialog.css'
 
 /** A dialog for adding a module to the user's variant of the open lab. */
@@ -25,7 +26,10 @@ function NewFileForm({ onClose }: { onClose: () => void }) {
   const file = parseModulePath(input)
   const isTaken = useStore(labStore, (state) => file !== null && isModuleNameTaken(state, file))
   const isAnswer = useStore(labStore, ({ exercise }) => exercise !== null)
-  const isInLab = useStore(labStore, editsLabDirectly)
+  const isInLab = useStore(
+    labStore,
+    (state) => isLabOpen(state) && getWorkspace(state).editsLabDirectly,
+  )
   const help = isInLab ? t('editor.newFileInLabHelp') : t('editor.newFileHelp')
   const canCreate = file !== null && !isTaken
   // A path that ends with a folder is unfinished, so it is not marked as an error yet.

@@ -3,7 +3,7 @@ import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { t } from '../i18n/translate.ts'
-import { showVariant } from '../store/lab.ts'
+import { showVariant } from '../store/displayed-code.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../store/variant-files.ts'
 
 /** Selects a built-in variant or the user's variant. */

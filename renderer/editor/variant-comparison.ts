@@ -2,7 +2,8 @@
 import { useEffect } from 'react'
 import { runComparison } from '../compare/comparison-store.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { type LabState, labStore, setComparedVariant, showLabFile } from '../store/lab.ts'
+import { setComparedVariant, showLabFile } from '../store/displayed-code.ts'
+import { type LabState, labStore } from '../store/lab.ts'
 import { getDefaultComparisonVariant, listDifferingFiles } from '../store/variant-files.ts'
 
 /**

@@ -3,10 +3,12 @@ import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
 import { leaveExerciseAnswer, showExerciseAnswer } from '../run-settings/start-and-stop-run.ts'
-import { type LabState, labStore, resetUserEdits } from '../store/lab.ts'
+import { isLabOpen, type LabState, labStore } from '../store/lab.ts'
+import { resetUserEdits } from '../store/reset-edits.ts'
 import { showError } from '../store/rpc-client-and-notices.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { findExerciseCode, isEnvironmentFile } from '../store/workspaces.ts'
+import { getWorkspace } from '../store/workspace-kinds.ts'
+import { findExerciseCode } from '../store/workspaces.ts'
 import './answer-bar.css'
 
 /** The bar that appears above the panes while the user works on the answer to an exercise. */
@@ -47,6 +49,7 @@ export function AnswerBar() {
 function explainDisplayedCode(state: LabState, editable: string): string {
   const { variant, file } = state
   if (variant !== userVariant) return t('exercise.otherVariantShown', { variant })
-  if (isEnvironmentFile(state, file)) return t('exercise.environmentFile', { file, editable })
+  if (isLabOpen(state) && getWorkspace(state).isEnvironmentFile(file))
+    return t('exercise.environmentFile', { file, editable })
   return t('exercise.editableFiles', { editable })
 }

@@ -1,8 +1,9 @@
 /** Implements the "Go to the code" button of an exercise. */
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { setUpExercise } from '../run-settings/start-and-stop-run.ts'
+import { copyVariantToUserEdits } from '../store/edit-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import { copyVariantToUserEdits, labStore } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { getVariantFileText } from '../store/variant-files.ts'

@@ -5,9 +5,10 @@ import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
 import { createStore } from '../create-store.ts'
 import { startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
-import { flushPendingCodeEdits, labStore } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 import {
   findExerciseCode,

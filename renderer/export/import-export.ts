@@ -5,8 +5,8 @@ import type { ImportSummary, SkippedFile } from '../../app/contract/import-expor
 import { chooseFile } from '../controls/choose-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
-import { flushPendingCodeEdits } from '../store/lab.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { flushPendingSaves } from '../store/save-on-page-leave.ts'
 import { windowViewStore } from '../store/window-view.ts'
 

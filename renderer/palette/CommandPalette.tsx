@@ -12,7 +12,8 @@ import { commandHandlersStore, formatShortcut } from '../commands/command-regist
 import { Dialog } from '../controls/Dialog.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore, labStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
+import { labStore } from '../store/lab.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import {
   getChallengePaletteEntries,

@@ -4,7 +4,7 @@ import { getLabTitle } from '../catalogue/chapters.ts'
 import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 
 interface Props {
   readonly definition: TermDefinitionLocation

@@ -17,9 +17,10 @@ import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
-import { labStore, openLabRevision } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { lockedVariantStore } from '../store/locked-variant.ts'
+import { openLabRevision } from '../store/open-lab.ts'
 import { replayCodeStore, showReplayCode } from '../store/replayed-code.ts'
 import {
   dismissNoticesByTopic,

@@ -1,4 +1,5 @@
-import { labStore, openLab } from '../store/lab.ts'
+import { labStore } from '../store/lab.ts'
+import { openLab } from '../store/open-lab.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 /** Opens another revision of the open lab and remembers the choice. No edit is discarded. */

@@ -1,5 +1,6 @@
 import { t } from '../i18n/translate.ts'
-import { findOpenLabScenario, labNoticeTopic, labStore, showVariant } from '../store/lab.ts'
+import { showVariant } from '../store/displayed-code.ts'
+import { findOpenLabScenario, labNoticeTopic, labStore } from '../store/lab.ts'
 import { replayVariantName } from '../store/replayed-code.ts'
 import { dismissNoticesByTopic, showNotice } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore, setScenario } from '../store/run-settings.ts'

@@ -4,20 +4,17 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
+import { showVariant } from '../store/displayed-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import {
-  findOpenLabScenario,
-  flushPendingCodeEdits,
-  getDefaultFile,
-  labStore,
-  showVariant,
-} from '../store/lab.ts'
+import { findOpenLabScenario, isLabOpen, labStore } from '../store/lab.ts'
 import { replayCodeStore, replayVariantName } from '../store/replayed-code.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { createRunRequest, type KnobValues, runSettingsStore } from '../store/run-settings.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { showCodeOfRun, switchWorkspace } from '../store/switch-workspace.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../store/variant-files.ts'
 import { showWindowView } from '../store/window-view.ts'
+import { getWorkspace } from '../store/workspace-kinds.ts'
 import { findExerciseCode, getExerciseRunFields } from '../store/workspaces.ts'
 import { clearFaultUndoHistory, updateFaultPlan } from './fault-plan.ts'
 
@@ -124,7 +121,8 @@ export function showExerciseAnswer(id: string): void {
   // A lesson run that is still executing would otherwise switch the variant.
   exitLessonFollowMode()
   switchWorkspace(id)
-  const file = getDefaultFile(labStore.get())
+  const state = labStore.get()
+  const file = isLabOpen(state) ? getWorkspace(state).getDefaultFile() : ''
   revealSourceLocation({ variant: userVariant, file, line: 1 }, true)
 }
 

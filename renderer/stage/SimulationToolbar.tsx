@@ -17,7 +17,9 @@ import {
   startNextRun,
   stopCurrentRun,
 } from '../run-settings/start-and-stop-run.ts'
-import { catalogueStore, labStore, showVariant } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
+import { showVariant } from '../store/displayed-code.ts'
+import { labStore } from '../store/lab.ts'
 import {
   getRunCacheKey,
   runSettingsStore,

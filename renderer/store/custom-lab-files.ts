@@ -6,14 +6,13 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import { type FileTextsByName, patternVariantName } from './variant-files.ts'
-import type { WorkspaceState } from './workspaces.ts'
 
 /**
  * Returns the folder of a custom lab that stores a variant. Returns null for a shipped lab, and for
  * a variant that has no folder, such as `mine`.
  */
-function getVariantFolder(contents: LabContents | null, variant: string): string | null {
-  if (!contents?.summary.own) return null
+export function getVariantFolder(contents: LabContents, variant: string): string | null {
+  if (!contents.summary.own) return null
   const folder = variant === patternVariantName ? 'services' : variant
   return Object.keys(contents.definition).some((path) => path.startsWith(`${folder}/`))
     ? folder
@@ -29,11 +28,6 @@ export function findCustomLabPath(
   const folder = getVariantFolder(contents, variant)
   if (folder === null) return undefined
   return [`${folder}/${file}`, `services/${file}`].find((path) => path in contents.definition)
-}
-
-/** Returns whether typing changes the lab's own files instead of the variant `mine`. */
-export function editsLabDirectly(state: WorkspaceState & { variant: string }): boolean {
-  return state.exercise === null && getVariantFolder(state.contents, state.variant) !== null
 }
 
 /** Replaces the files of a custom lab and derives its variants from them. */

@@ -11,16 +11,3 @@ export function getDesignFiles(
   if (variant !== userVariant) return contents.variants[variant] ?? {}
   return { ...contents.variants.pattern, ...edits }
 }
-
-/**
- * Returns the starting files that are not stored yet. They are saved with the next edit, so that
- * the folder holds a complete design that the command line can read.
- */
-export function listUnstoredDesignFiles(
-  contents: LabContents,
-  edits: FileTextsByName,
-): FileTextsByName {
-  if (!contents.challenge) return {}
-  const starting = Object.entries(contents.variants.pattern ?? {})
-  return Object.fromEntries(starting.filter(([file]) => !(file in edits)))
-}

@@ -1,7 +1,7 @@
 /** Holds the editor's cursor position and requests to reveal a line. */
 
 import { createStore } from '../create-store.ts'
-import { showLabFile, showVariant } from './lab.ts'
+import { showLabFile, showVariant } from './displayed-code.ts'
 import { showWindowView } from './window-view.ts'
 
 export interface EditorPositionState {

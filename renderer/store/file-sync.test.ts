@@ -3,9 +3,12 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { editFile } from './edit-code.ts'
 import { reloadLabFiles } from './file-sync.ts'
-import { editFile, flushPendingCodeEdits, labStore, openLab } from './lab.ts'
+import { labStore } from './lab.ts'
+import { openLab } from './open-lab.ts'
 import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from './save-code.ts'
 
 let disk: Record<string, string>
 let bases: (string | null | undefined)[]

@@ -3,17 +3,12 @@
 import type { FileSavedEvent, LabContents } from '../../app/contract/api.ts'
 import { t } from '../i18n/translate.ts'
 import { withLabFiles } from './custom-lab-files.ts'
-import {
-  codeDrafts,
-  discardDraftsOfRemovedServices,
-  getFileDraftKey,
-  getNextLabRevision,
-  labStore,
-  updateLabFiles,
-} from './lab.ts'
+import { updateLabFiles } from './displayed-code.ts'
+import { getNextLabRevision, labStore } from './lab.ts'
 import { getRevisionParam } from './lab-revision.ts'
 import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
+import { codeDrafts, discardDraftsOfRemovedServices, getFileDraftKey } from './save-code.ts'
 import { noteDrafts } from './user-note.ts'
 import { type FileTextsByName, userVariant } from './variant-files.ts'
 import { findExerciseCode, selectWorkspace, withWorkspaceEdits } from './workspaces.ts'

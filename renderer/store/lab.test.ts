@@ -1,19 +1,14 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import {
-  canEditCurrentFile,
-  editFile,
-  flushPendingCodeEdits,
-  labStore,
-  openLab,
-  replaceLabContents,
-  resetUserEdits,
-  showLabFile,
-  undoUserEditsReset,
-} from './lab.ts'
+import { replaceLabContents, showLabFile } from './displayed-code.ts'
+import { canEditCurrentFile, editFile } from './edit-code.ts'
+import { labStore } from './lab.ts'
+import { openLab } from './open-lab.ts'
+import { resetUserEdits, undoUserEditsReset } from './reset-edits.ts'
 import { setRpcClient } from './rpc-client-and-notices.ts'
 import { createRunRequest, runSettingsStore } from './run-settings.ts'
+import { flushPendingCodeEdits } from './save-code.ts'
 import {
   copyVariantAsEdits,
   getDefaultComparisonVariant,

@@ -1,20 +1,14 @@
 import { beforeEach, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
-import {
-  codeDrafts,
-  createModule,
-  editFile,
-  labStore,
-  openLab,
-  resetUserEdits,
-  setComparedVariant,
-  showLabFile,
-  showVariant,
-  undoUserEditsReset,
-} from './lab.ts'
+import { setComparedVariant, showLabFile, showVariant } from './displayed-code.ts'
+import { createModule, editFile } from './edit-code.ts'
+import { labStore } from './lab.ts'
 import { lockedVariantStore } from './locked-variant.ts'
+import { openLab } from './open-lab.ts'
+import { resetUserEdits, undoUserEditsReset } from './reset-edits.ts'
 import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
+import { codeDrafts } from './save-code.ts'
 import { listCodeFiles, listDifferingFiles, listServiceFiles } from './variant-files.ts'
 
 const pattern = { 'order.ts': 'order', 'lib/retry.ts': 'retry' }

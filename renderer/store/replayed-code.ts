@@ -1,7 +1,8 @@
 /** Shows the code of a replay or a card as a separate variant, without changing the user's code. */
 import type { LabContents } from '../../app/contract/api.ts'
 import { createStore } from '../create-store.ts'
-import { labStore, replaceLabContents, showVariant } from './lab.ts'
+import { replaceLabContents, showVariant } from './displayed-code.ts'
+import { labStore } from './lab.ts'
 import { lockedVariantStore } from './locked-variant.ts'
 import type { FileTextsByName } from './variant-files.ts'
 

@@ -1,7 +1,8 @@
 /** Switches the user's variant between the lab's own edits and the answers to exercises. */
 import type { ApiParams } from '../../app/contract/api.ts'
+import { showVariant, updateLabFiles } from './displayed-code.ts'
 import { editorPositionStore } from './editor-position.ts'
-import { getNextLabRevision, labNoticeTopic, labStore, showVariant, updateLabFiles } from './lab.ts'
+import { getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { dismissNoticesByTopic } from './rpc-client-and-notices.ts'
 import { listLabVariants, userVariant } from './variant-files.ts'
 import {

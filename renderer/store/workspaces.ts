@@ -81,13 +81,6 @@ export function selectWorkspace(
   }
 }
 
-/** Returns whether a file belongs to the read-only environment of the active exercise. */
-export function isEnvironmentFile({ contents, exercise }: WorkspaceState, file: string): boolean {
-  const code = findExerciseCode(contents, exercise)
-  if (code === undefined || code.editable.includes(file)) return false
-  return contents?.variants[startingCodeVariant]?.[file] !== undefined
-}
-
 /**
  * Returns the fields of a request that runs an answer. The code includes the unedited files too, so
  * that later edits cannot change the run when it is repeated.

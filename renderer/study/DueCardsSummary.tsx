@@ -8,7 +8,7 @@ import { Button } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { exportCardsToAnki } from './anki-export.ts'
 import {

@@ -1,7 +1,7 @@
 import { formatAnkiExport } from '../../app/study/anki.ts'
 import { getLabTitle } from '../catalogue/chapters.ts'
 import { downloadFile } from '../controls/download.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
 
 /** Exports the cards of one lab, or of all labs, as a file that Anki can import. */

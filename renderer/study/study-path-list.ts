@@ -10,7 +10,7 @@ import { courses, type SourceCourse } from '../../patterns/courses.ts'
 import interviewPathMarkdown from '../../patterns/interview-path.md?raw'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 
 export const interviewPathId = 'interview'
 

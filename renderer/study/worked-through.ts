@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { findWorkedThroughLabs } from '../../app/study/study-progress.ts'
 import { useStore } from '../create-store.ts'
-import { catalogueStore } from '../store/lab.ts'
+import { catalogueStore } from '../store/catalogue.ts'
 import { preferencesStore, updatePreferences, usePreference } from '../store/preferences.ts'
 
 /** Returns the IDs of the labs that the learner has worked through. */

@@ -10,9 +10,9 @@ import type {
 } from '../../app/protocol/sweep-types.ts'
 import { createStore } from '../create-store.ts'
 import { getNextRunRequest, startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
-import { flushPendingCodeEdits } from '../store/lab.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { windowViewStore } from '../store/window-view.ts'
 
 export interface SweepFormOptions {

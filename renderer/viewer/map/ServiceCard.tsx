@@ -5,7 +5,7 @@ import type { InstanceStateValue } from '../../../app/trace/indexes/state-histor
 import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { showLabFile } from '../../store/lab.ts'
+import { showLabFile } from '../../store/displayed-code.ts'
 import { showRunView } from '../../store/visible-panes.ts'
 import { showWindowView } from '../../store/window-view.ts'
 import { useLaneColours } from '../use-displayed-lanes.ts'
