@@ -31,7 +31,7 @@ export interface Workspace {
   canEdit(file: string): boolean
   /** Returns whether a file belongs to the read-only environment of an exercise. */
   isEnvironmentFile(file: string): boolean
-  /** Returns the file of the lab that typing changes, or undefined if typing is saved as an edit. */
+  /** Returns the file of the lab that typing changes, or undefined if it is saved as an edit. */
   findLabPath(file: string): string | undefined
   /** Returns the files that must be saved together with the next edit. */
   listUnstoredFiles(): FileTextsByName

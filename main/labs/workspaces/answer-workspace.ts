@@ -115,7 +115,7 @@ export class AnswerWorkspace implements Workspace {
   }
 }
 
-/** Returns the answer to an exercise, or the lab's workspace if the exercise has no separate one. */
+/** Returns the answer to an exercise, or the lab's workspace if it has no separate one. */
 export async function openExerciseWorkspace(
   parent: LabWorkspace,
   id: string | undefined,
