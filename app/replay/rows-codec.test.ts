@@ -58,12 +58,14 @@ test('preserves any number through delta encoding', () => {
 
 test('either decodes or rejects arbitrarily corrupted bytes', () => {
   const packed = packTrace(makeTrace(3))
+  // Truncated bytes never decode, so half of the cases keep their length.
+  const cuts = fc.oneof(fc.constant(0), fc.nat(40))
   const change = fc.record({
     at: fc.nat(packed.length - 1),
     bytes: fc.uint8Array({ minLength: 1, maxLength: 8 }),
   })
   fc.assert(
-    fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), fc.nat(40), (changes, cut) => {
+    fc.property(fc.array(change, { minLength: 1, maxLength: 4 }), cuts, (changes, cut) => {
       const bytes = packed.slice(0, packed.length - cut)
       for (const { at, bytes: written } of changes) {
         bytes.set(written.subarray(0, Math.max(0, bytes.length - at)), Math.min(at, bytes.length))
