@@ -2,6 +2,7 @@
  * The Electron entry point. It opens no port, because files are served over `app://` and calls use
  * IPC.
  */
+/// <reference types="vite/types/importMeta.d.ts" />
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -34,7 +35,9 @@ import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
 import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './ipc-channels.ts'
 import { createUtilityProcessFactory } from './utility-process.ts'
 
-const origin = 'app://orrery'
+/** The build replaces this with a constant, which is true only for `npm run dev`. */
+const isDevelopment = import.meta.env.MODE === 'development'
+const origin = isDevelopment ? process.env.ORRERY_DEV_ORIGIN! : 'app://orrery'
 /** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
 const closeTimeoutMs = 2_000
 const here = path.dirname(fileURLToPath(import.meta.url))
@@ -163,9 +166,13 @@ function openWindow(): BrowserWindow {
     if (/^(https?|mailto):/i.test(url)) void shell.openExternal(url)
     return { action: 'deny' }
   })
-  webContents.on('will-navigate', (event) => event.preventDefault())
+  const blockNavigation = (event: { url: string; preventDefault(): void }) => {
+    // The development server reloads the page from inside it.
+    if (!(isDevelopment && event.url.startsWith(`${origin}/`))) event.preventDefault()
+  }
+  webContents.on('will-navigate', blockNavigation)
   webContents.on('will-redirect', (event) => event.preventDefault())
-  webContents.on('will-frame-navigate', (event) => event.preventDefault())
+  webContents.on('will-frame-navigate', blockNavigation)
   webContents.on('will-attach-webview', (event) => event.preventDefault())
   // All state is in the main process or on disk, so a crashed page can simply be reloaded.
   webContents.on('render-process-gone', (_, { reason }) => {
@@ -183,6 +190,8 @@ function hardenSession(target: Session, assets: ReadonlyMap<string, StaticAsset>
   target.setPermissionCheckHandler((_, permission) => permission === 'clipboard-sanitized-write')
   target.setDevicePermissionHandler(() => false)
   target.webRequest.onBeforeRequest(({ url }, decide) => {
+    // The development server sends its updates over a WebSocket.
+    if (isDevelopment && url.startsWith(`${origin.replace('http', 'ws')}/`)) return decide({})
     // `data:` and `blob:` URLs are created by the page and never reach the network.
     const isAppOrigin = [`${origin}/`, 'data:', 'blob:'].some((start) => url.startsWith(start))
     decide({ cancel: !isAppOrigin && (app.isPackaged || !url.startsWith('devtools://')) })

@@ -6,19 +6,22 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
  * Runs a program until it exits. It gets its own process group so that it receives Ctrl-C exactly
- * once, because Electron exits without saving on a second one. Returns the exit code and whether
- * the program was asked to stop.
+ * once, because Electron exits without saving on a second one. Returns the exit code, whether
+ * the program was asked to stop, and how long it ran.
  * @param {string} program
  * @param {readonly string[]} args
  * @param {import('node:child_process').SpawnOptions} options
- * @returns {Promise<{ code: number, wasAsked: boolean }>}
+ * @param {(child: import('node:child_process').ChildProcess) => void} [onSpawn]
+ * @returns {Promise<{ code: number, wasAsked: boolean, durationMs: number }>}
  */
-export function runChildProcess(program, args, options = {}) {
+export function runChildProcess(program, args, options = {}, onSpawn) {
   return new Promise((resolve) => {
     // On Windows, a detached process opens its own console, and any signal terminates it
     // immediately.
     const isWindows = process.platform === 'win32'
     const child = spawn(program, args, { stdio: 'inherit', detached: !isWindows, ...options })
+    onSpawn?.(child)
+    const startedMs = Date.now()
     let lastSignalMs = 0
     /** @param {NodeJS.Signals} signal */
     const forwardSignal = (signal) => {
@@ -30,7 +33,7 @@ export function runChildProcess(program, args, options = {}) {
     /** @param {number} code */
     const end = (code) => {
       for (const signal of signals) process.off(signal, forwardSignal)
-      resolve({ code, wasAsked: lastSignalMs > 0 })
+      resolve({ code, wasAsked: lastSignalMs > 0, durationMs: Date.now() - startedMs })
     }
     child.once('error', () => end(1))
     child.once('exit', (code, signal) => end(code ?? (signal === 'SIGINT' ? 130 : 1)))

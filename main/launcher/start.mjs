@@ -16,20 +16,40 @@ const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 const startupFailureMs = 10_000
 
 /**
- * Opens the desktop window and returns its exit code, or the reason for failure in `why`.
- * @param {readonly string[]} args
+ * @typedef {object} AppHosts
+ * @property {(electron: string) => ReturnType<typeof runChildProcess>} runWindow
+ * @property {() => Promise<number>} runBrowser
  */
-async function openWindow(args) {
+
+/**
+ * Opens the desktop window and returns its exit code, or the reason for failure in `why`.
+ * @param {AppHosts} hosts
+ */
+async function openWindow(hosts) {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env
   if (process.platform === 'linux' && !DISPLAY && !WAYLAND_DISPLAY) {
     return { why: 'No display is available' }
   }
   const { program, why } = await findElectron(path.join(root, 'out', '.electron'))
   if (program === undefined) return { why }
-  const startedMs = Date.now()
-  const { code, wasAsked } = await runChildProcess(program, [root, ...args])
-  const hasFailed = code !== 0 && !wasAsked && Date.now() - startedMs < startupFailureMs
+  const { code, wasAsked, durationMs } = await hosts.runWindow(program)
+  const hasFailed = code !== 0 && !wasAsked && durationMs < startupFailureMs
   return hasFailed ? { why: 'Electron could not open a window' } : { code }
+}
+
+/**
+ * Runs the host that the arguments and this computer allow, and returns its exit code.
+ * @param {readonly string[]} args
+ * @param {AppHosts} hosts
+ */
+export async function openWindowOrBrowser(args, hosts) {
+  const isWeb = args.some((arg) => /^--(web|port|no-open)(=|$)/.test(arg))
+  if (!isWeb) {
+    const { code, why } = await openWindow(hosts)
+    if (code !== undefined) return code
+    process.stderr.write(`${why}. Orrery will open in your browser instead.\n`)
+  }
+  return hosts.runBrowser()
 }
 
 /**
@@ -39,12 +59,9 @@ async function openWindow(args) {
 export async function launchApp(args) {
   const buildExitCode = await buildIfStale('all')
   if (buildExitCode !== 0) return buildExitCode
-  const isWeb = args.some((arg) => /^--(web|port|no-open)(=|$)/.test(arg))
-  if (!isWeb) {
-    const { code, why } = await openWindow(args)
-    if (code !== undefined) return code
-    process.stderr.write(`${why}. Orrery will open in your browser instead.\n`)
-  }
-  return (await runChildProcess(process.execPath, [path.join(root, 'out/main/node.js'), ...args]))
-    .code
+  const nodeHost = path.join(root, 'out/main/node.js')
+  return openWindowOrBrowser(args, {
+    runWindow: (electron) => runChildProcess(electron, [root, ...args]),
+    runBrowser: async () => (await runChildProcess(process.execPath, [nodeHost, ...args])).code,
+  })
 }
