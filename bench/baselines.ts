@@ -3,6 +3,7 @@
  * measured in the same run, so a slower machine does not by itself cause a missed budget.
  */
 import { execFileSync } from 'node:child_process'
+import type { BenchmarkId } from './benchmark-list.ts'
 import { type BenchmarkResult, measureCpuMs, measureInterleaved, median } from './measure.ts'
 import { benchmarkCustomerCount, createSimjsMessagingJob, loadSimjs } from './simjs-baseline.ts'
 
@@ -41,26 +42,12 @@ export function measureEmptyProcess(): BenchmarkMeasurement {
   return { amount, text: `${amount.toFixed(0)} MB for an empty Node.js process` }
 }
 
-/** Creates a row for a cost, which may be at most `limit` times its baseline. */
-export function createCostBenchmarkResult(
-  what: string,
-  cost: BenchmarkMeasurement,
+/** Creates a row whose ratio is a measurement divided by its baseline. */
+export function compareWithBaseline(
+  id: BenchmarkId,
+  measured: BenchmarkMeasurement,
   baseline: BenchmarkMeasurement,
-  limit: number,
 ): BenchmarkResult {
-  const ratio = cost.amount / baseline.amount
-  const budget = `≤ ${limit}×`
-  return { what, value: cost.text, baseline: baseline.text, ratio, budget, met: ratio <= limit }
-}
-
-/** Creates a row for a rate, which must be at least `limit` times its baseline. */
-export function createRateBenchmarkResult(
-  what: string,
-  rate: BenchmarkMeasurement,
-  baseline: BenchmarkMeasurement,
-  limit: number,
-): BenchmarkResult {
-  const ratio = rate.amount / baseline.amount
-  const budget = `≥ ${limit}×`
-  return { what, value: rate.text, baseline: baseline.text, ratio, budget, met: ratio >= limit }
+  const ratio = measured.amount / baseline.amount
+  return { id, value: measured.text, baseline: baseline.text, ratio }
 }

@@ -3,6 +3,7 @@
 import { defaultRunLimits } from '../app/protocol/run-limits.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
+import type { BenchmarkId } from './benchmark-list.ts'
 import {
   type BenchmarkResult,
   createBenchmarkRunner,
@@ -67,16 +68,16 @@ export async function benchmarkEngine(): Promise<BenchmarkResult[]> {
     called: run('client', 0),
     calledFull: run('client', limits.traceRows),
   })
-  const compare = (what: string, variant: Variant, base: Variant, minRatio: number) => {
+  const compare = (id: BenchmarkId, variant: Variant, base: Variant): BenchmarkResult => {
     const ratio = rate.ratio(base, variant)
     const value = `${Math.round(benchmarkCustomerCount / rate.median(variant))} k customers/s`
-    const baseline = `${Math.round(benchmarkCustomerCount / rate.median(base))} k/s`
-    return { what, value, baseline, ratio, budget: `≥ ${minRatio}×`, met: ratio >= minRatio }
+    const baseline = `${Math.round(benchmarkCustomerCount / rate.median(base))} k/s in simjs`
+    return { id, value, baseline, ratio }
   }
   return [
-    compare('M/M/1 with metrics and fingerprint, vs. simjs Facility', 'direct', 'facility', 1.3),
-    compare('M/M/1 with full trace, lines, context, and guards', 'directFull', 'facility', 0.9),
-    compare('request/response, vs. simjs messages', 'called', 'messages', 0.85),
-    compare('request/response with full trace', 'calledFull', 'messages', 0.75),
+    compare('queue', 'direct', 'facility'),
+    compare('queue-traced', 'directFull', 'facility'),
+    compare('calls', 'called', 'messages'),
+    compare('calls-traced', 'calledFull', 'messages'),
   ]
 }

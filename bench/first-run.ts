@@ -2,26 +2,14 @@
 import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { createCostBenchmarkResult, measureBaselineJob } from './baselines.ts'
-import {
-  type BenchmarkResult,
-  benchmarkRepoRoot,
-  benchmarkRoundCount,
-  median,
-  readBuiltInLabFiles,
-} from './measure.ts'
+import { compareWithBaseline, measureBaselineJob } from './baselines.ts'
+import type { BenchmarkId } from './benchmark-list.ts'
+import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
+import { readFixtureLab } from './read-fixture.ts'
 
 /** A process that has been idle this long has finished warming up. */
 const quietMs = 3_000
-/** The budget, as a multiple of the time of the reference job. */
-const limit = 1.75
-const readLab = () =>
-  readBuiltInLabFiles('transactional-outbox', [
-    'lab.ts',
-    'checks.ts',
-    'services/order.ts',
-    'services/shipping.ts',
-  ])
+const sampleCount = 3
 
 /** The time from request to result, and the CPU time of all threads during it. */
 interface RunTiming {
@@ -41,7 +29,13 @@ function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
   const child = createLabProcessForker(
     path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
   )()
-  const spec = { lab: readLab(), variant: 'pattern', scenario: 'crash-between', seed: 1, knobs: {} }
+  const spec = {
+    lab: readFixtureLab('outbox'),
+    variant: 'pattern',
+    scenario: 'crash-between',
+    seed: 1,
+    knobs: {},
+  }
   return new Promise((resolve, reject) => {
     let stage: 'waiting' | 'running' | 'done' = 'waiting'
     let [beforeMs, workedMs, workedAt] = [0, 0, performance.now()]
@@ -76,22 +70,14 @@ function timeFirstRun(isImmediate: boolean): Promise<RunTiming> {
 }
 
 export async function benchmarkFirstRun(): Promise<BenchmarkResult[]> {
-  const measure = async (what: string, isImmediate: boolean): Promise<BenchmarkResult> => {
+  const measure = async (id: BenchmarkId, isImmediate: boolean): Promise<BenchmarkResult> => {
     const samples: RunTiming[] = []
-    for (let i = 0; i < benchmarkRoundCount; i++) samples.push(await timeFirstRun(isImmediate))
+    for (let i = 0; i < sampleCount; i++) samples.push(await timeFirstRun(isImmediate))
     const getMedian = (field: keyof RunTiming) => median(samples.map((sample) => sample[field]))
     const ms = getMedian('waitMs')
     const start = isImmediate ? ` after a ${getMedian('startMs').toFixed(0)} ms startup` : ''
     const text = `${ms.toFixed(0)} ms (${getMedian('cpuMs').toFixed(0)} ms CPU)${start}`
-    return createCostBenchmarkResult(
-      what,
-      { amount: ms, text },
-      await measureBaselineJob('wall'),
-      limit,
-    )
+    return compareWithBaseline(id, { amount: ms, text }, await measureBaselineJob('wall'))
   }
-  return [
-    await measure('first run of transactional-outbox, after warm-up', false),
-    await measure('first run of transactional-outbox, before warm-up', true),
-  ]
+  return [await measure('first-warm', false), await measure('first-cold', true)]
 }

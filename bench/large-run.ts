@@ -6,7 +6,7 @@ import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { createCostBenchmarkResult, measureBaselineJob, measureEmptyProcess } from './baselines.ts'
+import { compareWithBaseline, measureBaselineJob, measureEmptyProcess } from './baselines.ts'
 import { type BenchmarkResult, benchmarkRepoRoot } from './measure.ts'
 
 const totalRequests = 600_000
@@ -85,17 +85,15 @@ function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
 export async function benchmarkLargeRun(): Promise<BenchmarkResult[]> {
   const { seconds, memoryMb } = await measureLargeRun()
   return [
-    createCostBenchmarkResult(
-      '300,000 requests/s for 2 s, six hops, 2,000 machines',
+    compareWithBaseline(
+      'large-time',
       { amount: seconds * 1_000, text: `${seconds.toFixed(1)} s` },
       await measureBaselineJob('cpu'),
-      58,
     ),
-    createCostBenchmarkResult(
-      'peak memory of the large run',
+    compareWithBaseline(
+      'large-memory',
       { amount: memoryMb, text: `${memoryMb.toFixed(0)} MB` },
       measureEmptyProcess(),
-      13,
     ),
   ]
 }

@@ -1,10 +1,9 @@
 /** Compares a sweep of a lab that uses Hono and Kysely with the same lab on the SDK. */
 import type { LabFiles } from '../app/protocol/run-types.ts'
-import { measureSweepRate } from './labs.ts'
 import { type BenchmarkResult, createBenchmarkRunner, measureInterleaved } from './measure.ts'
+import { measureSweepRate } from './sweeps.ts'
 
 const orders = 20
-const maxSlowdown = 3
 
 const migration = `await db.migrate(\`
   create table stock (item text primary key, count int not null);
@@ -78,7 +77,7 @@ serve(app)`,
 export async function benchmarkLibrarySweep(): Promise<BenchmarkResult[]> {
   const host = await createBenchmarkRunner()
   const measureScheduleMs = async (lab: LabFiles): Promise<number> =>
-    1_000 / (await measureSweepRate(host, lab, 'steady', 50))
+    1_000 / (await measureSweepRate(host, lab, 'steady', 25))
   const ms = await measureInterleaved({
     libraries: () => measureScheduleMs(libraryLab),
     sdk: () => measureScheduleMs(sdkLab),
@@ -86,12 +85,10 @@ export async function benchmarkLibrarySweep(): Promise<BenchmarkResult[]> {
   const ratio = ms.ratio('libraries', 'sdk')
   return [
     {
-      what: `sweep with Hono and Kysely, ${orders} orders`,
-      value: `${ms.median('libraries').toFixed(1)} ms per schedule`,
+      id: 'libraries-run',
+      value: `${ms.median('libraries').toFixed(1)} ms`,
       baseline: `${ms.median('sdk').toFixed(1)} ms on the SDK`,
       ratio,
-      budget: `≤ ${maxSlowdown}×`,
-      met: ratio <= maxSlowdown,
     },
   ]
 }

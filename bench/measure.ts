@@ -1,28 +1,26 @@
 /**
  * Measurement helpers. The benchmarks use CPU time, interleave their variants, and report medians.
  */
-import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { IncrementalHash } from '../app/engine/recording/trace-recorder-types.ts'
 import { defaultRunLimits, type RunLimits } from '../app/protocol/run-limits.ts'
-import type { LabFiles } from '../app/protocol/run-types.ts'
+import type { LabFiles, RunSpec } from '../app/protocol/run-types.ts'
 import { isRunProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
+import type { BenchmarkId } from './benchmark-list.ts'
 
 /** One row of the benchmark report. */
 export interface BenchmarkResult {
-  readonly what: string
+  readonly id: BenchmarkId
   readonly value: string
   readonly baseline: string
   /** The value divided by its baseline, which is measured in the same run. */
   readonly ratio: number
-  readonly budget: string
-  readonly met: boolean
 }
 
 /** The number of measured rounds, which follow the JIT warm-up rounds. */
-export const benchmarkRoundCount = 5
-const warmUpRounds = 3
+const benchmarkRoundCount = 5
+const warmUpRounds = 2
 
 /** The repository root, from which the benchmark is started. */
 export const benchmarkRepoRoot = process.cwd()
@@ -36,11 +34,8 @@ export async function createBenchmarkRunner(): Promise<SimulationRunner> {
   })
 }
 
-/** Reads the files of a built-in lab. */
-export function readBuiltInLabFiles(id: string, files: readonly string[]): LabFiles {
-  const read = (file: string) =>
-    readFileSync(path.join(benchmarkRepoRoot, 'patterns', id, file), 'utf8')
-  return { id, files: Object.fromEntries(files.map((file) => [file, read(file)])) }
+export function createBenchmarkSpec(lab: LabFiles, scenario: string): RunSpec {
+  return { lab, variant: 'pattern', scenario, seed: 1, knobs: {} }
 }
 
 /** Returns the CPU time of a task, which depends less on machine load than wall-clock time does. */

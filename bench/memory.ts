@@ -3,7 +3,8 @@ import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { createCostBenchmarkResult, measureEmptyProcess } from './baselines.ts'
+import { compareWithBaseline, measureEmptyProcess } from './baselines.ts'
+import type { BenchmarkId } from './benchmark-list.ts'
 import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
 
 /** Creates a lab whose services each have a database and write one row per request. */
@@ -69,10 +70,7 @@ export async function benchmarkMemory(): Promise<BenchmarkResult[]> {
   const singleMb = median(singleSamples)
   const additionalMb = (median(quadrupleSamples) - singleMb) / 3
   const empty = measureEmptyProcess()
-  const figure = (what: string, mb: number, limit: number): BenchmarkResult =>
-    createCostBenchmarkResult(what, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty, limit)
-  return [
-    figure('a lab process with one database, after a run', singleMb, 9),
-    figure('each additional database', additionalMb, 1.5),
-  ]
+  const compare = (id: BenchmarkId, mb: number): BenchmarkResult =>
+    compareWithBaseline(id, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty)
+  return [compare('memory-process', singleMb), compare('memory-database', additionalMb)]
 }

@@ -7,7 +7,6 @@ import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.
 import { decodeMessageBatch, ThreadMessageBatcher } from '../app/threads/message-batcher.ts'
 import { coordinatorMessageKinds } from '../app/threads/messages.ts'
 import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
-import { readLabFiles } from '../workers/read-labs.ts'
 import {
   type BenchmarkResult,
   benchmarkRepoRoot,
@@ -15,7 +14,10 @@ import {
   measureInterleaved,
   median,
 } from './measure.ts'
+import { readFixtureLab } from './read-fixture.ts'
 
+/** These runs take real time, so they are repeated less often than the others. */
+const rounds = 3
 const batch = 100
 const batches = 2_000
 const instances = Math.min(4, availableParallelism())
@@ -83,12 +85,10 @@ async function measureOneWayMessages(): Promise<BenchmarkResult> {
   const ratio = result.ratio('raw', 'ours')
   const perSecond = (batch * batches) / (median(walls) / 1_000)
   return {
-    what: 'threads: one-way messages in batches of 100',
+    id: 'threads-messages',
     value: `${Math.round(perSecond / 1_000)} k/s`,
-    baseline: 'raw postMessage, CPU time',
+    baseline: 'the CPU time of plain postMessage calls',
     ratio,
-    budget: '≥ 0.5×',
-    met: ratio >= 0.5,
   }
 }
 
@@ -134,12 +134,9 @@ async function countCompletedJobs(supervisor: Supervisor, replicas: number): Pro
   return result.metrics['cpu.job']!.count
 }
 
-/** Returns the duration of the MapReduce lab's job with this many workers. */
+/** Returns the duration of the MapReduce job with this many workers. */
 async function measureJobMs(supervisor: Supervisor, workers: number): Promise<number> {
-  const shipped = readLabFiles(path.join(benchmarkRepoRoot, 'patterns'), 'mapreduce')
-  // This leaves enough time on a busy machine.
-  const longer = shipped.files['lab.ts']!.replace(/minRunMs = [\d_]+/, 'minRunMs = 5_000')
-  const lab: LabFiles = { ...shipped, files: { ...shipped.files, 'lab.ts': longer } }
+  const lab = readFixtureLab('mapreduce')
   const knobs = { workers, documents: 12, partitions: 4, usPerWord: 500, patienceMs: 500 }
   const rest = { seed: 1, knobs, host: 'threads' } as const
   const { result } = await supervisor.run({ lab, variant: 'pattern', scenario: 'count', ...rest })
@@ -158,7 +155,7 @@ async function measureMapReduce(): Promise<BenchmarkResult> {
   const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
   const ratios: number[] = []
   const fastest: number[] = []
-  for (let round = 0; round < 5; round++) {
+  for (let round = 0; round < rounds; round++) {
     const oneMs = await measureJobMs(supervisor, 1)
     const allMs = await measureJobMs(supervisor, instances)
     fastest.push(allMs)
@@ -167,12 +164,10 @@ async function measureMapReduce(): Promise<BenchmarkResult> {
   supervisor.close()
   const ratio = median(ratios)
   return {
-    what: `threads: the mapreduce lab's job with ${instances} workers`,
-    value: `${Math.round(median(fastest))} ms`,
-    baseline: 'with one worker',
-    ratio,
-    budget: `≥ ${(0.8 * instances).toFixed(1)}×`,
-    met: ratio >= 0.8 * instances,
+    id: 'threads-mapreduce',
+    value: `${Math.round(median(fastest))} ms with ${instances} workers`,
+    baseline: `${instances} times the speed of one worker`,
+    ratio: ratio / instances,
   }
 }
 
@@ -184,7 +179,7 @@ async function measureSpeedup(): Promise<BenchmarkResult> {
   const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
   const ratios: number[] = []
   let maxJobsPerSecond = 0
-  for (let round = 0; round < 5; round++) {
+  for (let round = 0; round < rounds; round++) {
     const singleCount = await countCompletedJobs(supervisor, 1)
     const total = await countCompletedJobs(supervisor, instances)
     maxJobsPerSecond = Math.max(maxJobsPerSecond, total / 3)
@@ -193,12 +188,10 @@ async function measureSpeedup(): Promise<BenchmarkResult> {
   supervisor.close()
   const ratio = median(ratios)
   return {
-    what: `threads: ${instances} CPU-bound instances on ${availableParallelism()} cores`,
-    value: `${Math.round(maxJobsPerSecond)} jobs/s`,
-    baseline: 'one instance',
-    ratio,
-    budget: `≥ ${(0.8 * instances).toFixed(1)}×`,
-    met: ratio >= 0.8 * instances,
+    id: 'threads-cpu',
+    value: `${Math.round(maxJobsPerSecond)} jobs/s with ${instances} instances`,
+    baseline: `${instances} times the rate of one instance`,
+    ratio: ratio / instances,
   }
 }
 

@@ -8,46 +8,33 @@ import { defaultStepFilterFlags } from '../app/trace/indexes/sequence-steps.ts'
 import { TableHistory } from '../app/trace/indexes/table-history.ts'
 import { describeEvent, describeEventDetail } from '../app/trace/text/describe-event.ts'
 import { createOutboxRun } from '../tests/fixtures/outbox-run.ts'
+import { compareWithBaseline, measureBaselineJob } from './baselines.ts'
+import type { BenchmarkId } from './benchmark-list.ts'
+import { type BenchmarkResult, median } from './measure.ts'
 
-/** One measured time and its budget. */
-export interface TraceBenchmarkResult {
-  readonly what: string
-  readonly ms: number
-  /** The budget, as a multiple of the time of the reference job. */
-  readonly limit: number
-}
-
+const rounds = 5
 const orders = 2_500
 const visibleSteps = 12
 const jumps = 400
 
-/** Measures a run of about 50,000 events and returns the medians of `rounds` rounds. */
-export function benchmarkTraceOpening(rounds = 5): {
-  events: number
-  figures: TraceBenchmarkResult[]
-} {
+/** Measures a run of about 50,000 events. */
+export async function benchmarkTraceOpening(): Promise<BenchmarkResult[]> {
+  const baseline = await measureBaselineJob('wall')
   const fixture = createOutboxRun({ orders, crashEvery: 118 })
   const samples = Array.from({ length: rounds }, () => measure(fixture))
-  const figure = (
-    what: string,
-    limit: number,
-    select: (sample: Sample) => number,
-  ): TraceBenchmarkResult => ({
-    what,
-    ms: median(samples.map(select)),
-    limit,
-  })
-  return {
-    events: fixture.rows,
-    figures: [
-      figure('open: append rows and build all indexes', 2.9, ({ openMs }) => openMs),
-      figure('open: load row changes', 2.9, ({ changesMs }) => changesMs),
-      figure('scrub: median seek, with all panes and 12 steps', 0.046, ({ jumpMs }) => jumpMs),
-      figure('scrub: P99 seek', 0.046, ({ jumpP99Ms }) => jumpP99Ms),
-      figure('filter: find all steps of one request', 0.29, ({ filterMs }) => filterMs),
-      figure('search: scan the text of every event', 1.45, ({ searchMs }) => searchMs),
-    ],
+  const compare = (id: BenchmarkId, field: keyof Sample): BenchmarkResult => {
+    const amount = median(samples.map((sample) => sample[field]))
+    const text = `${Number(amount.toPrecision(3))} ms`
+    return compareWithBaseline(id, { amount, text }, baseline)
   }
+  return [
+    compare('trace-open', 'openMs'),
+    compare('trace-changes', 'changesMs'),
+    compare('trace-seek', 'jumpMs'),
+    compare('trace-seek-p99', 'jumpP99Ms'),
+    compare('trace-filter', 'filterMs'),
+    compare('trace-search', 'searchMs'),
+  ]
 }
 
 interface Sample {
@@ -117,8 +104,4 @@ function measureMs(work: () => void): number {
   const from = performance.now()
   work()
   return performance.now() - from
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1]!
 }
