@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
-import { isReplayPath, ReplayOpenQueue } from './replay-open-queue.ts'
+import { isReplayPath, ReplayOpenQueue, resolveReplayPath } from './replay-open-queue.ts'
 
 let folder: string
 beforeEach(() => {
@@ -43,4 +44,10 @@ test('recognizes a replay path by its extension and ignores options', () => {
     false,
     false,
   ])
+})
+
+test('resolves relative paths and file URLs, and keeps an invalid URL for the error message', () => {
+  const file = path.resolve('my run #1.orrery')
+  const args = ['my run #1.orrery', pathToFileURL(file).href, 'file:///a%2Fb.orrery']
+  expect(args.map(resolveReplayPath)).toEqual([file, file, 'file:///a%2Fb.orrery'])
 })

@@ -1,5 +1,6 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
+import { fileURLToPath } from 'node:url'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
 import type { OpenedReplayFile } from '../app/contract/replays.ts'
 import { decodeTextFile } from '../app/formats/decode-text.ts'
@@ -7,6 +8,16 @@ import { maxReplayCharacters } from '../app/replay/replay-format.ts'
 import { describeFsError } from './storage/fs-errors.ts'
 
 export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
+
+/** Returns the absolute path for an argument, which a desktop entry can pass as a `file:` URL. */
+export function resolveReplayPath(arg: string): string {
+  try {
+    return /^file:/i.test(arg) ? fileURLToPath(arg) : path.resolve(arg)
+  } catch {
+    // The URL names no local file, which is reported when the file is read.
+    return arg
+  }
+}
 
 /**
  * Queues replay files that are opened by double-click or from the command line until a window

@@ -9,6 +9,7 @@ import { systemClock } from '../workers/fork-lab-process.ts'
 import { ConsentManager } from './consent/consent.ts'
 import { guardSupervisorWithConsent } from './consent/require-consent.ts'
 import { createApiHandlers } from './handlers/create-handlers.ts'
+import type { DesktopHandlers } from './handlers/desktop.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
 import { LabRepository } from './labs/lab-repository.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
@@ -27,6 +28,7 @@ export interface BackendOptions {
   readonly fork: () => LabProcess
   /** The directory of the PostgreSQL server that an installer includes. */
   readonly bundledPostgres?: string | undefined
+  readonly desktop?: DesktopHandlers
 }
 
 /** The backend that all windows share. */
@@ -91,6 +93,7 @@ export function startBackend(options: BackendOptions): OrreryBackend {
     broadcast,
     consent,
     bundledPostgres: options.bundledPostgres,
+    desktop: options.desktop,
   })
   return {
     host: dispatcher.serve(handlers),

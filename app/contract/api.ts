@@ -36,6 +36,7 @@ import {
 } from './challenges.ts'
 import { consentMethods } from './consent.ts'
 import { customLabMethods } from './custom-labs.ts'
+import { desktopEvents, desktopMethods } from './desktop.ts'
 import { exerciseCodeSchema, exerciseEvents, exerciseMethods } from './exercises.ts'
 import { importExportMethods } from './import-export.ts'
 import { postgresEvents, postgresMethods } from './postgres.ts'
@@ -256,6 +257,7 @@ export const apiMethods = {
   ...importExportMethods,
   ...preferenceMethods,
   ...postgresMethods,
+  ...desktopMethods,
 } satisfies Record<string, { params: z.ZodType; result: z.ZodType; says: string }>
 
 /** The reason that a run did not complete. */
@@ -316,6 +318,7 @@ export const apiEvents = {
   ...exerciseEvents,
   ...challengeEvents,
   ...postgresEvents,
+  ...desktopEvents,
   alive: {
     payload: createUnvalidatedSchema<RunHeartbeat>('Alive'),
     says: 'Reports a run’s memory use and its current event, handler, and source line as a heartbeat.',

@@ -8,38 +8,21 @@ import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import {
-  app,
-  BrowserWindow,
-  ipcMain,
-  Menu,
-  type MenuItemConstructorOptions,
-  protocol,
-  type Session,
-  session,
-  shell,
-} from 'electron'
-import { apiMethodNames } from '../../app/contract/api.ts'
-import type { ApiSession as ApiConnection, ApiServer } from '../../app/contract/dispatcher.ts'
+import { app, Menu, type MenuItemConstructorOptions, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
 import { acquireInstanceLock } from '../instance-lock.ts'
-import { isReplayPath } from '../replay-open-queue.ts'
-import { type OrreryBackend, startBackend } from '../start-backend.ts'
-import {
-  findStaticAsset,
-  indexStaticAssets,
-  type StaticAsset,
-  securityHeaders,
-} from '../static-assets.ts'
+import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
+import { startBackend } from '../start-backend.ts'
+import { indexStaticAssets } from '../static-assets.ts'
 import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
-import { ipcCallChannel, ipcEventChannel, preloadMethodsArgPrefix } from './ipc-channels.ts'
+import { serveApi } from './api-bridge.ts'
+import { hardenSession, registerAppScheme } from './app-session.ts'
+import { recoverFromCrashes } from './crash-recovery.ts'
+import { bringToFront, createMainWindow, pageUrl } from './main-window.ts'
+import { describeDownloads } from './save-dialog.ts'
+import { exitWithWindow, saveBeforeClosing } from './shutdown.ts'
 import { createUtilityProcessFactory } from './utility-process.ts'
 
-/** The build replaces this with a constant, which is true only for `npm run dev`. */
-const isDevelopment = import.meta.env.MODE === 'development'
-const origin = isDevelopment ? process.env.ORRERY_DEV_ORIGIN! : 'app://orrery'
-/** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
-const closeTimeoutMs = 2_000
 const here = path.dirname(fileURLToPath(import.meta.url))
 // An unpackaged app receives its folder as an additional first argument.
 const { values, positionals } = parseArgs({
@@ -49,14 +32,9 @@ const { values, positionals } = parseArgs({
 })
 const dataFolder = path.resolve(typeof values.data === 'string' ? values.data : defaultDataFolder())
 
-const files = positionals.filter(isReplayPath).map((file) => path.resolve(file))
+const files = positionals.filter(isReplayPath).map(resolveReplayPath)
 
-protocol.registerSchemesAsPrivileged([
-  {
-    scheme: 'app',
-    privileges: { standard: true, secure: true, supportFetchAPI: true, codeCache: true },
-  },
-])
+registerAppScheme()
 // Chromium's files are kept separate from the user's files.
 app.setPath('userData', createChromiumFolder())
 
@@ -94,6 +72,8 @@ async function start(): Promise<void> {
     return app.exit(0)
   }
   const paths = resolveInstallPaths(here, app.isPackaged ? process.resourcesPath : undefined)
+  const window = createMainWindow(path.join(path.dirname(here), 'preload', 'preload.cjs'))
+  const confirmSaved = saveBeforeClosing(window)
   const orrery = startBackend({
     version,
     host: 'electron',
@@ -102,23 +82,25 @@ async function start(): Promise<void> {
     descriptionsFile: paths.descriptions,
     fork: createUtilityProcessFactory(paths.labProcess, paths.postgres),
     bundledPostgres: paths.postgres,
+    desktop: {
+      confirmSaved: () => {
+        confirmSaved()
+        return {}
+      },
+    },
   })
   hardenSession(session.defaultSession, indexStaticAssets(paths.renderer, orrery.theme))
   Menu.setApplicationMenu(Menu.buildFromTemplate(createMenuTemplate(process.platform)))
-  const window = openWindow()
   // On Windows and Linux, the menu exists only for its zoom shortcuts.
   window.setMenuBarVisibility(false)
-  serveWindow(window, orrery.host)
-  closeWithWindow(orrery, () => lock.release())
-  const show = () => {
-    if (window.isMinimized()) window.restore()
-    window.show()
-    window.focus()
-  }
+  describeDownloads(session.defaultSession)
+  serveApi(window.webContents, orrery.host)
+  recoverFromCrashes(window)
+  exitWithWindow(window, orrery, () => lock.release())
   orrery.open(files)
   open = orrery.open
-  lock.ready(null, show, open)
-  await window.loadURL(`${origin}/index.html`)
+  lock.ready(null, () => bringToFront(window), open)
+  await window.loadURL(pageUrl)
 }
 
 /** Every platform gets the zoom commands. macOS also needs menus for copying and closing. */
@@ -136,109 +118,4 @@ function createMenuTemplate(platform: NodeJS.Platform): MenuItemConstructorOptio
   }
   if (platform !== 'darwin') return [zoom]
   return [{ role: 'appMenu' }, { role: 'editMenu' }, zoom, { role: 'windowMenu' }]
-}
-
-function openWindow(): BrowserWindow {
-  const window = new BrowserWindow({
-    width: 1440,
-    height: 900,
-    minWidth: 800,
-    minHeight: 560,
-    title: 'Orrery',
-    show: false,
-    webPreferences: {
-      preload: path.join(path.dirname(here), 'preload', 'preload.cjs'),
-      additionalArguments: [`${preloadMethodsArgPrefix}${apiMethodNames.join(',')}`],
-      sandbox: true,
-      contextIsolation: true,
-      nodeIntegration: false,
-      nodeIntegrationInWorker: false,
-      nodeIntegrationInSubFrames: false,
-      webSecurity: true,
-      webviewTag: false,
-      navigateOnDragDrop: false,
-      spellcheck: false,
-    },
-  })
-  const { webContents } = window
-  // External links open in the user's browser. The page can never open another window.
-  webContents.setWindowOpenHandler(({ url }) => {
-    if (/^(https?|mailto):/i.test(url)) void shell.openExternal(url)
-    return { action: 'deny' }
-  })
-  const blockNavigation = (event: { url: string; preventDefault(): void }) => {
-    // The development server reloads the page from inside it.
-    if (!(isDevelopment && event.url.startsWith(`${origin}/`))) event.preventDefault()
-  }
-  webContents.on('will-navigate', blockNavigation)
-  webContents.on('will-redirect', (event) => event.preventDefault())
-  webContents.on('will-frame-navigate', blockNavigation)
-  webContents.on('will-attach-webview', (event) => event.preventDefault())
-  // All state is in the main process or on disk, so a crashed page can simply be reloaded.
-  webContents.on('render-process-gone', (_, { reason }) => {
-    if (reason !== 'clean-exit') webContents.reload()
-  })
-  window.once('ready-to-show', () => window.show())
-  return window
-}
-
-/** Restricts the session to loading the app's files and writing to the clipboard. */
-function hardenSession(target: Session, assets: ReadonlyMap<string, StaticAsset>): void {
-  target.setPermissionRequestHandler((_, permission, decide) =>
-    decide(permission === 'clipboard-sanitized-write'),
-  )
-  target.setPermissionCheckHandler((_, permission) => permission === 'clipboard-sanitized-write')
-  target.setDevicePermissionHandler(() => false)
-  target.webRequest.onBeforeRequest(({ url }, decide) => {
-    // The development server sends its updates over a WebSocket.
-    if (isDevelopment && url.startsWith(`${origin.replace('http', 'ws')}/`)) return decide({})
-    // `data:` and `blob:` URLs are created by the page and never reach the network.
-    const isAppOrigin = [`${origin}/`, 'data:', 'blob:'].some((start) => url.startsWith(start))
-    decide({ cancel: !isAppOrigin && (app.isPackaged || !url.startsWith('devtools://')) })
-  })
-  target.protocol.handle('app', async ({ url, method }) => {
-    const { host, pathname } = new URL(url)
-    const asset =
-      host === 'orrery' && method === 'GET' ? findStaticAsset(assets, pathname.slice(1)) : null
-    if (!asset) return new Response(null, { status: 404, headers: { ...securityHeaders } })
-    const headers = { ...securityHeaders, ...asset.headers }
-    return new Response(new Uint8Array(await asset.read()), { headers })
-  })
-}
-
-/** Opens one API session per page load, so a reload gets a new session. */
-function serveWindow({ webContents }: BrowserWindow, host: ApiServer): void {
-  const connect = () =>
-    host.connect((event, payload) => {
-      if (!webContents.isDestroyed()) webContents.send(ipcEventChannel, event, payload)
-    })
-  let apiSession: ApiConnection = connect()
-  webContents.on('did-start-navigation', ({ isMainFrame, isSameDocument }) => {
-    if (!isMainFrame || isSameDocument) return
-    apiSession.close()
-    apiSession = connect()
-  })
-  webContents.once('destroyed', () => apiSession.close())
-  ipcMain.handle(ipcCallChannel, ({ senderFrame }, method: unknown, params: unknown) => {
-    const isAppOrigin = senderFrame === webContents.mainFrame && senderFrame.origin === origin
-    if (!isAppOrigin)
-      throw new Error('The call was rejected because it did not come from the app page.')
-    return apiSession.call(method, params)
-  })
-}
-
-/**
- * Shuts down after the windows have closed, when the last keystroke has reached the main process.
- */
-function closeWithWindow(orrery: OrreryBackend, release: () => void): void {
-  app.on('window-all-closed', () => app.quit())
-  app.once('will-quit', (event) => {
-    event.preventDefault()
-    setTimeout(() => app.exit(0), closeTimeoutMs).unref()
-    void orrery.close().then(() => {
-      release()
-      app.exit(0)
-    })
-  })
-  process.on('exit', () => orrery.saveNow())
 }

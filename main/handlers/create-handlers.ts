@@ -23,6 +23,7 @@ import type { UserFiles } from '../storage/user-files.ts'
 import { createChallengeHandlers, listChallengeSummaries } from './challenges.ts'
 import { createConsentHandlers } from './consent.ts'
 import { createCustomLabHandlers } from './custom-labs.ts'
+import { createUnavailableDesktopHandlers, type DesktopHandlers } from './desktop.ts'
 import { createExerciseHandlers } from './exercises.ts'
 import { createImportExportHandlers } from './import-export.ts'
 import { createPostgresHandlers } from './postgres.ts'
@@ -38,6 +39,7 @@ export interface ApiHandlerOptions extends LabServiceOptions {
   readonly supervisor: Supervisor
   readonly about: ApiResult<'about'>
   readonly bundledPostgres?: string | undefined
+  readonly desktop?: DesktopHandlers | undefined
 }
 
 export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
@@ -51,6 +53,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
   })
   return {
     about: () => about,
+    ...(options.desktop ?? createUnavailableDesktopHandlers()),
     findServers: () => {
       const { bundledPostgres } = options
       const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)

@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util'
 import { version } from '../../package.json' with { type: 'json' }
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { type AcquiredInstanceLock, acquireInstanceLock } from '../instance-lock.ts'
-import { isReplayPath } from '../replay-open-queue.ts'
+import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
 import { type OrreryBackend, startBackend } from '../start-backend.ts'
 import { indexStaticAssets } from '../static-assets.ts'
 import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
@@ -56,7 +56,7 @@ function parseSettings(args: string[]): Settings {
     throw new TypeError(`--port must be an integer from 0 to 65535, not "${values.port}".`)
   }
   const dataFolder = path.resolve(values.data ?? defaultDataFolder())
-  const files = positionals.map((file) => path.resolve(file))
+  const files = positionals.map(resolveReplayPath)
   const opensBrowser = values['no-open'] !== true
   return { port: values.port === undefined ? null : port, dataFolder, opensBrowser, files }
 }

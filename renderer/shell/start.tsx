@@ -58,6 +58,7 @@ const maxStartupWaitMs = 250
 export async function startRenderer(client: ApiClient): Promise<void> {
   setRpcClient(client)
   watchMainProcessConnection()
+  client.on('saveRequested', () => void flushPendingSaves().finally(() => client.confirmSaved()))
   preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
   void loadCatalogue()

@@ -1,0 +1,52 @@
+/** Saves the user's last edits when the window closes, the app quits, or the user logs out. */
+import { app, type BrowserWindow } from 'electron'
+import type { OrreryBackend } from '../start-backend.ts'
+import { createEventSender } from './api-bridge.ts'
+
+/** A page that does not respond within this time cannot keep its window open. */
+const pageTimeoutMs = 5_000
+/** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
+const diskTimeoutMs = 2_000
+
+/** Delays closing the window until the page has sent its edits. Returns the page's confirmation. */
+export function saveBeforeClosing(window: BrowserWindow): () => void {
+  const { webContents } = window
+  const requestSave = () => createEventSender(webContents)('saveRequested', {})
+  let timer: NodeJS.Timeout | undefined
+  const destroy = () => {
+    clearTimeout(timer)
+    if (!window.isDestroyed()) window.destroy()
+  }
+  window.on('close', (event) => {
+    if (webContents.isDestroyed() || webContents.isCrashed() || webContents.isLoadingMainFrame())
+      return
+    event.preventDefault()
+    timer ??= setTimeout(destroy, pageTimeoutMs)
+    requestSave()
+  })
+  // Windows announces a logout or shutdown, which another program can still cancel.
+  window.on('query-session-end', requestSave)
+  return () => {
+    if (timer !== undefined) setImmediate(destroy)
+  }
+}
+
+/** Stops the backend and exits after the window has closed. */
+export function exitWithWindow(
+  window: BrowserWindow,
+  backend: OrreryBackend,
+  releaseLock: () => void,
+): void {
+  app.on('window-all-closed', () => app.quit())
+  app.once('will-quit', (event) => {
+    event.preventDefault()
+    setTimeout(() => app.exit(0), diskTimeoutMs).unref()
+    void backend.close().then(() => {
+      releaseLock()
+      app.exit(0)
+    })
+  })
+  // Windows emits no quit events at logout or shutdown, and can end the process after this one.
+  window.on('session-end', () => backend.saveNow())
+  process.on('exit', () => backend.saveNow())
+}
