@@ -26,14 +26,10 @@ jobs:
       - name: Test the desktop shell on Electron
         shell: bash
         run: |
-          ORRERY_ELECTRON="$(node -p "require('electron')")"
-          export ORRERY_ELECTRON
           if [ "$RUNNER_OS" = Linux ]; then
             sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-            xvfb-run --auto-servernum npx playwright test shell
-          else
-            npx playwright test shell
           fi
+          npx playwright test shell utility-process
       - run: npm run package
       - name: Start the packaged app and run labs in it
         shell: bash

@@ -1,7 +1,7 @@
 /** Tests that the UI works with assistive technology, high contrast, and zoom. */
 import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findClippedElements, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 import { emulateTheme, testedThemes } from './themes.ts'

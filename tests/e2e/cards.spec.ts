@@ -1,7 +1,7 @@
 /** Tests the review of flashcards. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 
 test('reviews due cards by keyboard, undoes a grade, and postpones a known card', async ({
   context,

@@ -1,6 +1,6 @@
 /** Tests the outcomes and charts of a comparison. */
 import AxeBuilder from '@axe-core/playwright'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -1,6 +1,6 @@
 /** Tests the comparison of edited code with the reference solution. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('shows where edited code diverges from the pattern and compares the metrics', async ({

@@ -1,6 +1,6 @@
 /** Tests the checks that compare several runs of a lab. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('evaluates comparisons on request and opens one of their runs', async ({

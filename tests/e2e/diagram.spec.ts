@@ -1,5 +1,5 @@
 /** Tests that a lesson loads its diagram and describes it in the UI language. */
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 
 test.use({ locale: 'de-DE', viewport: { width: 1440, height: 900 } })
 

@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
 import { ExercisePageObject } from './exercise-page.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const freePlay = createShop(chargeOrder, '// Free play.')

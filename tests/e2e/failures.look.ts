@@ -5,7 +5,7 @@
 import { mkdirSync } from 'node:fs'
 import path from 'node:path'
 import { listLabIds } from '../../workers/read-labs.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -3,7 +3,7 @@
  * asserted.
  */
 import type { Page } from '@playwright/test'
-import { test } from './fixtures.ts'
+import { browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 import { StartupBrowserProfile, type StartupTimes } from './startup-timing.ts'
 import { awaitWithinSeconds } from './waits.ts'

@@ -1,84 +1,29 @@
 /**
- * Playwright fixtures that start the app and monitor it for errors and outgoing network traffic.
+ * Playwright fixtures that give each test its own app and monitor it for errors and outgoing
+ * network traffic. `docs/development.md` explains which of the three test functions to use.
  */
-import { createServer, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
-import { type BrowserContext, test as base, expect } from '@playwright/test'
+import { test as base, expect, type TestType } from '@playwright/test'
+import { BlockingProxy } from './blocking-proxy.ts'
 import { chromiumFlags, findBrowser } from './browser.ts'
-import { OrreryTestApp } from './orrery.ts'
-
-/** Records page errors and external requests. The list must be empty at the end of every test. */
-export class PageViolationMonitor {
-  readonly seen: string[] = []
-
-  note(what: string): void {
-    this.seen.push(what)
-  }
-
-  /** Monitors all pages of a context, including their sockets and workers. */
-  async follow(context: BrowserContext): Promise<void> {
-    const isLocal = (url: string) => /^(data|blob):|^(http|ws):\/\/127\.0\.0\.1(:\d+)?\//.test(url)
-    context.on('request', (request) => {
-      if (!isLocal(request.url())) this.note(`a request to ${request.url()}`)
-    })
-    context.on('page', (page) => {
-      page.on('websocket', (socket) => {
-        if (!isLocal(socket.url())) this.note(`a socket to ${socket.url()}`)
-      })
-    })
-    context.on('weberror', (error) => this.note(`an error: ${error.error().message}`))
-    context.on('console', (message) => {
-      if (message.type() === 'error') this.note(`on the console: ${message.text()}`)
-    })
-    await context.addInitScript(() => {
-      document.addEventListener('securitypolicyviolation', (event) => {
-        console.error(`CSP ${event.violatedDirective} refused ${event.blockedURI}`)
-      })
-    })
-  }
-}
-
-/** The vendor hosts that Chrome and Edge contact regardless of the open page. */
-const vendorHosts = /(^|\.)(google|googleapis|gvt1|gvt2|microsoft|msn|bing)\.com(:\d+)?$/
-
-/**
- * A proxy that rejects and records every request. Loopback traffic bypasses it, so it sees only
- * external requests, including those that page events do not report.
- */
-class BlockingProxy {
-  readonly requests: string[] = []
-  readonly #server: Server = createServer((request, response) => {
-    const { host } = new URL(request.url ?? '', 'http://nowhere')
-    if (!vendorHosts.test(host)) this.requests.push(`${request.method} ${request.url}`)
-    response.writeHead(502).end()
-  })
-
-  async open(): Promise<string> {
-    this.#server.on('connect', (request, socket) => {
-      if (!vendorHosts.test(request.url ?? '')) this.requests.push(`CONNECT ${request.url}`)
-      socket.on('error', () => {})
-      socket.end('HTTP/1.1 502 Refused\r\n\r\n')
-    })
-    await new Promise<void>((resolve) => this.#server.listen(0, '127.0.0.1', resolve))
-    return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`
-  }
-
-  close(): void {
-    this.#server.close()
-    this.#server.closeAllConnections()
-  }
-}
+import { DesktopTestApp } from './desktop-app.ts'
+import { type Display, openDisplay } from './display.ts'
+import { missingDesktopReason } from './electron.ts'
+import type { OrreryTestApp } from './orrery.ts'
+import { PageViolationMonitor } from './page-monitor.ts'
+import { WebTestApp } from './web-app.ts'
 
 interface TestFixtures {
-  orrery: OrreryTestApp
   watch: PageViolationMonitor
+  /** Lists the errors and the outgoing traffic of an app since the test began. */
+  listViolations: (app: OrreryTestApp) => string[]
 }
 interface WorkerFixtures {
   deadEnd: { url: string; requests: readonly string[] }
+  /** The display is opened on first use, because the tests in Chromium need none. */
+  getDisplay: () => Promise<Display>
 }
 
-/** Gives each test its own monitored app, which is stopped and removed afterward. */
-export const test = base.extend<TestFixtures, WorkerFixtures>({
+const monitoredTest = base.extend<TestFixtures, WorkerFixtures>({
   deadEnd: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
     async ({}, use) => {
@@ -88,10 +33,21 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     },
     { scope: 'worker' },
   ],
+  getDisplay: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
+    async ({}, use) => {
+      let display: Promise<Display> | undefined
+      await use(() => {
+        display ??= openDisplay()
+        return display
+      })
+      await (await display)?.close()
+    },
+    { scope: 'worker' },
+  ],
   launchOptions: [
     async ({ deadEnd }, use) => {
-      const { executablePath, environment, from } = await findBrowser()
-      console.log(`browser: ${from}`)
+      const { executablePath, environment } = await findBrowser()
       await use({
         executablePath,
         args: [...chromiumFlags],
@@ -101,24 +57,57 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     },
     { scope: 'worker' },
   ],
-  watch: [
-    async ({ context, deadEnd, orrery }, use) => {
-      const watch = new PageViolationMonitor()
-      const before = deadEnd.requests.length
-      await watch.follow(context)
-      await use(watch)
-      expect(watch.seen).toEqual([])
-      expect(deadEnd.requests.slice(before)).toEqual([])
-      expect(orrery.outgoing()).toEqual([])
-    },
-    { auto: true },
-  ],
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
-  orrery: async ({}, use) => {
-    const orrery = new OrreryTestApp()
-    await use(orrery)
-    await orrery.remove()
+  watch: ({}, use) => use(new PageViolationMonitor()),
+  listViolations: async ({ watch, deadEnd }, use) => {
+    const before = deadEnd.requests.length
+    await use((app) => [...watch.seen, ...deadEnd.requests.slice(before), ...app.outgoing()])
   },
 })
+
+/** Runs a test in Chromium against the web server. */
+export const browserTest = monitoredTest.extend<{ orrery: WebTestApp }>({
+  orrery: async ({ context, watch, listViolations }, use) => {
+    await watch.follow(context)
+    const orrery = new WebTestApp(() => context)
+    await use(orrery)
+    const violations = listViolations(orrery)
+    await orrery.remove()
+    expect(violations).toEqual([])
+  },
+})
+
+/** Runs a test in the desktop app, or skips it if that is impossible. */
+export const desktopTest = monitoredTest.extend<{ orrery: DesktopTestApp }>({
+  orrery: async (
+    { getDisplay, deadEnd, watch, listViolations, viewport, colorScheme, locale },
+    use,
+    testInfo,
+  ) => {
+    testInfo.skip(missingDesktopReason !== null, missingDesktopReason ?? '')
+    const orrery = new DesktopTestApp({
+      environment: (await getDisplay()).environment,
+      switches: [...chromiumFlags, `--proxy-server=${deadEnd.url}`],
+      page: { colorScheme, ...(viewport && { viewport }) },
+      locale: locale ?? 'en-US',
+      monitor: (context) => watch.follow(context),
+    })
+    await use(orrery)
+    const violations = listViolations(orrery)
+    if (testInfo.status !== testInfo.expectedStatus)
+      await testInfo.attach('output of the app', { body: orrery.output })
+    await orrery.remove()
+    expect(violations).toEqual([])
+  },
+})
+
+/** These tests get their page from `orrery.open`, so Playwright's `page` is not available. */
+type PortableTest = TestType<{ orrery: OrreryTestApp; watch: PageViolationMonitor }, object> &
+  Pick<typeof monitoredTest, 'use'>
+
+/** Runs a test in the desktop app, or in Chromium if that is impossible. */
+export const test = (missingDesktopReason === null
+  ? desktopTest
+  : browserTest) as unknown as PortableTest
 
 export { expect } from '@playwright/test'

@@ -1,6 +1,6 @@
 /** Tests reopening runs from earlier sessions on the home page and in a lab's history. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 

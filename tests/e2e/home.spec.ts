@@ -1,7 +1,7 @@
 /** Tests the home page for a returning user. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const folder = process.env.ORRERY_SHOTS

@@ -1,6 +1,6 @@
 /** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 /**

@@ -1,6 +1,6 @@
 /** Tests that the main workflow is possible without a mouse. */
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 // The viewport must fit a whole file, because the editor renders only the visible lines.

@@ -1,7 +1,7 @@
 /** Tests the views that labs declare, which appear next to the map. */
 import { readFile } from 'node:fs/promises'
 import AxeBuilder from '@axe-core/playwright'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 

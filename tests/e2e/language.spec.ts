@@ -1,7 +1,7 @@
 /** Tests switching the UI language, saving the choice, and setting `lang` for screen readers. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 
 test('switches to German and back by keyboard while the lesson stays in English', async ({
   context,

@@ -1,6 +1,6 @@
 /** Tests a lesson's event links, measured numbers, and questions. */
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('follows lesson links and answers a question by mouse (dark)', async ({ context, orrery }) => {

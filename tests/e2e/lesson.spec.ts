@@ -1,6 +1,6 @@
 /** Tests how a lesson controls the simulation view and hides the answers to its questions. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('pauses at a question, answers it with the run, and follows the lesson', {

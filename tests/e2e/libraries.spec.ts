@@ -1,6 +1,6 @@
 /** Tests a service that uses a bundled library, from typing its import to stepping through it. */
 import { ExercisePageObject } from './exercise-page.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const screenshots = process.env.ORRERY_SHOTS

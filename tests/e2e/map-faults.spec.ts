@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import AxeBuilder from '@axe-core/playwright'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('injects faults and restores the last run after a restart', async ({ page, orrery }) => {

@@ -1,6 +1,6 @@
 /** Tests that the map shows faults, saturation, failed checks, and scaled rates. */
 import AxeBuilder from '@axe-core/playwright'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -1,7 +1,7 @@
 /** Tests creating, importing, and deleting a module in the editor. */
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })

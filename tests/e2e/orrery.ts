@@ -1,81 +1,73 @@
-/** Starts and stops the app in the same way as `npm start -- --web`. */
-import { type ChildProcess, spawn } from 'node:child_process'
+/** The interface that the specs use, whether Orrery runs on the desktop or in a browser. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import type { Page, ViewportSize } from '@playwright/test'
 
 /** The root folder of the repository. */
-export const e2eRepositoryRoot = fileURLToPath(new URL('../..', import.meta.url))
+export const e2eRepositoryRoot = path.resolve(fileURLToPath(new URL('../..', import.meta.url)))
+
+export interface StartOptions {
+  /** Variables to add to the app's environment. */
+  readonly env?: Readonly<Record<string, string>>
+  /** The folder that Orrery is installed in. The default is the repository. */
+  readonly root?: string
+  /** If this is false, the lab processes warm up as they do for a user. */
+  readonly isCold?: boolean
+}
+
+/** The size and the media features that a page has before it loads. */
+export type PageOptions = NonNullable<Parameters<Page['emulateMedia']>[0]> & {
+  readonly viewport?: ViewportSize
+}
+
+export async function emulatePage(page: Page, { viewport, ...media }: PageOptions): Promise<void> {
+  if (viewport) await page.setViewportSize(viewport)
+  await page.emulateMedia(media)
+}
 
 /** An Orrery instance with a temporary data folder that survives restarts. */
-export class OrreryTestApp {
+export abstract class OrreryTestApp {
+  /** A temporary folder for the test's files. It contains the data folder. */
   readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-e2e-'))
-  #child: ChildProcess | null = null
+  readonly dataFolder = path.join(this.folder, 'data')
+  readonly #outgoingFile = path.join(this.folder, 'outgoing.txt')
 
   /**
-   * Starts the app and returns its URL. Unless `isCold` is set, the app warms up as it does for a
-   * user. `root` is the folder that Orrery is installed in.
+   * Loads the UI at an address such as `#retry?variant=naive`, and starts the app first if it is not
+   * running. A running app loads the UI again in the same page.
    */
-  async start({ isCold = true, root = e2eRepositoryRoot, env = {} } = {}): Promise<string> {
-    const program = path.join(root, 'out', 'main', 'node.js')
-    const watch = ['--require', path.join(e2eRepositoryRoot, 'tests', 'e2e', 'outgoing.cjs')]
-    const child = spawn(
-      process.execPath,
-      [...watch, program, '--no-open', '--data', path.join(this.folder, 'data')],
-      {
-        stdio: ['ignore', 'pipe', 'inherit'],
-        env: {
-          ...process.env,
-          ...env,
-          ORRERY_OUTGOING: this.#outgoingFile,
-          ORRERY_COLD: isCold ? '1' : '',
-        },
-      },
-    )
-    this.#child = child
-    return new Promise((resolve, reject) => {
-      let output = ''
-      child.stdout.on('data', (bytes) => {
-        output += bytes
-        const url = /Orrery is at (\S+)/.exec(output)?.[1]
-        if (url) resolve(url)
-      })
-      child.once('error', reject)
-      child.once('exit', (code) => reject(new Error(`Orrery ended with ${code}: ${output}`)))
-    })
-  }
+  abstract open(address?: string, options?: StartOptions & PageOptions): Promise<Page>
 
-  /** Stops the app with SIGTERM and waits for it to exit. */
-  async stop(): Promise<void> {
-    const child = this.#child
-    this.#child = null
-    if (!child || child.exitCode !== null) return
-    const ended = new Promise((resolve) => child.once('exit', resolve))
-    child.kill('SIGTERM')
-    await ended
-  }
+  /** Closes the UI and waits for the app to exit. */
+  abstract quit(): Promise<void>
 
-  /** Writes preferences that skip the tour, merged with `overrides`. Call this before `start`. */
+  /** Writes preferences that skip the tour, merged with `overrides`. Call this before `open`. */
   preferTourDone(overrides: object = {}): void {
-    const folder = path.join(this.folder, 'data')
-    mkdirSync(folder, { recursive: true })
+    mkdirSync(this.dataFolder, { recursive: true })
     const preferences = { tourDone: true, ...overrides }
-    writeFileSync(path.join(folder, 'preferences.json'), JSON.stringify(preferences))
+    writeFileSync(path.join(this.dataFolder, 'preferences.json'), JSON.stringify(preferences))
   }
 
-  /** Returns the attempted connections to hosts other than this machine. */
+  /** Returns the main process's attempts to connect to hosts other than this machine. */
   outgoing(): string[] {
     if (!existsSync(this.#outgoingFile)) return []
     return readFileSync(this.#outgoingFile, 'utf8').trim().split('\n')
   }
 
+  /** Ends the app and deletes its folder. */
   async remove(): Promise<void> {
-    await this.stop()
-    rmSync(this.folder, { recursive: true, force: true })
+    await this.quit()
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 })
   }
 
-  get #outgoingFile(): string {
-    return path.join(this.folder, 'outgoing.txt')
+  protected createEnvironment({ env, isCold = true }: StartOptions): Record<string, string> {
+    return {
+      ...(process.env as Record<string, string>),
+      ORRERY_OUTGOING: this.#outgoingFile,
+      ORRERY_COLD: isCold ? '1' : '',
+      ...env,
+    }
   }
 }

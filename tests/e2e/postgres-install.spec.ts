@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeMockPackageManager } from '../fixtures/package-manager.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const canRun = installedPostgresBinaries !== null && process.platform !== 'win32'

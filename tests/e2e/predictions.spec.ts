@@ -1,7 +1,7 @@
 /** Tests the order of a prediction's options, and answers that were saved for other wordings. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 
 test('keeps the order of the options and the outcome of a saved answer', async ({
   page,

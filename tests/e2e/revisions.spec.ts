@@ -2,7 +2,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { installWithRebuiltLabs } from '../support/rebuilt-labs.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('exports the images, traces, and tables of a run', async ({ context, orrery }) => {

@@ -1,6 +1,6 @@
 /** Tests the fault search in the UI. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('finds a failing crash, minimizes it, and opens its run', async ({ context, orrery }) => {

@@ -1,26 +1,21 @@
-/** Tests the desktop shell on Electron or on the fake Electron. */
+/** Tests the life cycle of the desktop app and the results of its lab processes. */
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from '@playwright/test'
 import type { ApiTransport } from '../../app/contract/client.ts'
 import type { RunDoneReport } from '../../app/protocol/run-types.ts'
-import { DesktopShellLauncher } from '../fake-electron/start.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { readLabRecords } from '../labs/verification/lab-records.mjs'
+import { packagedApp } from './electron.ts'
+import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
-const shell = new DesktopShellLauncher()
-test.beforeAll(() => shell.build())
-test.afterAll(() => shell.remove())
-
-test('runs a lab and restores an edit after a restart', async () => {
-  const { started: first, page } = await shell.open()
-  await page.setViewportSize({ width: 2200, height: 1700 })
+test('runs a lab and restores an edit after a restart', async ({ orrery }) => {
+  const { process: first, page } = await orrery.launch()
   const panes = new AppPageObject(page)
   // The lab's current revision has a numbered workspace.
-  const orders = path.join(shell.folder, 'data', 'workspace', 'transactional-outbox@3', 'order.ts')
+  const orders = path.join(orrery.dataFolder, 'workspace', 'transactional-outbox@3', 'order.ts')
 
   await test.step('a lab runs', async () => {
     await panes.pick('transactional-outbox')
@@ -28,46 +23,46 @@ test('runs a lab and restores an edit after a restart', async () => {
     await panes.variant('pattern')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.waitForRunEnd()
+    await panes.show('Checks')
     await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
   })
 
   await test.step('the latest edit is saved on SIGTERM', async () => {
     await panes.caretAfter("from 'orrery'")
     await page.keyboard.type(' // the last word')
-    first.child.kill('SIGTERM')
-    expect(await first.ended, first.output).toBe(0)
+    expect(await first.stop(), first.output).toBe(0)
     expect(readFileSync(orders, 'utf8')).toContain('// the last word')
   })
 
   await test.step('the edit is restored', async () => {
-    const { started: again, page: nextPage } = await shell.open()
-    const next = new AppPageObject(nextPage)
+    const again = await orrery.launch()
+    const next = new AppPageObject(again.page)
     await next.page.getByRole('link', { name: 'Continue reading' }).click()
     // The editor is scrolled to the line of the last selected event.
     await next.caretAfter("from 'orrery'")
     await expect(next.lines).toContainText('// the last word')
     await next.page.close()
-    expect(await again.ended).toBe(0)
+    expect(await again.process.ended).toBe(0)
   })
 })
 
-test('opens a replay file in the window of the running instance', async () => {
-  const { started: first, page } = await shell.open()
-  await page.setViewportSize({ width: 2200, height: 1700 })
-  const file = path.join(shell.folder, 'kept.orrery')
+test('opens a replay file in the window of the running instance', async ({ orrery }) => {
+  const { process: first, page } = await orrery.launch()
+  const file = path.join(orrery.folder, 'kept.orrery')
   const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
   execFileSync(process.execPath, [cli, 'run', 'load-balancer', '--save', file])
-  const second = await shell.start(file)
+  const second = orrery.spawn({ args: [file] })
   expect(await second.ended).toBe(0)
   expect(second.output).toContain('Orrery is open in its window.')
   await expect(page.getByText('replayed: identical')).toBeVisible({ timeout: 60_000 })
-  first.child.kill('SIGTERM')
-  expect(await first.ended, first.output).toBe(0)
+  expect(await first.stop(), first.output).toBe(0)
 })
 
-test('reproduces the golden fingerprints on the embedded database and on a server', async () => {
-  const isPackaged = process.env.ORRERY_PACKAGED_APP !== undefined
-  const { started, page } = await shell.open()
+test('reproduces the golden fingerprints on the embedded database and on a server', async ({
+  orrery,
+}) => {
+  const isPackaged = packagedApp !== undefined
+  const { page } = await orrery.launch()
   await page.getByRole('main').waitFor()
   const hasServer = isPackaged || installedPostgresBinaries !== null
   for (const lab of ['transactional-outbox', 'acid-transactions'] as const) {
@@ -101,6 +96,5 @@ test('reproduces the golden fingerprints on the embedded database and on a serve
       expect(`${key} ${result.fingerprint}`).toBe(`${key} ${expected}`)
     }
   }
-  await page.close()
-  expect(await started.ended).toBe(0)
+  expect(await orrery.window.close()).toBe(0)
 })

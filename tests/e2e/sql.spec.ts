@@ -1,6 +1,6 @@
 /** Tests that SQL queries follow the timeline and cannot change data. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('shows query results for the selected event and updates them with the timeline', async ({

@@ -1,6 +1,6 @@
 /** Tests the first paint before scripts load, and the editor's features after startup. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const lab = 'transactional-outbox'

@@ -1,9 +1,10 @@
 /** Measures UI startup, beginning with the navigation to a lab's URL. */
 import { type BrowserContext, chromium, type Page } from '@playwright/test'
-import { expect, type PageViolationMonitor } from './fixtures.ts'
-import { OrreryTestApp } from './orrery.ts'
+import { expect } from './fixtures.ts'
+import type { PageViolationMonitor } from './page-monitor.ts'
 import { AppPageObject } from './panes.ts'
 import { awaitWithinSeconds } from './waits.ts'
+import { WebTestApp } from './web-app.ts'
 
 /** The times at which each part of the page first appeared. */
 export interface StartupTimes {
@@ -24,11 +25,11 @@ const settleMs = 1_500
  * incognito, so their cache behaves differently from a user's.
  */
 export class StartupBrowserProfile {
-  readonly #orrery: OrreryTestApp
+  readonly #orrery: WebTestApp
   readonly #context: BrowserContext
   #url: string | null = null
 
-  private constructor(orrery: OrreryTestApp, context: BrowserContext) {
+  private constructor(orrery: WebTestApp, context: BrowserContext) {
     this.#orrery = orrery
     this.#context = context
   }
@@ -37,7 +38,7 @@ export class StartupBrowserProfile {
     options: Parameters<typeof chromium.launchPersistentContext>[1],
     watch: PageViolationMonitor,
   ): Promise<StartupBrowserProfile> {
-    const orrery = new OrreryTestApp()
+    const orrery: WebTestApp = new WebTestApp(() => context)
     orrery.preferTourDone()
     const context = await chromium.launchPersistentContext(`${orrery.folder}/browser`, options)
     await watch.follow(context)

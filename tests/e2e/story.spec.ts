@@ -1,6 +1,6 @@
 /** Tests a new user's first session in both themes, starting with an empty data folder. */
 import type { Page } from '@playwright/test'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const crash = 'Order service crash before publishing'

@@ -1,6 +1,6 @@
 /** Tests runs on real threads. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -1,6 +1,6 @@
 /** Tests editing faults on the timeline. */
 
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({

@@ -1,7 +1,7 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 

@@ -1,0 +1,62 @@
+import type { ElectronApplication, Page } from '@playwright/test'
+import type { Dialog } from 'electron'
+import type { TestProcess } from './test-process.ts'
+
+type DialogMethod = 'showSaveDialog' | 'showOpenDialog' | 'showMessageBox'
+type DialogAnswer<Method extends DialogMethod> = Partial<Awaited<ReturnType<Dialog[Method]>>>
+
+/** The window of a running desktop app, and the process that owns it. */
+export class DesktopWindow {
+  readonly page: Page
+  readonly process: TestProcess
+  readonly #main: ElectronApplication | null
+
+  constructor(page: Page, process: TestProcess, main: ElectronApplication | null) {
+    this.page = page
+    this.process = process
+    this.#main = main
+  }
+
+  /** Evaluates code in the main process, as in `main.evaluate(({ app }) => app.getName())`. */
+  get main(): ElectronApplication {
+    if (this.#main === null)
+      throw new Error('The main process of a packaged app cannot be inspected. Skip this test.')
+    return this.#main
+  }
+
+  /**
+   * Calls `action`, answers the native dialog that it opens through Electron's `dialog` module, and
+   * returns that dialog's options.
+   */
+  async answerDialog<Method extends DialogMethod>(
+    method: Method,
+    answer: DialogAnswer<Method>,
+    action: () => Promise<unknown>,
+  ): Promise<Parameters<Dialog[Method]>[0]> {
+    const request = await this.main.evaluateHandle(
+      ({ dialog }, { name, result }) => {
+        const original = dialog[name]
+        const opened = new Promise<unknown>((resolve) => {
+          Reflect.set(dialog, name, async (...args: unknown[]) => {
+            Reflect.set(dialog, name, original)
+            resolve(args.at(-1))
+            return { canceled: false, ...result }
+          })
+        })
+        return { opened }
+      },
+      { name: method as DialogMethod, result: answer as object },
+    )
+    const [options] = await Promise.all([request.evaluate(({ opened }) => opened), action()])
+    return options as Parameters<Dialog[Method]>[0]
+  }
+
+  /** Closes the window as a user does, and returns the app's exit code. */
+  async close(): Promise<number | null> {
+    if (!this.process.isRunning) return this.process.ended
+    // Electron handles SIGTERM by closing its windows, but Windows has no such signal.
+    if (process.platform !== 'win32') return this.process.stop()
+    await (this.#main ?? this.page).close()
+    return this.process.ended
+  }
+}

@@ -1,0 +1,22 @@
+/** Preloaded into the main process of the unpackaged desktop app. */
+const { app, utilityProcess } = require('electron')
+require('./outgoing.cjs')
+
+// The app expects its folder as the first argument, so the switches of the tests are removed.
+process.argv.splice(1, process.argv.indexOf(__filename))
+
+if (process.env.ORRERY_COLD) {
+  const { fork } = utilityProcess
+  utilityProcess.fork = (program, args = [], options) => fork(program, ['--cold', ...args], options)
+}
+
+// The test loads the UI after it has set up the page, which saves loading it twice.
+if (process.env.ORRERY_BLANK_WINDOW) {
+  app.once('browser-window-created', (_, { webContents }) => {
+    const { loadURL } = webContents
+    webContents.loadURL = () => {
+      webContents.loadURL = loadURL
+      return webContents.loadURL('about:blank')
+    }
+  })
+}
