@@ -1,4 +1,4 @@
-/** The calls between the page and the desktop shell. In a browser, each method fails as `invalid`. */
+/** The calls between the page and the desktop shell. In a browser, they fail as `invalid`. */
 import { z } from 'zod'
 
 const noParams = z.strictObject({})

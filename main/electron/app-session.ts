@@ -1,8 +1,11 @@
 /** Serves the app's files over `app://` and denies the page everything else. */
+/// <reference types="vite/types/importMeta.d.ts" />
 import { app, protocol, type Session } from 'electron'
 import { findStaticAsset, type StaticAsset, securityHeaders } from '../static-assets.ts'
 
-export const appOrigin = 'app://orrery'
+/** The build replaces this with a constant, which is true only for `npm run dev`. */
+const isDevelopment = import.meta.env.MODE === 'development'
+export const appOrigin = isDevelopment ? process.env.ORRERY_DEV_ORIGIN! : 'app://orrery'
 
 /** The Paste command of the editor's context menu reads the clipboard. */
 const allowedPermissions: ReadonlySet<string> = new Set([
@@ -28,6 +31,8 @@ export function hardenSession(target: Session, assets: ReadonlyMap<string, Stati
   target.setPermissionCheckHandler((_, permission) => allowedPermissions.has(permission))
   target.setDevicePermissionHandler(() => false)
   target.webRequest.onBeforeRequest(({ url }, decide) => {
+    // The development server sends its updates over a WebSocket.
+    if (isDevelopment && url.startsWith(`${appOrigin.replace('http', 'ws')}/`)) return decide({})
     // `data:` and `blob:` URLs are created by the page and never reach the network.
     const isAppOrigin = [`${appOrigin}/`, 'data:', 'blob:'].some((start) => url.startsWith(start))
     decide({ cancel: !isAppOrigin && (app.isPackaged || !url.startsWith('devtools://')) })

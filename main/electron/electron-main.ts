@@ -2,7 +2,6 @@
  * The Electron entry point. It opens no port, because files are served over `app://` and calls use
  * IPC.
  */
-/// <reference types="vite/types/importMeta.d.ts" />
 import { mkdirSync, mkdtempSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
