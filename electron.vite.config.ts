@@ -45,7 +45,9 @@ export default defineConfig({
       target: 'node20',
       rolldownOptions: {
         input: {
-          electron: fromRoot('main/electron/electron-main.ts'),
+          electron: fromRoot('main/electron/entry-point.ts'),
+          // As an entry point, this file stays in `out/main`, from where it finds the other output.
+          window: fromRoot('main/electron/electron-main.ts'),
           node: fromRoot('main/web/node-entry-point.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
         },

@@ -1,6 +1,11 @@
-/** The entry point of the command line (`npm run orrery -- …`). */
+/**
+ * The entry point of the command line. Node.js runs this file as a program, and the installed
+ * desktop app imports it.
+ */
 import { fileURLToPath } from 'node:url'
+import type { CommandLineHost } from '../app/supervisor/command-line-host.ts'
 import { createSupervisor, type LabProcessJobHandle } from '../app/supervisor/supervisor.ts'
+import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
 import { cliHelpText } from './cli/args/usage.ts'
 import { executeChallengeCommand } from './cli/commands/challenge.ts'
@@ -23,24 +28,27 @@ import { Terminal } from './cli/output/terminal.ts'
 import { type CliCommandContext, InvalidLabError } from './cli/resolve-run-arguments.ts'
 import { createLabProcessForker, systemClock } from './fork-lab-process.ts'
 
-// Paths are relative to the built file, out/workers/cli.js.
-const resolveBuiltPath = (name: string) => fileURLToPath(new URL(name, import.meta.url))
-
-async function main(args: readonly string[]): Promise<number> {
+/** Runs one command and returns its exit code. */
+export async function runCommandLine(
+  args: readonly string[],
+  host: CommandLineHost,
+): Promise<number> {
+  for (const stream of [process.stdout, process.stderr])
+    stream.on('error', (error) => host.exit(getStreamErrorExitCode(error, args)))
   const terminal = new Terminal(process.stdout, process.stderr, process.env)
-  const fork = createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold')
   // A command needs only one process, so no spare is started.
-  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
+  const supervisor = createSupervisor({ fork: host.fork, clock: systemClock, spares: 0, keep: 1 })
   const current: { work: LabProcessJobHandle<unknown> | null } = { work: null }
   const context: CliCommandContext = {
     terminal,
     supervisor,
-    folder: resolveBuiltPath('../../patterns'),
+    folder: host.patternsFolder,
+    bundledPostgres: host.bundledPostgres,
     setActiveJob: (work) => {
       current.work = work
     },
   }
-  process.on('SIGINT', () => interrupt(current.work))
+  process.on('SIGINT', () => interrupt(current.work, host))
   try {
     return await dispatch(context, args)
   } catch (error) {
@@ -55,6 +63,9 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
   switch (request.command) {
     case 'help':
       await context.terminal.print(cliHelpText.trimEnd())
+      return 0
+    case 'version':
+      await context.terminal.print(version)
       return 0
     case 'list':
       return executeListCommand(context.terminal, context.supervisor, context.folder, request.json)
@@ -94,10 +105,10 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
 let interrupts = 0
 
 /** The first Ctrl-C stops the job and shows its partial result. The second exits immediately. */
-function interrupt(work: LabProcessJobHandle<unknown> | null): void {
+function interrupt(work: LabProcessJobHandle<unknown> | null, host: CommandLineHost): void {
   interrupts++
-  if (work === null || interrupts > 1) process.exit(1)
-  work.stop()
+  if (work === null || interrupts > 1) host.exit(1)
+  else work.stop()
 }
 
 function reportError(terminal: Terminal, error: unknown): number {
@@ -118,12 +129,17 @@ function reportError(terminal: Terminal, error: unknown): number {
  * A consumer such as `head` may close the pipe early. That is not an error, unless the exit code
  * would claim that the checks passed.
  */
-function exitOnStreamError(error: NodeJS.ErrnoException): void {
-  const reportsVerdict =
-    process.argv[2] === 'verify' || process.argv.includes('--fail-on-violation')
-  process.exit(error.code === 'EPIPE' && !reportsVerdict ? 0 : 1)
+function getStreamErrorExitCode(error: NodeJS.ErrnoException, args: readonly string[]): number {
+  const reportsVerdict = args[0] === 'verify' || args.includes('--fail-on-violation')
+  return error.code === 'EPIPE' && !reportsVerdict ? 0 : 1
 }
-process.stdout.on('error', exitOnStreamError)
-process.stderr.on('error', exitOnStreamError)
 
-process.exitCode = await main(process.argv.slice(2))
+if (process.versions.electron === undefined) {
+  // Paths are relative to the built file, out/workers/cli.js.
+  const resolveBuiltPath = (name: string) => fileURLToPath(new URL(name, import.meta.url))
+  process.exitCode = await runCommandLine(process.argv.slice(2), {
+    fork: createLabProcessForker(resolveBuiltPath('lab.process.js'), 'cold'),
+    patternsFolder: resolveBuiltPath('../../patterns'),
+    exit: (code) => process.exit(code),
+  })
+}

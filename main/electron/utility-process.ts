@@ -6,7 +6,7 @@ import os from 'node:os'
 import path from 'node:path'
 import type { Readable } from 'node:stream'
 import { setTimeout } from 'node:timers/promises'
-import { utilityProcess } from 'electron'
+import { type UtilityProcess, utilityProcess } from 'electron'
 import type { LabProcessReport } from '../../app/protocol/lab-process-messages.ts'
 import type { LabProcess, LabProcessExit } from '../../app/supervisor/lab-process-interface.ts'
 import { formatMachineInfoArg } from '../../app/supervisor/machine-info.ts'
@@ -45,18 +45,36 @@ const fatalSignals = new Set([
   'SIGTRAP',
 ])
 
+/** The running children, which are killed when this process exits. */
+const children = new Set<UtilityProcess>()
+process.once('exit', () => {
+  for (const child of children) killChild(child)
+})
+
+function killChild(child: UtilityProcess): void {
+  // `child.kill` only requests termination, which a hung process ignores.
+  try {
+    if (child.pid !== undefined) process.kill(child.pid, 'SIGKILL')
+  } catch {
+    // The process has already exited.
+  }
+  child.kill()
+}
+
 /**
  * Creates a factory for lab processes, which get a minimal environment and have their stderr
- * captured.
+ * captured. A warm process starts PostgreSQL before its first command.
  */
 export function createUtilityProcessFactory(
   program: string,
   bundledPostgres?: string,
+  startMode: 'warm' | 'cold' = 'warm',
 ): () => LabProcess {
   return () => {
+    const machine = formatMachineInfoArg(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
     const child = utilityProcess.fork(
       program,
-      [formatMachineInfoArg(process.env, path.delimiter, os.tmpdir(), bundledPostgres)],
+      startMode === 'cold' ? ['--cold', machine] : [machine],
       {
         serviceName: 'Orrery lab',
         // A utility process accepts Chromium switches instead of Node.js options.
@@ -65,6 +83,8 @@ export function createUtilityProcessFactory(
         stdio: ['ignore', 'ignore', 'pipe'],
       },
     )
+    children.add(child)
+    child.once('exit', () => children.delete(child))
     let stderrTail = ''
     const appendStderr = (text: Buffer | string) => {
       stderrTail = (stderrTail + text.toString()).slice(-maxStderrTailLength)
@@ -82,15 +102,7 @@ export function createUtilityProcessFactory(
           if (stderr !== null) await drainStderr(stderr, appendStderr)
           listener({ ...decodeExitStatus(status), stderr: stderrTail })
         }),
-      kill: () => {
-        // `child.kill` only requests termination, which a hung process ignores.
-        try {
-          if (child.pid !== undefined) process.kill(child.pid, 'SIGKILL')
-        } catch {
-          // The process has already exited.
-        }
-        child.kill()
-      },
+      kill: () => killChild(child),
     }
   }
 }

@@ -7,7 +7,7 @@ import { revisionFlag } from './revision.ts'
 import { sweepFlags } from './sweep.ts'
 import { verifyFlags } from './verify.ts'
 
-export type CliCommandName = Exclude<CliRequest['command'], 'help'>
+export type CliCommandName = Exclude<CliRequest['command'], 'help' | 'version'>
 
 /** The flags that select a run. */
 export const runFlags: CliFlagTable = {

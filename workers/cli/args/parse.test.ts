@@ -126,6 +126,10 @@ test('uses defaults for omitted options', () => {
   })
 })
 
+test('recognizes a request for the version', () => {
+  expect(parseLine('--version')).toEqual({ command: 'version' })
+})
+
 test('recognizes a request for help in any position', () => {
   for (const line of ['help', '--help', '-h', 'run --help', 'sweep x -h']) {
     expect(parseLine(line)).toEqual({ command: 'help' })

@@ -31,6 +31,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   ) {
     return { command: 'help' }
   }
+  if (command === '--version') return { command: 'version' }
   if (!Object.hasOwn(flagsByCommand, command)) {
     throw new UsageError(`Unknown command "${command}": ${suggestAlternatives(command, commands)}`)
   }

@@ -31,7 +31,7 @@ export interface RunArgs {
 
 /** A parsed command. */
 export type CliRequest =
-  | { readonly command: 'help' }
+  | { readonly command: 'help' | 'version' }
   | { readonly command: 'list' | 'postgres'; readonly json: boolean }
   | { readonly command: 'new' | 'types'; readonly folder: string; readonly json: boolean }
   | {

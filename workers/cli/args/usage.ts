@@ -1,5 +1,5 @@
 /** Generates the usage text from the flag tables. */
-import { cliCommandPrefix, openAppCommand } from '../program-name.ts'
+import { cliCommandPrefix, isDesktopProgram, openAppCommand } from '../program-name.ts'
 import type { CliFlagDefinition } from './flag-definition.ts'
 import {
   type CliCommandName,
@@ -82,9 +82,13 @@ function formatCommand(command: CliCommandName): string {
 const commands = Object.keys(commandForms) as CliCommandName[]
 const runFlagRows = Object.entries(runFlags).map(([name, flag]) => formatFlag(2, name, flag))
 
+const appOptions = isDesktopProgram
+  ? '[--data DIR] [FILE.orrery]'
+  : '[--web] [--port N] [--data DIR] [--no-open]'
+
 export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]
 
-To open the app: ${openAppCommand} [--web] [--port N] [--data DIR] [--no-open]
+To open the app: ${openAppCommand} ${appOptions}
 
 <lab> is the ID of a shipped lab, or the path of a folder that contains lab.ts.
 
@@ -98,6 +102,7 @@ Other options:
 ${formatFlag(2, 'json', jsonFlag)}
 ${formatFlag(2, 'fail-on-violation', failOnViolationFlag)}
 ${formatFlag(2, 'help', { short: 'h', help: 'Show this help.' })}
+${formatFlag(2, 'version', { help: 'Show the version of Orrery.' })}
 
 Exit codes:
   0  The command completed, even if a check failed (unless you use --fail-on-violation).

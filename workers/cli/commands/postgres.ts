@@ -10,10 +10,10 @@ import type { CliCommandContext } from '../resolve-run-arguments.ts'
 
 /** Returns the exit code, which is 0 if the server is installed afterward. */
 export async function executePostgresCommand(
-  { terminal, setActiveJob }: CliCommandContext,
+  { terminal, setActiveJob, bundledPostgres }: CliCommandContext,
   json: boolean,
 ): Promise<number> {
-  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir())
+  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
   const controller = new AbortController()
   let hasStarted = false
   const onProgress = (line: string) => {

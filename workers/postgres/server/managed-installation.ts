@@ -61,15 +61,21 @@ function findManagedPostgres(machine: MachineInfo): PostgresBinaries | null {
   return null
 }
 
+/** Returns the server of the installer, or else the one that Orrery installed. */
+function findOwnPostgres(machine: MachineInfo): PostgresBinaries | null {
+  const { bundledPostgres } = machine
+  const bundled = bundledPostgres ? findPostgresBinaries(bundledPostgres, []) : null
+  return bundled ?? findManagedPostgres(machine)
+}
+
 /**
  * Returns the server that runs use: `ORRERY_POSTGRES` if it is set, and otherwise the server of the
  * installer, the one that Orrery installed, or the newest one on the system.
  */
 export function findMachinePostgres(machine: MachineInfo): PostgresBinaries | null {
-  const { postgres, bundledPostgres, folders } = machine
+  const { postgres, folders } = machine
   if (postgres !== '') return findPostgresBinaries(postgres, [])
-  const bundled = bundledPostgres ? findPostgresBinaries(bundledPostgres, []) : null
-  const own = bundled ?? findManagedPostgres(machine)
+  const own = findOwnPostgres(machine)
   return own ?? (machine.ignoresSystemPostgres ? null : findPostgresBinaries('', folders))
 }
 
@@ -135,7 +141,7 @@ export async function installPostgres(
   machine: MachineInfo,
   options: PostgresInstallOptions,
 ): Promise<PostgresInstallResult> {
-  const existing = findManagedPostgres(machine)
+  const existing = findOwnPostgres(machine)
   if (existing !== null) return { status: 'present', ...existing }
   const command = systemInstallCommand
   const program = findPackageManager(machine)
