@@ -1,15 +1,25 @@
-# Configures the installers that `npm run package` builds.
+# Configures the app that `npm run package` builds, and its installers for macOS and Windows.
 appId: app.orrery.desktop
-productName: Orrery
-copyright: MIT License
+copyright: Copyright (c) 2026 The Orrery authors
+artifactName: ${productName}-${version}-${arch}.${ext}
 directories:
   output: dist
   buildResources: resources
+# Chromium's own text is included only for the languages in renderer/i18n.
+electronLanguages: [de, en]
+# No dependency has native code.
+npmRebuild: false
 files:
   - out/**
   - package.json
+  # The build's records and the output of the tests are omitted.
   - '!out/.*'
-  - '!out/types'
+  - '!out/{shots,solutions,types}'
+  - '!node_modules/**/*.{map,d.cts,d.mts}'
+  # The app loads none of these copies and adapters.
+  - '!node_modules/amaro/lib'
+  - '!node_modules/@electric-sql/pglite/dist/node-postgres'
+  - '!node_modules/zod/{src,**/*.cjs}'
 asar: true
 # Lab processes, worker threads, and their imports are unpacked, because some platforms cannot start
 # a thread from an archive. Without package.json, Node.js would load these files as CommonJS.
@@ -40,8 +50,7 @@ electronFuses:
   loadBrowserProcessSpecificV8Snapshot: false
   grantFileProtocolExtraPrivileges: false
   resetAdHocDarwinSignature: true
-# The macOS and Windows installers register the association. On Linux, only the desktop entry of the
-# AppImage has it.
+# On Linux, the files in resources/linux register the association.
 fileAssociations:
   - ext: orrery
     name: Orrery run
@@ -49,14 +58,17 @@ fileAssociations:
     mimeType: application/x-orrery
     role: Viewer
 linux:
-  target: [AppImage, tar.gz]
-  category: Education
+  # scripts/linux-packages.mjs creates the .deb and the .tar.gz from this folder.
+  target: [dir]
+  # The name `orrery` belongs to the launcher.
+  executableName: orrery-bin
+  extraFiles:
+    - from: resources/linux/orrery
+      to: orrery
   icon: icon.png
-  synopsis: An offline app for studying system architecture
 mac:
   # Each architecture is built on its own machine, because PostgreSQL is included.
   target: [dmg]
-  artifactName: ${productName}-${version}-${arch}.${ext}
   # An ad hoc signature covers the bundled programs. The hardened runtime would reject their libraries.
   identity: '-'
   hardenedRuntime: false
@@ -66,5 +78,6 @@ win:
   target: [nsis]
   icon: icon.png
 nsis:
-  # electron-builder supports file associations only in an installation for all users.
-  perMachine: true
+  # The user chooses between an installation for all users and one without administrator rights.
+  oneClick: false
+  perMachine: false

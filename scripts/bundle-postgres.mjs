@@ -102,6 +102,19 @@ function relocateTimeZones(server) {
 }
 
 /**
+ * Removes the symbols that only a debugger needs from a Linux program or library.
+ * @param {string} file
+ */
+function stripDebugSymbols(file) {
+  if (!readFileSync(file).includes('\0.symtab\0')) return
+  try {
+    execFileSync('strip', ['--strip-unneeded', file])
+  } catch (cause) {
+    throw new Error(`Could not run strip on ${file}. Install binutils and try again.`, { cause })
+  }
+}
+
+/**
  * @param {string} prefix
  * @param {CondaPackage[]} packages The packages that contributed files.
  * @param {string} folder
@@ -123,8 +136,8 @@ function copyLicenses(prefix, packages, folder) {
   const page = `# Licenses of the bundled PostgreSQL server
 
 The files come from these conda-forge packages. The feedstock of each package names its source code.
-They are unchanged, except for the path of the time zones in the server. The libraries are linked
-dynamically, so you can replace them.
+They are unchanged, except for the path of the time zones in the server and the removal of debug
+symbols. The libraries are linked dynamically, so you can replace them.
 
 | Package | Version | Build | License | SHA-256 of the package |
 |---|---|---|---|---|
@@ -148,6 +161,9 @@ export function bundlePostgres(prefix, target) {
   rmSync(target, { recursive: true, force: true })
   for (const { file, name } of files)
     cpSync(findOriginal(prefix, packages, file), path.join(target, name), { recursive: true })
+  const binaries = files.filter(({ name }) => programs.test(name) || binary.test(name))
+  if (process.platform === 'linux')
+    for (const { name } of binaries) stripDebugSymbols(path.join(target, name))
   // The Windows build has its own copy of the time zones, which it finds at any path.
   if (process.platform !== 'win32') relocateTimeZones(path.join(target, 'bin', 'postgres'))
   const used = packages.filter((one) => files.some(({ owner }) => owner === one))

@@ -1,27 +1,70 @@
 /**
- * `npm run package [-- OPTIONS]` writes the npm package, the installers for this system, and a
- * release page with their checksums to `dist/`. The options are passed to electron-builder.
- * Building an installer downloads PostgreSQL, electron-builder, and Electron. If that fails, the
- * script reports an error and keeps the npm package.
+ * `npm run package` writes the npm package, the installers for this system, and a release page
+ * with their checksums to `dist/`. Building an installer downloads PostgreSQL, electron-builder,
+ * and Electron. If that fails, the script reports an error and keeps the npm package.
  */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { bundlePostgres } from './bundle-postgres.mjs'
+import { linuxPackageBuilders } from './linux-packages.mjs'
+import { exitWithUsageError, parseCommandLine, root } from './test-steps.mjs'
+import { getUnpackedProgram } from './unpacked-app.mjs'
 import { writeReleasePage } from './write-release-page.mjs'
 
-const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const dist = path.join(root, 'dist')
 const packaging = path.join(root, 'scripts', 'packaging')
 const isWindows = process.platform === 'win32'
+const isLinux = process.platform === 'linux'
+
+const usage = 'npm run package -- [--electron-dist DIR] [--dir | --format FORMAT …]'
+const { values, positionals } = parseCommandLine(usage, {
+  'electron-dist': { type: 'string' },
+  dir: { type: 'boolean', default: false },
+  format: { type: 'string', multiple: true },
+})
+const installerFormats = isLinux ? Object.keys(linuxPackageBuilders) : [isWindows ? 'exe' : 'dmg']
+const allFormats = ['npm', ...installerFormats]
+const formats = values.format ?? (values.dir ? [] : allFormats)
+
+function requireValidArguments() {
+  if (positionals.length > 0)
+    exitWithUsageError(`Unexpected argument "${positionals[0]}".\nUsage: ${usage}`)
+  if (values.dir && values.format) exitWithUsageError('Use either --dir or --format, not both.')
+  const unknown = formats.find((format) => !allFormats.includes(format))
+  if (unknown !== undefined)
+    exitWithUsageError(
+      `This system cannot build the format "${unknown}". Use one of: ${allFormats.join(', ')}.`,
+    )
+}
+
+/** Returns the options that make electron-builder use the distribution of `--electron-dist`. */
+function readElectronOptions() {
+  if (values['electron-dist'] === undefined) return []
+  // `npm run` changes to the project root and records the user's folder in INIT_CWD.
+  const folder = path.resolve(process.env.INIT_CWD ?? '', values['electron-dist'])
+  const versionFile = path.join(folder, 'version')
+  if (!existsSync(versionFile))
+    exitWithUsageError(
+      `${folder} is not an Electron distribution, because it has no file named "version". ` +
+        'Pass the folder of an unpacked Electron release to --electron-dist.',
+    )
+  const version = readFileSync(versionFile, 'utf8').trim().replace(/^v/, '')
+  return [`-c.electronDist=${folder}`, `-c.electronVersion=${version}`]
+}
 
 /**
- * @param {string} cwd
- * @param {string[]} args
+ * Runs `npm` or `node`, and throws if it fails.
+ * @param {'npm' | 'node'} program
+ * @param {readonly string[]} args
  */
-const runNpm = (cwd, ...args) =>
-  spawnSync('npm', args, { cwd, stdio: 'inherit', shell: isWindows }).status === 0
+function run(program, args, cwd = root) {
+  const { status } =
+    program === 'npm'
+      ? spawnSync('npm', args, { cwd, stdio: 'inherit', shell: isWindows })
+      : spawnSync(process.execPath, args, { cwd, stdio: 'inherit' })
+  if (status !== 0) throw new Error(`${program} ${args[0]} failed. See the errors above.`)
+}
 
 function preparePostgres() {
   const args = ['out/workers/cli.js', 'postgres', 'install', '--json']
@@ -29,50 +72,46 @@ function preparePostgres() {
     cwd: root,
     stdio: ['ignore', 'pipe', 'inherit'],
   })
-  if (status !== 0) {
-    process.stderr.write('An installer needs the conda-forge build, so install micromamba first.\n')
-    return false
-  }
+  if (status !== 0)
+    throw new Error('An installer needs PostgreSQL from conda-forge, so install micromamba first.')
   const prefix = path.resolve(JSON.parse(String(stdout)).folder, isWindows ? '../..' : '..')
   bundlePostgres(prefix, path.join(dist, 'postgresql'))
-  return true
 }
 
-function buildInstallers() {
-  const builder = path.join(packaging, 'node_modules', 'electron-builder', 'cli.js')
-  const args = [builder, '--publish', 'never', ...process.argv.slice(2)]
-  return spawnSync(process.execPath, args, { cwd: root, stdio: 'inherit' }).status === 0
+/** Installs electron-builder, unless it was installed from the current lock file. */
+function installBuilder() {
+  const lock = path.join(packaging, 'package-lock.json')
+  const installedLock = path.join(packaging, 'node_modules', '.installed-lock.json')
+  if (existsSync(installedLock) && readFileSync(installedLock).equals(readFileSync(lock))) return
+  run('npm', ['ci'], packaging)
+  copyFileSync(lock, installedLock)
 }
 
-/** @type {Record<string, RegExp>} */
-const targetOptions = {
-  linux: /^(--linux|-\w*l\w*)$/,
-  darwin: /^(--mac|--macos|-\w*[mo]\w*)$/,
-  win32: /^(--win|--windows|-\w*w\w*)$/,
-  x64: /^--(x64|universal)$/,
-  arm64: /^--(arm64|universal)$/,
+/** @param {readonly string[]} electronOptions */
+function buildApp(electronOptions) {
+  const installers = formats.filter((format) => format !== 'npm')
+  run('node', ['scripts/build.mjs'])
+  preparePostgres()
+  installBuilder()
+  const builder = 'scripts/packaging/node_modules/electron-builder/cli.js'
+  const target = installers.length === 0 ? ['--dir'] : []
+  run('node', [builder, '--publish', 'never', ...target, ...electronOptions])
+  if (!isLinux) return
+  const app = path.dirname(getUnpackedProgram())
+  // electron-builder removes Electron's demo app only from a distribution that it has downloaded.
+  rmSync(path.join(app, 'resources', 'default_app.asar'), { force: true })
+  for (const format of installers) linuxPackageBuilders[format]?.(app)
 }
-const hasOtherTarget = Object.entries(targetOptions).some(
-  ([target, pattern]) =>
-    target !== process.platform &&
-    target !== process.arch &&
-    process.argv.slice(2).some((option) => pattern.test(option)),
-)
-if (hasOtherTarget) {
-  process.stderr.write(
-    'The installers include the PostgreSQL of this system, so they cannot target another one. ' +
-      'Remove the platform option, and run the command on the target system.\n',
-  )
-  process.exit(2)
-}
+
+requireValidArguments()
+const electronOptions = readElectronOptions()
 mkdirSync(dist, { recursive: true })
-// `npm pack` runs the `prepare` script, which rebuilds stale output.
-if (!runNpm(root, 'pack', '--pack-destination', 'dist')) process.exit(1)
-const hasInstallers = preparePostgres() && runNpm(packaging, 'ci') && buildInstallers()
-process.stdout.write(`\ndist/\n${writeReleasePage(dist)}`)
-if (!hasInstallers) {
-  process.stderr.write(
-    'Could not build the installers; see the errors above. The npm package is in dist/.\n',
-  )
+try {
+  // `npm pack` runs the `prepare` script, which rebuilds stale output.
+  if (formats.includes('npm')) run('npm', ['pack', '--loglevel=warn', '--pack-destination', 'dist'])
+  if (values.dir || formats.some((format) => format !== 'npm')) buildApp(electronOptions)
+} catch (error) {
+  process.stderr.write(`Packaging failed: ${error instanceof Error ? error.message : error}\n`)
   process.exitCode = 1
 }
+if (!values.dir) process.stdout.write(`\ndist/\n${writeReleasePage(dist)}`)

@@ -14,11 +14,11 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
  * @type {readonly (readonly [extension: string, platform: string])[]}
  */
 const platforms = [
-  ['.AppImage', 'Linux, single executable (run `chmod +x` on it first)'],
-  ['.tar.gz', 'Linux, archive'],
-  ['-arm64.dmg', 'macOS on Apple silicon'],
-  ['.dmg', 'macOS on Intel'],
-  ['.exe', 'Windows'],
+  ['.deb', 'Debian 12, Ubuntu 22.04, or later: run `sudo apt install ./FILE`'],
+  ['.tar.gz', 'Other Linux systems: unpack it, and run `orrery/orrery`'],
+  ['-arm64.dmg', 'macOS on Apple silicon (untested)'],
+  ['.dmg', 'macOS on Intel (untested)'],
+  ['.exe', 'Windows (untested)'],
   ['.tgz', 'Any system with Node.js 20.19 or later: run `npm install FILE`, then `npx orrery`'],
 ]
 
@@ -59,9 +59,8 @@ ${rows.join('')}
 The installers include PostgreSQL. After installation, Orrery needs no account or network connection. The installers are not signed, so
 your system asks you to confirm that you trust them.
 
-On Linux, Chromium's sandbox needs unprivileged user namespaces, which Ubuntu 23.10 and later restrict.
-There, the AppImage starts without that sandbox, and the archive needs the option \`--no-sandbox\`.
-The AppImage's desktop entry never uses the sandbox.
+The Linux packages have been tested only on Debian 12 (x64). If your system restricts user namespaces, as Ubuntu 23.10 and later do, use
+the \`.deb\`, which sets up Chromium's sandbox. \`docs/installing.md\` covers upgrading, uninstalling, and troubleshooting.
 
 To verify a download, run \`sha256sum --check --ignore-missing SHA256SUMS\`. On macOS or Windows,
 compare the output of \`shasum -a 256\` or \`Get-FileHash\` with these checksums:
