@@ -5,7 +5,7 @@ import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
 import type { OpenedReplayFile } from '../app/contract/replays.ts'
 import { decodeTextFile } from '../app/formats/decode-text.ts'
 import { maxReplayCharacters } from '../app/replay/replay-format.ts'
-import { describeFsError } from './storage/fs-errors.ts'
+import { describeFsError, isFileNotFoundError } from './storage/fs-errors.ts'
 
 export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)
 
@@ -41,7 +41,8 @@ export class ReplayOpenQueue {
         if (text !== null) this.#queue.push({ name, text })
         else this.#reportError(`${name} is not a replay file.`, file)
       } catch (error) {
-        this.#reportError(`${name} could not be read: ${describeFsError(error)}.`, file)
+        const reason = isFileNotFoundError(error) ? 'it does not exist' : describeFsError(error)
+        this.#reportError(`${name} could not be read: ${reason}.`, file)
       }
     }
     if (this.#queue.length > 0) this.#broadcast('replayGiven', {})

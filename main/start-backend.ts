@@ -1,6 +1,7 @@
 /**
  * Wires together the catalogue, storage, lab processes, and handlers, independently of any window.
  */
+import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type ApiServer, createApiDispatcher } from '../app/contract/dispatcher.ts'
 import type { LabProcess } from '../app/supervisor/lab-process-interface.ts'
@@ -25,6 +26,7 @@ export interface BackendOptions {
   readonly patternsFolder: string
   /** The lab descriptions that the build precomputed. */
   readonly descriptionsFile?: string
+  readonly commitFile?: string
   readonly fork: () => LabProcess
   /** The directory of the PostgreSQL server that an installer includes. */
   readonly bundledPostgres?: string | undefined
@@ -73,11 +75,15 @@ export function startBackend(options: BackendOptions): OrreryBackend {
   if (options.descriptionsFile !== undefined)
     catalogue.loadPrebuiltDescriptions(options.descriptionsFile)
   catalogue.preload()
+  const { commitFile } = options
+  const { electron, chrome, node } = process.versions
   const about = {
     version: options.version,
     dataFolder,
     platform: `${process.platform} ${process.arch}`,
     host: options.host,
+    commit: commitFile && existsSync(commitFile) ? readFileSync(commitFile, 'utf8') : '',
+    versions: { electron, chromium: chrome, node },
   }
   const { broadcast } = dispatcher
   const handlers = createApiHandlers({

@@ -8,9 +8,10 @@
  * reads a partial file. All output goes to stderr, because stdout belongs to the command that runs
  * after the build.
  */
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {
+  copyFileSync,
   existsSync,
   mkdirSync,
   readdirSync,
@@ -30,6 +31,7 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
 const stampsFile = path.join(out, '.stamps.json')
 const descriptionsFile = path.join(out, 'main', 'descriptions.json')
+const commitFile = path.join(out, 'main', 'commit.txt')
 /** The key in the stamps file for the workers that computed the stored lab descriptions. */
 const describerKey = 'the workers that described the labs'
 const progressAfterMs = 300
@@ -111,10 +113,18 @@ const bundleInputs = [
   'electron.vite.config.ts',
 ]
 
-/** The folders are included because a new translation or image is in no record yet. */
+/** The folders are included because a new translation, image, or manual page is in no record yet. */
 function hashRendererInputs() {
   const licences = path.join('out', 'libraries', 'licences.md')
-  return hashFiles([...bundleInputs, licences, ...['renderer', 'resources'].flatMap(listSources)])
+  const sources = ['renderer', 'resources', 'docs'].flatMap(listSources)
+  return hashFiles([...bundleInputs, licences, ...sources])
+}
+
+/** Returns an empty string if the sources are not a Git checkout or Git is not installed. */
+function readCommit() {
+  if (!existsSync(path.join(root, '.git'))) return ''
+  const { status, stdout } = spawnSync('git', ['rev-parse', 'HEAD'], { cwd: root })
+  return status === 0 ? stdout.toString().trim() : ''
 }
 
 const listDescriberFiles = () => ['out/workers', 'out/libraries'].flatMap(listSources)
@@ -227,6 +237,8 @@ async function buildMain() {
 async function buildRenderer() {
   await run([bundler, 'renderer'])
   appendLicences(root, path.join(out, 'renderer', 'licences.md'))
+  copyFileSync(path.join(root, 'LICENSE'), path.join(out, 'renderer', 'LICENSE.txt'))
+  copyFileSync(path.join(root, 'resources', 'icon.png'), path.join(out, 'renderer', 'icon.png'))
 }
 
 /** Describes the labs whose code has changed, or all labs if the workers have changed. */
@@ -300,6 +312,14 @@ const targets = [
     stamp: hashDescriptionInputs,
     hasOutput: () => existsSync(descriptionsFile),
     build: buildDescriptions,
+  },
+  {
+    // The commit is not part of a bundle, so a new commit rebuilds nothing else.
+    name: 'backend',
+    title: 'the commit file',
+    stamp: readCommit,
+    hasOutput: () => existsSync(commitFile),
+    build: async () => writeFileSync(commitFile, readCommit()),
   },
   {
     name: 'app',

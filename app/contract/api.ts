@@ -142,8 +142,17 @@ export const apiMethods = {
       dataFolder: z.string(),
       platform: z.string(),
       host: z.enum(['electron', 'node']),
+      /** The commit from which the app was built. It is empty or absent if it is unknown. */
+      commit: z.string().optional(),
+      versions: z
+        .object({
+          electron: z.string().optional(),
+          chromium: z.string().optional(),
+          node: z.string(),
+        })
+        .optional(),
     }),
-    says: 'Returns the version, data folder, platform, and host for the About dialog and bug reports.',
+    says: 'Returns the versions, commit, data folder, platform, and host for the About dialog and bug reports.',
   },
   catalogue: {
     params: noParams,

@@ -1,10 +1,102 @@
 /** The calls between the page and the desktop shell. In a browser, they fail as `invalid`. */
 import { z } from 'zod'
+import { createTitledObjectSchema } from '../protocol/input-schemas.ts'
 
 const noParams = z.strictObject({})
 const emptyResult = z.object({})
 
+const menuCommandSchema = createTitledObjectSchema('MenuCommand', {
+  /** Choosing the item sends this ID with `menuCommand`, unless the item has a role. */
+  id: z.string(),
+  label: z.string(),
+  enabled: z.boolean(),
+  /** The shortcut to display, such as `Mod+O`. The page handles the keys. */
+  chord: z.string().optional(),
+  /** Present if the item is one of several exclusive choices. */
+  checked: z.boolean().optional(),
+  /** An action that the shell performs, with the platform's own shortcut. */
+  role: z
+    .enum([
+      'close',
+      'copy',
+      'cut',
+      'front',
+      'hide',
+      'hideOthers',
+      'minimize',
+      'paste',
+      'quit',
+      'togglefullscreen',
+      'unhide',
+      'zoom',
+    ])
+    .optional(),
+})
+export type MenuCommand = z.infer<typeof menuCommandSchema>
+
+const separator = z.literal('-')
+const submenuSchema = z.object({
+  label: z.string(),
+  items: z.array(z.union([menuCommandSchema, separator])),
+})
+const menuSchema = z.object({
+  label: z.string(),
+  /** macOS adds its own items to these two menus. */
+  role: z.enum(['help', 'window']).optional(),
+  items: z.array(z.union([menuCommandSchema, submenuSchema, separator])),
+})
+export type MenuBarMenu = z.infer<typeof menuSchema>
+
+const labelsSchema = z.object({
+  undo: z.string(),
+  redo: z.string(),
+  cut: z.string(),
+  copy: z.string(),
+  paste: z.string(),
+  selectAll: z.string(),
+  copyLink: z.string(),
+  saveFile: z.string(),
+  savePdf: z.string(),
+  allFiles: z.string(),
+  /** The names of file types, by extension. */
+  fileTypes: z.record(z.string(), z.string()),
+})
+/** The translated text of the shell's context menus and file dialogs. */
+export type DesktopLabels = z.infer<typeof labelsSchema>
+
+const licensesSchema = z.array(z.object({ name: z.string(), text: z.string() }))
+export type LicenseText = z.infer<typeof licensesSchema>[number]
+
 export const desktopMethods = {
+  updateWindow: {
+    params: z.strictObject({
+      theme: z.enum(['dark', 'light', 'system']),
+      menus: z.array(menuSchema),
+      labels: labelsSchema,
+    }),
+    result: emptyResult,
+    says: 'Sets the theme, the menu bar, and the translated text of the desktop window.',
+  },
+  zoomWindow: {
+    params: z.strictObject({ direction: z.enum(['in', 'out', 'reset']) }),
+    result: emptyResult,
+    says: 'Changes the zoom of the desktop window by one step, or resets it.',
+  },
+  savePdf: {
+    params: z.strictObject({ name: z.string().regex(/^[\w.-]+\.pdf$/) }),
+    result: z.object({ file: z.string().nullable() }),
+    says: 'Asks for a location and saves the page there as a PDF, with its print styles. `file` is null if the user cancels.',
+  },
+  openLocation: {
+    params: z.strictObject({ location: z.enum(['data-folder', 'log']) }),
+    result: emptyResult,
+    says: 'Opens the data folder or the log file in the system’s default program.',
+  },
+  readRuntimeLicenses: {
+    params: noParams,
+    result: z.object({ electron: licensesSchema, postgresql: licensesSchema }),
+    says: 'Returns the licenses of Electron with Chromium and of the bundled PostgreSQL server. A list is empty if the installation lacks its files.',
+  },
   confirmSaved: {
     params: noParams,
     result: emptyResult,
@@ -13,6 +105,10 @@ export const desktopMethods = {
 }
 
 export const desktopEvents = {
+  menuCommand: {
+    payload: z.object({ id: z.string() }),
+    says: 'Reports that the user chose an item in the menu bar of the desktop window.',
+  },
   saveRequested: {
     payload: noParams,
     says: 'Asks the desktop window to send its edits and call `confirmSaved`, because it is about to close.',

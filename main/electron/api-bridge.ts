@@ -3,6 +3,7 @@ import { ipcMain, type WebContents } from 'electron'
 import type { ApiServer, ApiSession, EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { appOrigin } from './app-session.ts'
 import { ipcCallChannel, ipcEventChannel } from './ipc-channels.ts'
+import type { LogFile } from './log-file.ts'
 
 /** Returns a function that sends events to the page for as long as the page exists. */
 export function createEventSender(webContents: WebContents): EmitApiEvent {
@@ -16,7 +17,7 @@ export function createEventSender(webContents: WebContents): EmitApiEvent {
  * Opens one API session per page load. A session starts with the page's first call, because the
  * backend queues notices only while no session exists, and a page that is loading would miss them.
  */
-export function serveApi(webContents: WebContents, host: ApiServer): void {
+export function serveApi(webContents: WebContents, host: ApiServer, log: LogFile): void {
   let apiSession: ApiSession | null = null
   const disconnect = () => {
     apiSession?.close()
@@ -25,11 +26,14 @@ export function serveApi(webContents: WebContents, host: ApiServer): void {
   webContents.on('did-navigate', disconnect)
   webContents.on('render-process-gone', disconnect)
   webContents.once('destroyed', disconnect)
-  ipcMain.handle(ipcCallChannel, ({ senderFrame }, method: unknown, params: unknown) => {
+  ipcMain.handle(ipcCallChannel, async ({ senderFrame }, method: unknown, params: unknown) => {
     const isAppPage = senderFrame === webContents.mainFrame && senderFrame.origin === appOrigin
     if (!isAppPage)
       throw new Error('The call was rejected because it did not come from the app page.')
     apiSession ??= host.connect(createEventSender(webContents))
-    return apiSession.call(method, params)
+    const response = await apiSession.call(method, params)
+    if ('failure' in response && ['internal', 'storage'].includes(response.failure.code))
+      log.write('error', `${method}: ${response.failure.message} ${response.failure.detail}`)
+    return response
   })
 }

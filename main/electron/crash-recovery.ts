@@ -1,6 +1,6 @@
 import { type BrowserWindow, dialog } from 'electron'
 import { createCrashLimit } from './crash-limit.ts'
-import { pageUrl } from './main-window.ts'
+import { loadPage } from './main-window.ts'
 
 /** Reloads a crashed page, which loses nothing because the main process holds the user's work. */
 export function recoverFromCrashes(window: BrowserWindow): void {
@@ -13,13 +13,13 @@ export function recoverFromCrashes(window: BrowserWindow): void {
       type: 'error',
       title: 'Orrery',
       message: 'The window crashed several times.',
-      detail: `Your saved work is not affected. You can continue on the home page.\n\n${reason}`,
+      detail: `Your saved work is not affected. You can continue on the home page.\n\nReason: ${reason}`,
       buttons: ['Open home page', 'Quit'],
       cancelId: 1,
     })
     if (window.isDestroyed()) return
     // The page that was open may be the cause of the crashes.
-    if (response === 0) await window.loadURL(pageUrl)
+    if (response === 0) await loadPage(window)
     else window.close()
   }
   window.webContents.on('render-process-gone', (_, { reason, exitCode }) => {

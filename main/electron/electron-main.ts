@@ -7,7 +7,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { app, Menu, type MenuItemConstructorOptions, session } from 'electron'
+import { app, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
 import { acquireInstanceLock } from '../instance-lock.ts'
 import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
@@ -16,10 +16,13 @@ import { indexStaticAssets } from '../static-assets.ts'
 import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
 import { serveApi } from './api-bridge.ts'
 import { hardenSession, registerAppScheme } from './app-session.ts'
+import { matchBackgroundToTheme, setNativeTheme } from './appearance.ts'
 import { recoverFromCrashes } from './crash-recovery.ts'
-import { bringToFront, createMainWindow, pageUrl } from './main-window.ts'
-import { describeDownloads } from './save-dialog.ts'
-import { exitWithWindow, saveBeforeClosing } from './shutdown.ts'
+import { createDesktopHandlers } from './desktop-handlers.ts'
+import { exitWithStartupError, logErrors } from './error-reporting.ts'
+import { LogFile } from './log-file.ts'
+import { bringToFront, createMainWindow, loadPage } from './main-window.ts'
+import { exitWithWindow } from './shutdown.ts'
 import { createUtilityProcessFactory } from './utility-process.ts'
 
 const here = path.dirname(fileURLToPath(import.meta.url))
@@ -32,7 +35,9 @@ const { values, positionals } = parseArgs({
 const dataFolder = path.resolve(typeof values.data === 'string' ? values.data : defaultDataFolder())
 
 const files = positionals.filter(isReplayPath).map(resolveReplayPath)
+const log = new LogFile(path.join(dataFolder, 'logs', 'orrery.log'))
 
+logErrors(log)
 registerAppScheme()
 // Chromium's files are kept separate from the user's files.
 app.setPath('userData', createChromiumFolder())
@@ -47,10 +52,7 @@ app.on('open-file', (event, file) => {
 })
 
 // This is not awaited, because Electron becomes ready only after this module has been evaluated.
-start().catch((error: Error) => {
-  process.stderr.write(`Orrery could not start: ${error.message}\n`)
-  app.exit(1)
-})
+start().catch((error: Error) => exitWithStartupError(error, log))
 
 /** `setPath` requires an existing folder, so a read-only data folder gets a temporary one. */
 function createChromiumFolder(): string {
@@ -71,8 +73,15 @@ async function start(): Promise<void> {
     return app.exit(0)
   }
   const paths = resolveInstallPaths(here, app.isPackaged ? process.resourcesPath : undefined)
-  const window = createMainWindow(path.join(path.dirname(here), 'preload', 'preload.cjs'))
-  const confirmSaved = saveBeforeClosing(window)
+  const { platform, arch, versions } = process
+  log.write(
+    'info',
+    `Orrery ${version} started on Electron ${versions.electron}, ${platform} ${arch}.`,
+  )
+  const window = createMainWindow(
+    path.join(path.dirname(here), 'preload', 'preload.cjs'),
+    path.join(paths.renderer, 'icon.png'),
+  )
   const orrery = startBackend({
     version,
     host: 'electron',
@@ -81,40 +90,17 @@ async function start(): Promise<void> {
     descriptionsFile: paths.descriptions,
     fork: createUtilityProcessFactory(paths.labProcess, paths.postgres),
     bundledPostgres: paths.postgres,
-    desktop: {
-      confirmSaved: () => {
-        confirmSaved()
-        return {}
-      },
-    },
+    commitFile: paths.commit,
+    desktop: createDesktopHandlers(window, { dataFolder, log: log.path, postgres: paths.postgres }),
   })
   hardenSession(session.defaultSession, indexStaticAssets(paths.renderer, orrery.theme))
-  Menu.setApplicationMenu(Menu.buildFromTemplate(createMenuTemplate(process.platform)))
-  // On Windows and Linux, the menu exists only for its zoom shortcuts.
-  window.setMenuBarVisibility(false)
-  describeDownloads(session.defaultSession)
-  serveApi(window.webContents, orrery.host)
+  setNativeTheme(orrery.theme())
+  matchBackgroundToTheme(window)
+  serveApi(window.webContents, orrery.host, log)
   recoverFromCrashes(window)
   exitWithWindow(window, orrery, () => lock.release())
   orrery.open(files)
   open = orrery.open
   lock.ready(null, () => bringToFront(window), open)
-  await window.loadURL(pageUrl)
-}
-
-/** Every platform gets the zoom commands. macOS also needs menus for copying and closing. */
-function createMenuTemplate(platform: NodeJS.Platform): MenuItemConstructorOptions[] {
-  const zoom: MenuItemConstructorOptions = {
-    label: 'View',
-    submenu: [
-      { role: 'resetZoom' },
-      { role: 'zoomIn' },
-      // This is the + key without Shift.
-      { role: 'zoomIn', accelerator: 'CommandOrControl+=', visible: false },
-      { role: 'zoomOut' },
-      { role: 'togglefullscreen' },
-    ],
-  }
-  if (platform !== 'darwin') return [zoom]
-  return [{ role: 'appMenu' }, { role: 'editMenu' }, zoom, { role: 'windowMenu' }]
+  await loadPage(window)
 }

@@ -1,17 +1,21 @@
 /** Creates the window, which is sandboxed and can show only the app's page. */
-import { BrowserWindow, shell, type WebContents } from 'electron'
+import { BrowserWindow, nativeImage, shell, type WebContents } from 'electron'
 import { apiMethodNames } from '../../app/contract/api.ts'
 import { appOrigin } from './app-session.ts'
 import { preloadMethodsArgPrefix } from './ipc-channels.ts'
+import { minWindowSize } from './window-bounds.ts'
+import { readWindowState, saveWindowStateOnClose } from './window-state.ts'
 
-export const pageUrl = `${appOrigin}/index.html`
+const pageUrl = `${appOrigin}/index.html`
 
-export function createMainWindow(preload: string): BrowserWindow {
+export function createMainWindow(preload: string, iconFile: string): BrowserWindow {
+  const { bounds, isMaximized } = readWindowState()
   const window = new BrowserWindow({
-    width: 1440,
-    height: 900,
-    minWidth: 800,
-    minHeight: 560,
+    ...bounds,
+    minWidth: minWindowSize.width,
+    minHeight: minWindowSize.height,
+    // X11 ignores a very large icon.
+    icon: nativeImage.createFromPath(iconFile).resize({ width: 128 }),
     title: 'Orrery',
     show: false,
     webPreferences: {
@@ -29,8 +33,26 @@ export function createMainWindow(preload: string): BrowserWindow {
     },
   })
   restrictNavigation(window.webContents)
-  window.once('ready-to-show', () => window.show())
+  saveWindowStateOnClose(window)
+  // Electron reports no new title if the history entry that the user returns to already has it.
+  window.webContents.on('did-navigate-in-page', () =>
+    window.setTitle(window.webContents.getTitle()),
+  )
+  window.once('ready-to-show', () => {
+    if (isMaximized) window.maximize()
+    window.show()
+  })
   return window
+}
+
+/** Loads the home page. Closing the window, a crash, or a reload can interrupt it without error. */
+export async function loadPage(window: BrowserWindow): Promise<void> {
+  try {
+    await window.loadURL(pageUrl)
+  } catch (error) {
+    const { code = '' } = error as NodeJS.ErrnoException
+    if (!window.isDestroyed() && !['ERR_ABORTED', 'ERR_FAILED'].includes(code)) throw error
+  }
 }
 
 export function bringToFront(window: BrowserWindow): void {

@@ -8,6 +8,7 @@ test('finds build output next to the entry point in a clone and outside the arch
     labProcess: '/clone/out/workers/lab.process.js',
     patterns: '/clone/patterns',
     descriptions: '/clone/out/main/descriptions.json',
+    commit: '/clone/out/main/commit.txt',
   })
   const archive = path.join('/app', 'resources', 'app.asar')
   const paths = resolveInstallPaths(path.join(archive, 'out', 'main'), '/app/resources')

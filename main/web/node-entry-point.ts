@@ -74,6 +74,7 @@ async function start(settings: Settings): Promise<void> {
     dataFolder: settings.dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
+    commitFile: paths.commit,
     fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })
   const assets = indexStaticAssets(paths.renderer, app.theme)

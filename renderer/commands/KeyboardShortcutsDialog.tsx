@@ -1,8 +1,8 @@
 import { Dialog } from '../controls/Dialog.tsx'
 import { ToggleSwitch } from '../controls/Switch.tsx'
 import { t } from '../i18n/translate.ts'
+import { isMacOS } from '../platform.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
-import { isMacOS } from './command-registry.ts'
 import { commandTable } from './command-table.ts'
 import { formatKeyChord } from './key-chord.ts'
 

@@ -1,6 +1,7 @@
 /** Maps commands to their current handlers. A pane registers its handlers while it is mounted. */
 import { useEffect, useRef } from 'react'
 import { createStore } from '../create-store.ts'
+import { isMacOS } from '../platform.ts'
 import { preferencesStore } from '../store/preferences.ts'
 import { type CommandId, commandTable, getCommandDefinition } from './command-table.ts'
 import { findCommandForChord, formatKeyChord, keyPressToChord } from './key-chord.ts'
@@ -41,9 +42,6 @@ export function runCommand(id: CommandId): boolean {
   run?.()
   return run !== undefined
 }
-
-/** True on macOS, where shortcuts use Cmd instead of Ctrl. */
-export const isMacOS = typeof navigator !== 'undefined' && /Mac/.test(navigator.platform)
 
 /** Formats a command's primary shortcut, or returns undefined if it has none. */
 export function formatShortcut(id: CommandId): string | undefined {

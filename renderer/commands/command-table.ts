@@ -1,7 +1,8 @@
 /**
- * Defines every command. Keyboard shortcuts, the command palette, and the shortcuts dialog all use
- * this table.
+ * Defines every command. Keyboard shortcuts, the command palette, the shortcuts dialog, and the
+ * desktop app's menu bar all use this table.
  */
+import { applicationCommands } from './application-commands.ts'
 import { exportCommands } from './export-commands.ts'
 import { studyCommands } from './study-commands.ts'
 
@@ -252,9 +253,7 @@ export const commandTable = [
   },
   { id: 'density', group: 'Window', keys: [], scope: 'window' },
   { id: 'reset-layout', group: 'Window', keys: [], scope: 'window' },
-  { id: 'zoom-in', group: 'Window', keys: ['Mod++'], scope: 'told' },
-  { id: 'zoom-out', group: 'Window', keys: ['Mod+-'], scope: 'told' },
-  { id: 'zoom-reset', group: 'Window', keys: ['Mod+0'], scope: 'told' },
+  ...applicationCommands,
 
   { id: 'keys', group: 'Help', keys: ['?'], scope: 'window' },
   {

@@ -10,7 +10,6 @@ export const studyCommands = [
     scope: 'window',
   },
   { id: 'review-page', group: 'Window', keys: [], scope: 'window' },
-  { id: 'print-review', group: 'Window', keys: ['Mod+P'], scope: 'anywhere' },
   {
     id: 'save-anki',
     group: 'Window',

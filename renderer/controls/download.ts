@@ -1,6 +1,7 @@
 /** Builds files in the renderer and passes them to the browser to download. */
 
 import { t } from '../i18n/translate.ts'
+import { isDesktopApp } from '../platform.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** MIME types by file extension. */
@@ -58,7 +59,7 @@ export function downloadFile(name: string, content: Blob | readonly BlobPart[]):
   link.remove()
   // The browser reads the URL shortly after the click, so it cannot be revoked immediately.
   setTimeout(() => URL.revokeObjectURL(url), 60_000)
-  if (window.orrery) return
+  if (isDesktopApp) return
   showNotice(t('save.savedAs', { name, size: formatFileSize(blob.size) }), {
     detail: t('save.inDownloadFolder'),
   })

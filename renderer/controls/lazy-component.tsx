@@ -5,8 +5,8 @@ import { createStore, useStore } from '../create-store.ts'
 export interface LazyComponent<Props> {
   /** Renders `fallback` until the code has loaded, and throws if loading fails. */
   (props: Props & { fallback?: ReactNode }): ReactNode
-  /** Starts loading the code before the first render. */
-  fetch(): void
+  /** Loads the code before the first render, and resolves when it has loaded or failed. */
+  fetch(): Promise<void>
 }
 
 /**
@@ -20,17 +20,16 @@ export function createLazyComponent<Props extends object>(
     Come: null,
     error: null,
   })
-  let isRequested = false
+  let loading: Promise<void> | undefined
   const fetch = () => {
-    if (isRequested) return
-    isRequested = true
-    load().then(
+    loading ??= load().then(
       (Loaded) => store.set({ Come: Loaded }),
       (error: unknown) => store.set({ error }),
     )
+    return loading
   }
   function LazyWrapper({ fallback = null, ...props }: Props & { fallback?: ReactNode }): ReactNode {
-    fetch()
+    void fetch()
     const { Come: Loaded, error } = useStore(store, (state) => state)
     if (error !== null) throw error
     return Loaded === null ? fallback : <Loaded {...(props as Props)} />

@@ -47,7 +47,8 @@ export function CodeEditor(props: {
     format: () => view?.format(),
     'to-note': () => view && props.onFootnote(view.line),
   })
-  return <div ref={element} className="code-view" />
+  // Monaco attaches its context menu here, and defines its colors only for `monaco-component`.
+  return <div ref={element} className="code-view monaco-component" />
 }
 
 /** Reveals the line that another pane requested, once its file is displayed. */

@@ -41,7 +41,8 @@ export function InlineDiff(props: {
     view?.show(before, after, editable)
     syncVariantModels(siblings)
   }, [view, lab, before, after, siblings, editable])
-  return <div ref={element} className="code-view" />
+  // Monaco attaches its context menu here, and defines its colors only for `monaco-component`.
+  return <div ref={element} className="code-view monaco-component" />
 }
 
 /** Wraps the Monaco diff editor. */

@@ -4,6 +4,7 @@ import EditorWorker from 'monaco-editor/editor/editor.worker?worker'
 import 'monaco-editor/features/register.all'
 import 'monaco-editor/languages/definitions/markdown/register'
 import 'monaco-editor/languages/definitions/typescript/register'
+import { type EditorAction, registerEditorActions } from '../commands/editor-actions.ts'
 import { isDarkTheme, onColorSchemeChange, resolveColorTokenHex } from '../theme/color-scheme.ts'
 import { configureTypeScript } from './typescript/configure.ts'
 import TypeScriptWorker from './typescript/typescript.worker.ts?worker'
@@ -33,6 +34,22 @@ self.MonacoEnvironment = {
 }
 
 configureTypeScript()
+
+const actionIds: Readonly<Record<EditorAction, string>> = {
+  undo: 'undo',
+  redo: 'redo',
+  'select-all': 'editor.action.selectAll',
+  find: 'actions.find',
+}
+registerEditorActions((action) => {
+  const { activeElement } = document
+  const editor = monaco.editor.getEditors().find((it) => it.getDomNode()?.contains(activeElement))
+  // The fields of the editor's find widget are ordinary text fields.
+  if (!editor || (action !== 'find' && activeElement?.closest('.find-widget'))) return false
+  editor.focus()
+  editor.trigger('menu', actionIds[action], null)
+  return true
+})
 
 const tokens: readonly [scope: string, token: string][] = [
   ['', 'ink'],
@@ -71,6 +88,12 @@ const colors: readonly [part: string, token: string][] = [
   ['list.hoverBackground', 'hover'],
   ['input.background', 'paper'],
   ['input.border', 'line2'],
+  ['menu.background', 'paper'],
+  ['menu.foreground', 'ink'],
+  ['menu.border', 'line'],
+  ['menu.separatorBackground', 'line'],
+  ['menu.selectionBackground', 'select'],
+  ['menu.selectionForeground', 'ink'],
   ['diffEditor.border', 'line'],
   // The editor option alone does not disable bracket colors, so the theme overrides them.
   ...[1, 2, 3, 4, 5, 6].map((level): [string, string] => [

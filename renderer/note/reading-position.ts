@@ -225,6 +225,8 @@ export function useLessonScrollSync(
       else if (at >= 0 && at === lastScroll.at) element.scrollTop = lastScroll.scrollTop
       else if (at >= 0) scrollToMoment(element, at)
     }
+    // Returning to a lab keeps its reading position, but not its run.
+    let mayNeedRun = isFirstRender.current && at >= 0
     isFirstRender.current = false
     pendingResume = null
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -238,7 +240,10 @@ export function useLessonScrollSync(
         chosenPx = -1
         const at = findCurrentMoment(element)
         lastScroll = { at, scrollTop: element.scrollTop }
+        const isUnchanged = at === readingPositionStore.get().at
         if (at >= 0) setCurrentMoment(at)
+        if (mayNeedRun && isUnchanged && runStore.state.phase === 'idle') syncViewToLesson()
+        mayNeedRun = false
       }, debounceMs)
     }
     scheduleUpdate()

@@ -1,11 +1,14 @@
-import { useEffect, useState } from 'react'
+import { Fragment, useEffect, useState } from 'react'
 import type { ApiResult } from '../../app/contract/api.ts'
+import { runCommand } from '../commands/command-registry.ts'
+import type { CommandId } from '../commands/command-table.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { ImportExportDialog } from '../export/ImportDialog.tsx'
 import { exportUserData, startUserDataImport } from '../export/import-export.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { isDesktopApp } from '../platform.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 /** The About dialog, and the dialog that takes its place during an import or after an export. */
 export function AboutAndDataDialogs(props: { open: boolean; onClose: () => void }) {
@@ -17,23 +20,28 @@ export function AboutAndDataDialogs(props: { open: boolean; onClose: () => void 
   )
 }
 
-/** Shows the version, the host, and the location of the user's files. */
+/** Shows the versions, the host, and the location of the user's files. */
 function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
   const [about, setAbout] = useState<ApiResult<'about'> | null>(null)
   useEffect(() => {
     if (open) getRpcClient().about().then(setAbout, showError)
   }, [open])
+  const details = about ? listDetails(about) : []
+  const copyDetails = () =>
+    navigator.clipboard
+      .writeText(details.map((detail) => detail.join(': ')).join('\n'))
+      .then(() => showNotice(t('app.detailsCopied')), showError)
   return (
     <Dialog open={open} onClose={onClose} title={t('app.aboutOrrery')}>
       <p>{t('app.description')}</p>
       {about && (
         <dl className="about">
-          <dt>{t('app.version')}</dt>
-          <dd>{about.version}</dd>
-          <dt>{t('app.runsIn')}</dt>
-          <dd>{about.host === 'electron' ? t('app.desktopWindow') : t('app.browserWindow')}</dd>
-          <dt>{t('app.platform')}</dt>
-          <dd>{about.platform}</dd>
+          {details.map(([name, value]) => (
+            <Fragment key={name}>
+              <dt>{name}</dt>
+              <dd>{value}</dd>
+            </Fragment>
+          ))}
           <dt>{t('app.dataFolder')}</dt>
           <dd>
             <code>{about.dataFolder}</code>
@@ -41,22 +49,33 @@ function AboutDialog({ open, onClose }: { open: boolean; onClose: () => void }) 
         </dl>
       )}
       <p className="own-data">
+        <Button onClick={() => void copyDetails()}>{t('app.copyDetails')}</Button>
+        {isDesktopApp && <CommandButton id="open-data-folder" />}
+        {isDesktopApp && <CommandButton id="open-log" />}
+        <CommandButton id="licenses" />
+      </p>
+      <p className="own-data">
         <Button onClick={() => void exportUserData()}>{t('app.exportData')}</Button>
         <Button onClick={startUserDataImport}>{t('app.importData')}</Button>
       </p>
-      <Licenses />
     </Dialog>
   )
 }
 
-/** Shows the third-party licenses, which load when the section is expanded. */
-function Licenses() {
-  const [text, setText] = useState<string | null>(null)
-  const read = async () => setText(await (await fetch('licences.md')).text())
-  return (
-    <details onToggle={() => text === null && void read().catch(showError)}>
-      <summary>{t('app.thirdPartyLicenses')}</summary>
-      <pre className="licences">{text ?? '…'}</pre>
-    </details>
-  )
+function CommandButton({ id }: { id: CommandId }) {
+  return <Button onClick={() => runCommand(id)}>{t(`actions.${id}`)}</Button>
+}
+
+/** Lists the details for a bug report. They omit the data folder, whose path can name the user. */
+function listDetails(about: ApiResult<'about'>): (readonly [name: string, value: string])[] {
+  const details: (readonly [string, string | undefined])[] = [
+    [t('app.version'), about.version],
+    [t('app.commit'), about.commit],
+    [t('app.runsIn'), about.host === 'electron' ? t('app.desktopWindow') : t('app.browserWindow')],
+    ['Electron', about.versions?.electron],
+    ['Chromium', about.versions?.chromium],
+    ['Node.js', about.versions?.node],
+    [t('app.platform'), about.platform],
+  ]
+  return details.flatMap(([name, value]) => (value ? [[name, value] as const] : []))
 }

@@ -11,8 +11,10 @@ import { useStore } from '../create-store.ts'
 import { CustomizeLabButton, NewLabButton } from '../custom-labs/CustomLabButtons.tsx'
 import { CustomLabDialog } from '../custom-labs/CustomLabDialog.tsx'
 import { useCustomLabCommands } from '../custom-labs/custom-lab-commands.ts'
+import { useDesktopCommands } from '../desktop/desktop-commands.ts'
 import { NewFileDialog } from '../editor/NewFileDialog.tsx'
 import { AnswerBar } from '../exercise/AnswerBar.tsx'
+import { FindBar } from '../find/FindBar.tsx'
 import { StartPage } from '../home/StartPage.tsx'
 import { t } from '../i18n/translate.ts'
 import { LazyDiagram } from '../note/MarkdownBlocks.tsx'
@@ -63,8 +65,8 @@ const topPx = 40
 
 /** Starts loading the simulation view and the lesson's diagrams before the first render. */
 export function preloadSimulationView(): void {
-  Stage.fetch()
-  LazyDiagram.fetch()
+  void Stage.fetch()
+  void LazyDiagram.fetch()
 }
 
 /** The root component. */
@@ -74,6 +76,7 @@ export function AppWindow() {
   useGlobalCommands(layout)
   useCustomLabCommands()
   useCodeLayoutCommands()
+  useDesktopCommands()
   const isHome = useStore(labStore, ({ id }) => id === null)
   return (
     <TooltipProvider>
@@ -92,6 +95,7 @@ export function AppWindow() {
           )}
         </main>
       </div>
+      <FindBar />
       <NoticeStack />
       <Dialogs />
     </TooltipProvider>

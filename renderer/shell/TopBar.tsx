@@ -154,6 +154,9 @@ function AppearanceMenu() {
       <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
         {t('app.keys')}
       </MenuItem>
+      <MenuItem keys={formatShortcut('manual')} onSelect={() => runCommand('manual')}>
+        {t('actions.manual')}
+      </MenuItem>
       <MenuItem onSelect={() => runCommand('tour')}>{t('app.tour')}</MenuItem>
       <MenuItem onSelect={() => runCommand('about')}>{t('app.aboutOrrery')}</MenuItem>
     </Menu>

@@ -1,6 +1,7 @@
 /** Handles connection changes and notices from the main process. */
 
 import { createStore } from '../create-store.ts'
+import { isDesktopApp } from '../platform.ts'
 import { getRpcClient, showNotice } from '../store/rpc-client-and-notices.ts'
 import { fetchReconnectKey, reconnectToRestartedServer } from './reconnect.ts'
 
@@ -11,8 +12,7 @@ export function watchMainProcessConnection(): void {
   getRpcClient().on('connection', ({ state }) => {
     connectionStore.set({ lost: state === 'lost' })
     // Only a browser tab can outlive its server. An Electron window closes with the main process.
-    if (window.orrery === undefined)
-      void (state === 'lost' ? reconnectToRestartedServer() : fetchReconnectKey())
+    if (!isDesktopApp) void (state === 'lost' ? reconnectToRestartedServer() : fetchReconnectKey())
   })
   getRpcClient().on('notice', ({ message, detail }) =>
     showNotice(message, { detail, isPersistent: true }),

@@ -1,10 +1,15 @@
+import { printCommandId } from '../commands/application-commands.ts'
 import { useCommandHandlers } from '../commands/command-registry.ts'
+import { useStore } from '../create-store.ts'
 import { stepPlaybackSpeed } from '../current-run/playback.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { exportUserData, startUserDataImport } from '../export/import-export.ts'
+import { formatHelpUrlHash, licensesPage, manualStartPage } from '../help/help-url.ts'
 import { t } from '../i18n/translate.ts'
+import { printLesson } from '../note/print-lesson.tsx'
 import { useOpenReplayCommands } from '../replay/replay-actions.ts'
 import { startNextRun, stopCurrentRun } from '../run-settings/start-and-stop-run.ts'
+import { labStore } from '../store/lab.ts'
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { randomizeSeed } from '../store/run-settings.ts'
@@ -24,6 +29,7 @@ import type { WindowLayout } from './choose-window-layout.ts'
 export function useGlobalCommands(layout: WindowLayout): void {
   const open = (dialog: DialogId) => () => windowViewStore.set({ dialog })
   useOpenReplayCommands()
+  usePrintLessonCommand()
   useCommandHandlers({
     palette: open('palette'),
     keys: open('keys'),
@@ -33,7 +39,10 @@ export function useGlobalCommands(layout: WindowLayout): void {
     search: open('search'),
     catalogue: open('labs'),
     cards: () => void startReviewRound(),
-    'review-page': () => location.assign(formatReviewUrlHash()),
+    'review-page': () => showPage(formatReviewUrlHash()),
+    'go-home': () => showPage('#/'),
+    manual: () => showPage(formatHelpUrlHash({ page: manualStartPage })),
+    licenses: () => showPage(formatHelpUrlHash({ page: licensesPage })),
     'save-anki': () => void exportCardsToAnki(),
     'save-data': () => void exportUserData(),
     'restore-data': startUserDataImport,
@@ -63,6 +72,19 @@ export function useGlobalCommands(layout: WindowLayout): void {
     faster: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, -1)),
     slower: () => runStore.setSpeed(stepPlaybackSpeed(runStore.state.speed, 1)),
   })
+}
+
+/** A menu can run a command while a dialog is open, which would cover the page. */
+function showPage(hash: string): void {
+  windowViewStore.set({ dialog: null })
+  location.assign(hash)
+}
+
+/** A design challenge has no lesson. */
+function usePrintLessonCommand(): void {
+  const hasLesson = useStore(labStore, ({ contents }) => contents !== null && !contents.challenge)
+  const print = () => void printLesson(labStore.get().contents!)
+  useCommandHandlers(hasLesson ? { [printCommandId]: print } : {})
 }
 
 /** Restores the default pane sizes and offers to undo that. */

@@ -16,9 +16,11 @@ import {
   lessonFollowModeStore,
 } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { connectDesktopWindow } from '../desktop/connect-desktop-window.ts'
 import { languageStore, switchLanguage } from '../i18n/languages.ts'
 import { autosaveReadingPosition } from '../note/autosave-reading-position.ts'
 import { loadSavedAnswersOnLabOpen } from '../note/quiz-answers.ts'
+import { isDesktopApp } from '../platform.ts'
 import { listenForReplayDrops } from '../replay/drag-and-drop.ts'
 import { dismissReplayOnNavigation, openReplay } from '../replay/replay-verification-store.ts'
 import { startCachingRuns } from '../run-history/finished-runs.ts'
@@ -30,7 +32,7 @@ import { loadCatalogue } from '../store/catalogue.ts'
 import { watchExternalFileChanges } from '../store/file-sync.ts'
 import { labStore } from '../store/lab.ts'
 import { openLab } from '../store/open-lab.ts'
-import { loadPreferences, preferencesStore } from '../store/preferences.ts'
+import { flushPreferences, loadPreferences, preferencesStore } from '../store/preferences.ts'
 import { getRpcClient, setRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
 import { flushPendingCodeEdits } from '../store/save-code.ts'
@@ -92,9 +94,11 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   // This must precede the first paint. Otherwise, the home page would flash and start its demo run.
   labStore.set({ id: lab })
   await preferences
+  if (isDesktopApp) connectDesktopWindow()
   // A replay that was opened externally loads after the lab in the URL and replaces it.
   void syncWithUrl().then(openPendingReplays)
   registerSaveOnPageLeave(flushPendingCodeEdits)
+  registerSaveOnPageLeave(flushPreferences)
   window.addEventListener('pagehide', () => void flushPendingSaves())
   if (!preferencesStore.get().tourDone) offerTour()
 }
@@ -150,11 +154,13 @@ function whenLabIsOpen(callback: () => void, { skipChallenges = false } = {}): v
  */
 function syncWithUrl(): Promise<void> {
   let written = ''
+  let pendingReads = 0
   const read = async () => {
     if (location.hash === written) return
     written = location.hash
     const address = parseLabUrlHash(location.hash)
-    await openLab(address)
+    pendingReads++
+    await openLab(address).finally(() => pendingReads--)
     if (address.lab !== labStore.get().id) return
     // Leaves follow mode if the URL specifies a run or the user has edited the code.
     if (address.scenario || address.variant || labStore.get().variant === userVariant)
@@ -165,8 +171,11 @@ function syncWithUrl(): Promise<void> {
   const write = createUrlWriter(getUrlState, (hash) => {
     // If the hash differs from `written`, a link was just followed and has not been read yet.
     if (hash === location.hash || location.hash !== written) return
+    // A lab that opens without a link, such as from the palette, also gets a history entry.
+    const isOtherLab = parseLabUrlHash(hash).lab !== parseLabUrlHash(written).lab
     written = hash
-    history.replaceState(null, '', hash)
+    if (isOtherLab && pendingReads === 0) history.pushState(null, '', hash)
+    else history.replaceState(null, '', hash)
   })
   window.addEventListener('hashchange', () => void read())
   for (const store of [labStore, runSettingsStore, lessonFollowModeStore]) store.subscribe(write)

@@ -38,6 +38,7 @@ export function StackedSimulationView() {
           <Tool tool={tool} />
         )}
       </div>
+      <ReplayStatusBar />
       <PlaybackControls />
       <WhatIfMenu />
       <MapFaultMenu />

@@ -158,16 +158,21 @@ export function updatePreferences(change: Partial<Preferences>): void {
   preferencesStore.set(change)
   unsaved = { ...unsaved, ...change }
   clearTimeout(timer)
-  timer = setTimeout(() => {
-    const sent = unsaved
-    unsaved = {}
-    getRpcClient()
-      .savePreferences(serializePreferences(sent))
-      .catch((error: unknown) => {
-        unsaved = { ...sent, ...unsaved }
-        showError(error)
-      })
-  }, saveAfterMs)
+  timer = setTimeout(() => void flushPreferences(), saveAfterMs)
+}
+
+/** Sends the unsaved changes. */
+export async function flushPreferences(): Promise<void> {
+  clearTimeout(timer)
+  const sent = unsaved
+  if (Object.keys(sent).length === 0) return
+  unsaved = {}
+  try {
+    await getRpcClient().savePreferences(serializePreferences(sent))
+  } catch (error) {
+    unsaved = { ...sent, ...unsaved }
+    showError(error)
+  }
 }
 
 export async function loadPreferences(): Promise<void> {

@@ -1,9 +1,11 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
 import type { LabCatalogue } from '../../app/contract/api.ts'
 import { listChaptersWithLabs } from '../catalogue/chapters.ts'
+import { printCommandId } from '../commands/application-commands.ts'
 import { formatShortcut, useCommandHandlers } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
+import { printPage } from '../controls/print-page.ts'
 import { Select } from '../controls/Select.tsx'
 import { ToggleSwitch } from '../controls/Switch.tsx'
 import { useStore } from '../create-store.ts'
@@ -53,9 +55,8 @@ function LoadedReviewPage(
   const labs = source.labs.filter((id) => catalogue.labs.some((lab) => lab.id === id))
   const { sheets, isLoading, problem } = useReviewSheets(labs)
   const canPrint = sheets.length > 0 && !isLoading
-  // Electron has no built-in shortcut for printing, but it supports `window.print`.
-  const print = () => canPrint && window.print()
-  useCommandHandlers({ 'print-review': print })
+  const print = () => void printPage('orrery-review')
+  useCommandHandlers(canPrint ? { [printCommandId]: print } : {})
   const article = useRef<HTMLElement>(null)
   useEffect(() => article.current?.focus(), [])
   return (
@@ -76,17 +77,17 @@ function LoadedReviewPage(
             weight="primary"
             disabled={!canPrint}
             tooltip={t('review.printTooltip')}
-            keys={formatShortcut('print-review')}
+            keys={formatShortcut(printCommandId)}
             onClick={print}
           >
-            {t('review.print')}
+            {t(`actions.${printCommandId}`)}
           </Button>
         </div>
         <LabChecklist catalogue={catalogue} labs={labs} onChange={(labs) => onSelect({ labs })} />
       </aside>
       <article
         ref={article}
-        className="review-sheets scroll"
+        className="review-sheets scroll printable"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
         tabIndex={0}
         aria-labelledby="review-title"

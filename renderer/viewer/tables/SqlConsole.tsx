@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react'
-import { isMacOS } from '../../commands/command-registry.ts'
 import { formatKeyChord } from '../../commands/key-chord.ts'
 import { Button, IconButton } from '../../controls/Button.tsx'
 import { Menu, MenuItem } from '../../controls/Menu.tsx'
@@ -7,6 +6,7 @@ import { Select } from '../../controls/Select.tsx'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
+import { isMacOS } from '../../platform.ts'
 import { labStore } from '../../store/lab.ts'
 import { SqlQueryResult } from './QueryResult.tsx'
 import {

@@ -1,0 +1,56 @@
+/** Connects the window's menus, dialogs, and appearance to the contract's desktop methods. */
+import path from 'node:path'
+import { type BrowserWindow, shell } from 'electron'
+import type { DesktopLabels } from '../../app/contract/desktop.ts'
+import { createOrreryError } from '../../app/contract/errors.ts'
+import type { DesktopHandlers } from '../handlers/desktop.ts'
+import { setNativeTheme, zoomPage } from './appearance.ts'
+import { createMenuBar, showContextMenus } from './menus.ts'
+import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
+import { SaveDialogs } from './save-dialogs.ts'
+import { saveBeforeClosing } from './shutdown.ts'
+
+interface DesktopPaths {
+  readonly dataFolder: string
+  readonly log: string
+  readonly postgres: string | undefined
+}
+
+export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths): DesktopHandlers {
+  const { webContents } = window
+  let labels: DesktopLabels | null = null
+  const setMenus = createMenuBar(window)
+  const saveDialogs = new SaveDialogs(window, () => labels)
+  const confirmSaved = saveBeforeClosing(window)
+  showContextMenus(window, () => labels)
+  // This event reports Ctrl and the mouse wheel, unless a chart has handled them.
+  webContents.on('zoom-changed', (_, direction) => zoomPage(webContents, direction))
+  return {
+    updateWindow: (params) => {
+      labels = params.labels
+      setNativeTheme(params.theme)
+      setMenus(params.menus)
+      return {}
+    },
+    zoomWindow: ({ direction }) => {
+      zoomPage(webContents, direction)
+      return {}
+    },
+    savePdf: async ({ name }) => ({ file: await saveDialogs.savePdf(name) }),
+    openLocation: async ({ location }) => {
+      const target = location === 'log' ? paths.log : paths.dataFolder
+      const problem = await shell.openPath(target)
+      if (problem === '') return {}
+      const message = `The system could not open ${target}. Open it in another program.`
+      throw createOrreryError('not-found', message, problem)
+    },
+    readRuntimeLicenses: async () => ({
+      electron: await readElectronLicenses([path.dirname(process.execPath), process.resourcesPath]),
+      postgresql: await readPostgresLicenses(paths.postgres),
+    }),
+    confirmSaved: () => {
+      confirmSaved()
+      return {}
+    },
+  }
+}

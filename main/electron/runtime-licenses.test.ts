@@ -1,0 +1,30 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-runtime-licenses-'))
+afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test("reads Electron's license and converts Chromium's credits to text", async () => {
+  expect(await readElectronLicenses([folder])).toEqual([])
+  writeFileSync(path.join(folder, 'LICENSE.electron.txt'), 'MIT')
+  writeFileSync(
+    path.join(folder, 'LICENSES.chromium.html'),
+    '<span class="title">zlib</span>\n<span>homepage</span><pre>&quot;as is&quot;\n&lt;a&gt;</pre>',
+  )
+  expect(await readElectronLicenses([folder])).toEqual([
+    { name: 'Electron', text: 'MIT' },
+    { name: 'zlib', text: '"as is"\n<a>' },
+  ])
+})
+
+test('reads the licenses of a bundled server if there is one', async () => {
+  expect(await readPostgresLicenses(folder)).toEqual([])
+  mkdirSync(path.join(folder, 'licenses', 'icu'), { recursive: true })
+  writeFileSync(path.join(folder, 'licenses', 'icu', 'LICENSE'), 'Unicode')
+  expect(await readPostgresLicenses(folder)).toEqual([
+    { name: path.join('icu', 'LICENSE'), text: 'Unicode' },
+  ])
+})

@@ -1,0 +1,61 @@
+/** Prints a whole lesson, including the text that unanswered predictions hide on the screen. */
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import type { LabContents } from '../../app/contract/api.ts'
+import { orderPredictionOptions } from '../../app/note/option-order.ts'
+import {
+  extractMarkdownSection,
+  parseMarkdownBlocks,
+} from '../../app/note/parse-markdown-blocks.ts'
+import { printPage } from '../controls/print-page.ts'
+import {
+  emptyLessonContext,
+  LazyDiagram,
+  type LessonContext,
+  MarkdownBlocks,
+  StaticPredictionQuestion,
+} from './MarkdownBlocks.tsx'
+import './printed-lesson.css'
+
+export async function printLesson(contents: LabContents): Promise<void> {
+  await LazyDiagram.fetch()
+  if (document.querySelector('.printed-lesson')) return
+  const element = document.createElement('article')
+  element.className = 'printable printed-lesson'
+  element.lang = 'en'
+  document.body.append(element)
+  const root = createRoot(element)
+  try {
+    flushSync(() => root.render(<PrintedLesson contents={contents} />))
+    // A link to another lab works only inside the app.
+    for (const link of element.querySelectorAll('a[href^="#"]')) link.removeAttribute('href')
+    await printPage(contents.summary.id)
+  } finally {
+    root.unmount()
+    element.remove()
+  }
+}
+
+function PrintedLesson({
+  contents: { summary, note, optionSeed = '' },
+}: {
+  contents: LabContents
+}) {
+  const [blocks] = extractMarkdownSection(parseMarkdownBlocks(note.markdown), 'exercises')
+  const context: LessonContext = {
+    ...emptyLessonContext,
+    question: (question) => (
+      <StaticPredictionQuestion
+        question={{ ...question, answers: orderPredictionOptions(question, optionSeed) }}
+        context={emptyLessonContext}
+      />
+    ),
+  }
+  return (
+    <div className="prose">
+      <p className="eyebrow">{summary.chapter}</p>
+      <h1>{summary.title}</h1>
+      <MarkdownBlocks blocks={blocks} context={context} />
+    </div>
+  )
+}
