@@ -89,8 +89,8 @@ export const desktopMethods = {
   },
   openLocation: {
     params: z.strictObject({ location: z.enum(['data-folder', 'log']) }),
-    result: emptyResult,
-    says: 'Opens the data folder or the log file in the system’s default program.',
+    result: z.object({ path: z.string() }),
+    says: 'Asks the system to open the data folder or the log file in its default program.',
   },
   readRuntimeLicenses: {
     params: noParams,

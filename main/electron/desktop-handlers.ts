@@ -40,7 +40,7 @@ export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths
     openLocation: async ({ location }) => {
       const target = location === 'log' ? paths.log : paths.dataFolder
       const problem = await shell.openPath(target)
-      if (problem === '') return {}
+      if (problem === '') return { path: target }
       const message = `The system could not open ${target}. Open it in another program.`
       throw createOrreryError('not-found', message, problem)
     },

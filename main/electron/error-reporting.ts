@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { inspect } from 'node:util'
 import { app, dialog } from 'electron'
+import { isFileNotFoundError } from '../storage/fs-errors.ts'
 import type { LogFile } from './log-file.ts'
 
 export function logErrors(log: LogFile): void {
@@ -20,6 +21,8 @@ export function logErrors(log: LogFile): void {
   })
   app.on('web-contents-created', (_, page) =>
     page.on('console-message', ({ level, message, sourceId, lineNumber }) => {
+      // Chromium reports this whenever a layout takes a second frame, which is harmless.
+      if (message.startsWith('ResizeObserver loop')) return
       if (level === 'error') log.write('error', `${message} (${sourceId}:${lineNumber})`)
     }),
   )
@@ -29,12 +32,16 @@ export function logErrors(log: LogFile): void {
 export async function exitWithStartupError(error: Error, log: LogFile): Promise<void> {
   process.stderr.write(`Orrery could not start: ${error.message}\n`)
   log.write('error', `Orrery could not start: ${inspect(error)}`)
-  const logHint = existsSync(log.path) ? ` The details are in ${log.path}.` : ''
+  const paragraphs = [
+    error.message,
+    isFileNotFoundError(error) && 'Reinstall Orrery to restore the file. Your data is kept.',
+    existsSync(log.path) && `The details are in ${log.path}.`,
+  ]
   await dialog.showMessageBox({
     type: 'error',
     title: 'Orrery',
     message: 'Orrery could not start.',
-    detail: `${error.message}\n\nIf this happens again, reinstall Orrery, which keeps your data.${logHint}`,
+    detail: paragraphs.filter(Boolean).join('\n\n'),
   })
   app.exit(1)
 }

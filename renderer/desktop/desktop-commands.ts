@@ -1,13 +1,17 @@
 import { type CommandHandlers, useCommandHandlers } from '../commands/command-registry.ts'
 import { runEditorAction } from '../commands/editor-actions.ts'
 import { openFindBar } from '../find/FindBar.tsx'
+import { t } from '../i18n/translate.ts'
 import { isDesktopApp } from '../platform.ts'
-import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
 
 const zoom = (direction: 'in' | 'out' | 'reset') => () =>
   void getRpcClient().zoomWindow({ direction }).catch(showError)
+/** The notice shows the path, because Linux does not report that no program could open it. */
 const open = (location: 'data-folder' | 'log') => () =>
-  void getRpcClient().openLocation({ location }).catch(showError)
+  void getRpcClient()
+    .openLocation({ location })
+    .then(({ path }) => showNotice(t('app.openingLocation'), { detail: path }), showError)
 
 const handlers: CommandHandlers = {
   'find-in-page': () => runEditorAction('find') || openFindBar(),
