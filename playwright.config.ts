@@ -27,6 +27,8 @@ export default defineConfig({
   use: {
     actionTimeout: 60_000,
     screenshot: isScreenshotRun ? 'off' : 'only-on-failure',
+    // Animations would take CPU time that no assertion needs.
+    contextOptions: isScreenshotRun ? {} : { reducedMotion: 'reduce' },
     // The test viewport is wide enough to show every pane.
     viewport: isScreenshotRun ? { width: 1440, height: 900 } : { width: 2200, height: 1300 },
   },

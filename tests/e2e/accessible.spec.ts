@@ -1,84 +1,77 @@
 /** Tests that the UI works with assistive technology, high contrast, and zoom. */
-import AxeBuilder from '@axe-core/playwright'
-import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
-import { emulateTheme, testedThemes } from './themes.ts'
+import { getThemeMedia, testedThemes } from './themes.ts'
 
-/**
- * Returns the serious and critical axe violations with their selectors. The page has no frames, and
- * computing selectors for passing nodes would take 80% of the time.
- */
-async function findViolations(page: Page): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page })
-    .setLegacyMode()
-    .options({ resultTypes: ['violations'] })
-    .analyze()
-  return violations
-    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(' | ')}`)
+/** A scan takes over a second, so only `test:full` scans each screen in every theme. */
+function selectThemes(screenIndex: number) {
+  if (process.env.ORRERY_SUITE === 'full') return testedThemes
+  return testedThemes.filter((_, index) => index === screenIndex % testedThemes.length)
 }
 
-for (const theme of testedThemes) {
-  test(`has no serious axe violations and no tiny text (${theme})`, async ({ context, orrery }) => {
-    orrery.preferTourDone({ 'workedThrough.transactional-outbox': true })
-    const page = await context.newPage()
-    await emulateTheme(page, theme)
-    await page.goto(await orrery.start())
-    const panes = new AppPageObject(page)
-    const expectAccessible = (where: string) =>
-      test.step(where, async () => {
-        expect.soft(await findViolations(page), where).toEqual([])
-        expect.soft(await findTinyText(page), where).toEqual([])
-      })
+test('has no serious axe violations and no tiny text', async ({ orrery }) => {
+  test.slow()
+  orrery.preferTourDone({ 'workedThrough.transactional-outbox': true })
+  const page = await orrery.open()
+  const panes = new AppPageObject(page)
+  let screenCount = 0
+  const expectAccessible = (where: string) =>
+    test.step(where, async () => {
+      for (const theme of selectThemes(screenCount++)) {
+        await page.emulateMedia(getThemeMedia(theme))
+        await panes.waitForRender()
+        expect.soft(await findAxeViolations(page), `${where} (${theme})`).toEqual([])
+      }
+      expect.soft(await findTinyText(page), where).toEqual([])
+    })
 
-    await expect(panes.labs).toContainText('Traffic')
-    await expectAccessible('the catalogue')
-    await panes.open('transactional-outbox')
-    await expectAccessible('a lab')
-    await panes.variant('naive')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
-    await page.keyboard.press('F8')
-    await expect(panes.code.locator('.mark-line').first()).toBeVisible()
-    await expectAccessible('a run, at its failed check')
-    for (const view of ['Charts', 'Trace', 'Log', 'Compare']) {
-      await panes.show(view)
-      await expectAccessible(view)
-    }
-    await page.getByRole('button', { name: 'With pattern' }).click()
-    for (const part of ['Outcomes', 'Counters', 'Events']) {
-      await page.getByRole('button', { name: part, exact: true }).click()
-      await expectAccessible(`both runs: ${part}`)
-    }
-    await page.getByRole('button', { name: 'Compare the code' }).click()
-    await expect(panes.code.locator('.monaco-diff-editor')).toBeVisible()
-    await expectAccessible('the comparison')
-    for (const [key, tool] of [
-      ['k', 'Experiment'],
-      ['b', 'History'],
-    ] as const) {
-      await panes.clearFocus()
-      await page.keyboard.press(key)
-      await expect(page.getByRole('region', { name: tool })).toBeVisible()
-      await expectAccessible(tool)
-    }
-    for (const [key, dialog] of [
-      ['ControlOrMeta+b', 'the labs'],
-      ['Shift+?', 'the keys'],
-      ['ControlOrMeta+k', 'the search'],
-    ] as const) {
-      await panes.clearFocus()
-      await page.keyboard.press(key)
-      await expect(page.getByRole('dialog')).toBeVisible()
-      await expectAccessible(dialog)
-      await page.keyboard.press('Escape')
-      await expect(page.getByRole('dialog')).toHaveCount(0)
-    }
-    await checkStudyScreens(panes, expectAccessible)
-  })
-}
+  await expect(panes.labs).toContainText('Traffic')
+  await expectAccessible('the catalogue')
+  await panes.open('transactional-outbox')
+  await expectAccessible('a lab')
+  await panes.variant('naive')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await panes.waitForRunEnd()
+  await page.keyboard.press('F8')
+  await expect(panes.code.locator('.mark-line').first()).toBeVisible()
+  await expectAccessible('a run, at its failed check')
+  for (const view of ['Charts', 'Trace', 'Log', 'Compare']) {
+    await panes.show(view)
+    await expectAccessible(view)
+  }
+  await page.getByRole('button', { name: 'With pattern' }).click()
+  for (const part of ['Outcomes', 'Counters', 'Events']) {
+    await page.getByRole('button', { name: part, exact: true }).click()
+    await expectAccessible(`both runs: ${part}`)
+  }
+  await page.getByRole('button', { name: 'Compare the code' }).click()
+  await expect(panes.code.locator('.monaco-diff-editor')).toBeVisible()
+  await expectAccessible('the comparison')
+  for (const [key, tool] of [
+    ['k', 'Experiment'],
+    ['b', 'History'],
+  ] as const) {
+    await panes.clearFocus()
+    await page.keyboard.press(key)
+    await expect(page.getByRole('region', { name: tool })).toBeVisible()
+    await expectAccessible(tool)
+  }
+  for (const [key, dialog] of [
+    ['ControlOrMeta+b', 'the labs'],
+    ['Shift+?', 'the keys'],
+    ['ControlOrMeta+k', 'the search'],
+  ] as const) {
+    await panes.clearFocus()
+    await page.keyboard.press(key)
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await expectAccessible(dialog)
+    await page.keyboard.press('Escape')
+    await expect(page.getByRole('dialog')).toHaveCount(0)
+  }
+  await checkStudyScreens(panes, expectAccessible)
+})
 
 /** Checks the screens that appear after the user has answered a question and returned home. */
 async function checkStudyScreens(
@@ -98,11 +91,9 @@ async function checkStudyScreens(
   await expectAccessible('a card')
 }
 
-test('clips nothing at 1280 × 800', async ({ context, orrery }) => {
+test('clips nothing at 1280 × 800', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 800 })
-  await page.goto(await orrery.start())
+  const page = await orrery.open('', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await expect(panes.labs).toContainText('Traffic')
   expect.soft(await findClippedElements(page), 'the first page').toEqual([])
@@ -118,12 +109,11 @@ test('clips nothing at 1280 × 800', async ({ context, orrery }) => {
 })
 
 test.describe('at 200% zoom', () => {
-  test.use({ viewport: { width: 640, height: 400 }, deviceScaleFactor: 2 })
+  test.use({ viewport: { width: 640, height: 400 } })
 
-  test('remains usable', async ({ context, orrery }) => {
+  test('remains usable', async ({ orrery }) => {
     orrery.preferTourDone()
-    const page = await context.newPage()
-    await page.goto(await orrery.start())
+    const page = await orrery.open()
     const panes = new AppPageObject(page)
     const expectNoClipping = async (where: string) =>
       expect.soft(await findClippedElements(page), where).toEqual([])

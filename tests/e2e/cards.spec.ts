@@ -1,19 +1,17 @@
 /** Tests the review of flashcards. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 
 test('reviews due cards by keyboard, undoes a grade, and postpones a known card', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   const marks = { 'workedThrough.retry': true, 'workedThrough.indexing': true }
   const preferences = { tourDone: true, lastLab: 'retry', ...marks }
   writeFileSync(path.join(data, 'preferences.json'), JSON.stringify(preferences))
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const due = page.getByRole('region', { name: /cards are due/ })
   await expect(due).toBeVisible()
   const count = Number(/\d+/.exec(await due.getByRole('heading').innerText())![0])
@@ -46,13 +44,9 @@ test('reviews due cards by keyboard, undoes a grade, and postpones a known card'
   await expect(page.getByRole('region', { name: `${count - 1} cards are due` })).toBeVisible()
 })
 
-test("pauses a card's run at an event and continues it as the answer", async ({
-  context,
-  orrery,
-}) => {
+test("pauses a card's run at an event and continues it as the answer", async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#message-queue`)
+  const page = await orrery.open('#message-queue')
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
   const questionLink = card.getByRole('link', { name: 'acknowledge after its work' })
@@ -72,13 +66,10 @@ test("pauses a card's run at an event and continues it as the answer", async ({
 })
 
 test('creates a card from a failed run and replays the failure as its answer', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  const url = await orrery.start()
-  await page.goto(`${url}#transactional-outbox?variant=naive&scenario=crash-between`)
+  const page = await orrery.open('#transactional-outbox?variant=naive&scenario=crash-between')
   await page.getByRole('button', { name: /^Run/ }).click()
   await page.getByRole('button', { name: 'create card' }).first().click()
   const form = page.getByRole('dialog', { name: 'Create a card from this failure' })
@@ -86,14 +77,13 @@ test('creates a card from a failed run and replays the failure as its answer', a
   await form.getByLabel('Answer').press('Control+Enter')
   await expect(page.getByText('The card was saved')).toBeVisible()
   await page.getByRole('link', { name: 'Orrery' }).click()
-  const cards = path.join(orrery.folder, 'data', 'cards.jsonl')
+  const cards = path.join(orrery.dataFolder, 'cards.jsonl')
   expect(JSON.parse(readFileSync(cards, 'utf8'))).toMatchObject({
     question: 'Which order is never shipped?',
     run: { variant: 'naive', scenario: 'crash-between' },
   })
   // Reload the app so that no run is cached.
-  await page.goto('about:blank')
-  await page.goto(`${url}#transactional-outbox`)
+  await orrery.open('#transactional-outbox')
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
   // Custom cards are added to the lab's cards after they have loaded.

@@ -1,8 +1,8 @@
 /** A learner goes from the catalogue to a failed submission, its failing moment, and a pass. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1280, height: 720 } })
@@ -17,11 +17,11 @@ handle('resolve', async ({ code }) => ({ url: (await find('select url from links
 handle('disable', async ({ code }) => (await find('update links set url = null where id = $1', [toId(code)])) ?? {})
 // Done.`
 
-test('the user edits a design, inspects its failure, and passes a stage', async ({
-  page,
-  orrery,
-}) => {
+test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
   test.slow()
+  // The tour is still pending, and it must not open in a challenge.
+  orrery.preferTourDone({ lastLab: 'indexing', tourDone: false })
+  const page = await orrery.open()
   const app = new AppPageObject(page)
   const brief = app.note
   const map = page.getByRole('region', { name: 'Architecture' })
@@ -31,17 +31,13 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await page.getByRole('option', { name: option, exact: true }).click()
   }
   const readFile = (name: string) =>
-    readFileSync(path.join(orrery.folder, 'data/workspace/challenge-url-shortener', name), 'utf8')
+    readFileSync(path.join(orrery.dataFolder, 'workspace/challenge-url-shortener', name), 'utf8')
   const screenshot = async (name: string) => {
     const folder = process.env.ORRERY_SHOTS
     if (folder) await page.screenshot({ path: path.join(folder, `challenge-${name}.png`) })
   }
-  const expectAccessible = async (selector: string) => {
-    const axe = new AxeBuilder({ page }).setLegacyMode().include(selector)
-    const { violations } = await axe.options({ resultTypes: ['violations'] }).analyze()
-    const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    expect.soft(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.target}`)).toEqual([])
-  }
+  const expectAccessible = async (within: string) =>
+    expect.soft(await findAxeViolations(page, { within })).toEqual([])
   const submit = async (verdict: string) => {
     await button('Submit stage 1').click()
     await expect(brief.getByRole('progressbar')).toBeVisible()
@@ -49,9 +45,6 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(brief.getByRole('heading', { name: verdict })).toBeVisible({ timeout: 240_000 })
   }
   const challenges = page.getByRole('navigation', { name: 'Design challenges' })
-  // The tour is still pending, and it must not open in a challenge.
-  orrery.preferTourDone({ lastLab: 'indexing', tourDone: false })
-  await page.goto(await orrery.start())
 
   await test.step('the brief reveals its answers and stores an estimate', async () => {
     await challenges.scrollIntoViewIfNeeded()
@@ -115,7 +108,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await button('Show the failure').first().click()
     await app.waitForRunEnd()
     await expect(map.getByRole('button', { name: 'Last run', exact: true })).toBeVisible()
-    const line = readFileSync(path.join(orrery.folder, 'data/challenges.jsonl'), 'utf8')
+    const line = readFileSync(path.join(orrery.dataFolder, 'challenges.jsonl'), 'utf8')
     const event = Number(/"event":(\d+)/.exec(line)![1])
     await expect.poll(async () => (await app.event()).at).toBe(event)
     await screenshot('failure')

@@ -1,19 +1,16 @@
 /** Tests the outcomes and charts of a comparison. */
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('opens on outcomes, folds timers, pairs the charts, and ends with a button', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.goto(await orrery.start())
+  const page = await orrery.open('#sharding', { viewport: { width: 1280, height: 720 } })
   const panes = new AppPageObject(page)
-  await panes.open('sharding')
+  await panes.waitForLab()
   await panes.variant('naive')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()
@@ -28,8 +25,7 @@ test('opens on outcomes, folds timers, pairs the charts, and ends with a button'
     await expect(table('Client latency')).toContainText(/P50.*ms.*P95.*ms.*P99.*ms/)
     await expect(table('Lab metrics')).toContainText('shard 5')
     expect(await findClippedElements(page)).toEqual([])
-    const axe = new AxeBuilder({ page }).setLegacyMode().include('.outcomes')
-    expect((await axe.analyze()).violations.map(({ id }) => id)).toEqual([])
+    expect(await findAxeViolations(page, { within: '.outcomes', isStrict: true })).toEqual([])
   })
 
   await test.step('timer events are folded', async () => {

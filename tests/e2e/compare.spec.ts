@@ -1,17 +1,15 @@
 /** Tests the comparison of edited code with the reference solution. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('shows where edited code diverges from the pattern and compares the metrics', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
-  await panes.open('transactional-outbox')
+  await panes.waitForLab()
   await panes.variant('pattern')
   // Add one statement per order at the end of the handler.
   await panes.caretAfter("metric.count('stored')")

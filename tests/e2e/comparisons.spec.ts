@@ -1,18 +1,13 @@
 /** Tests the checks that compare several runs of a lab. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('evaluates comparisons on request and opens one of their runs', async ({
-  context,
-  orrery,
-}) => {
+test('evaluates comparisons on request and opens one of their runs', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#gateway-aggregation?variant=pattern`)
+  const page = await orrery.open('#gateway-aggregation?variant=pattern')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await panes.choose('show pattern')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()
 

@@ -2,13 +2,14 @@
 import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { browserTest, expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test.use({ viewport: { width: 1800, height: 1100 } })
+const viewport = { width: 1800, height: 1100 }
 
 async function openTab(context: BrowserContext, url: string): Promise<AppPageObject> {
   const panes = new AppPageObject(await context.newPage())
+  await panes.page.setViewportSize(viewport)
   await panes.page.goto(url)
   await panes.waitForLab()
   return panes
@@ -21,7 +22,7 @@ async function typeAtTop(panes: AppPageObject, text: string): Promise<void> {
   await page.keyboard.insertText(`${text}\n`)
 }
 
-/** A headless browser treats every tab as focused, so it never sends this event by itself. */
+/** Playwright treats every page as focused, so a page never receives this event by itself. */
 async function focusWindow(page: Page): Promise<void> {
   await page.evaluate(() => window.dispatchEvent(new Event('focus')))
 }
@@ -33,65 +34,66 @@ function readFiles(folder: string, pattern: RegExp): string[] {
     .map((name) => readFileSync(path.join(folder, name), 'utf8'))
 }
 
-test('conflicts: two tabs and an editor share a service file and a note', async ({
-  context,
-  orrery,
-}) => {
+browserTest(
+  'conflicts: two tabs and an editor share a service file and a note',
+  async ({ context, orrery }) => {
+    orrery.preferTourDone()
+    const url = `${await orrery.start()}#cap-theorem?variant=mine`
+    const first = await openTab(context, url)
+    const second = await openTab(context, url)
+    const workspace = path.join(orrery.folder, 'data', 'workspace', 'cap-theorem@2')
+    const file = path.join(workspace, 'shop.ts')
+    const code = (): string => readFiles(workspace, /^shop\.ts$/).join()
+
+    await test.step('each tab continues from the text that the other has saved', async () => {
+      await typeAtTop(first, '// AAA')
+      await expect(second.lines).toContainText('AAA')
+      await typeAtTop(second, '// BBB')
+      await expect(first.lines).toContainText('BBB')
+      expect(code()).toMatch(/^\/\/ BBB\n\/\/ AAA\n/)
+      expect(readdirSync(workspace)).toEqual(['shop.ts'])
+    })
+
+    await test.step('an external edit appears on focus, and the file is not rewritten', async () => {
+      const external = `// CCC\n${code()}`.replaceAll('\n', '\r\n')
+      writeFileSync(file, external)
+      await focusWindow(second.page)
+      await expect(second.lines).toContainText('CCC')
+      await expect(second.status).toContainText('Saved')
+      expect(code()).toBe(external)
+    })
+
+    await test.step('typing in a stale tab keeps the other version and says where', async () => {
+      await typeAtTop(first, '// DDD')
+      for (const { page } of [first, second]) {
+        await expect(page.getByText(`the other version is in ${file}.as-it-was-`)).toBeVisible()
+      }
+      await expect(second.lines).toContainText('DDD')
+      expect(readFiles(workspace, /as-it-was/)).toEqual([expect.stringContaining('// CCC')])
+    })
+
+    await test.step('the note follows the same rules', async () => {
+      const notes = path.join(orrery.folder, 'data', 'notes')
+      const noteIn = ({ note }: AppPageObject) => note.getByRole('textbox')
+      for (const panes of [first, second]) await panes.show('My note')
+      await noteIn(first).fill('one')
+      await expect(noteIn(second)).toHaveValue('one')
+      await noteIn(second).fill('one two')
+      await expect(noteIn(first)).toHaveValue('one two')
+      appendFileSync(path.join(notes, 'cap-theorem.md'), ' external')
+      await noteIn(first).fill('one two three')
+      await expect(noteIn(second)).toHaveValue('one two three')
+      await expect(first.page.getByText(/cap-theorem\.md\.as-it-was-/)).toBeVisible()
+      expect(readFiles(notes, /as-it-was/)).toEqual(['one two external'])
+    })
+  },
+)
+
+test('conflicts: a custom lab follows an external editor', async ({ orrery }) => {
   orrery.preferTourDone()
-  const url = `${await orrery.start()}#cap-theorem?variant=mine`
-  const first = await openTab(context, url)
-  const second = await openTab(context, url)
-  const workspace = path.join(orrery.folder, 'data', 'workspace', 'cap-theorem@2')
-  const file = path.join(workspace, 'shop.ts')
-  const code = (): string => readFiles(workspace, /^shop\.ts$/).join()
-
-  await test.step('each tab continues from the text that the other has saved', async () => {
-    await typeAtTop(first, '// AAA')
-    await expect(second.lines).toContainText('AAA')
-    await typeAtTop(second, '// BBB')
-    await expect(first.lines).toContainText('BBB')
-    expect(code()).toMatch(/^\/\/ BBB\n\/\/ AAA\n/)
-    expect(readdirSync(workspace)).toEqual(['shop.ts'])
-  })
-
-  await test.step('an external edit appears on focus, and the file is not rewritten', async () => {
-    const external = `// CCC\n${code()}`.replaceAll('\n', '\r\n')
-    writeFileSync(file, external)
-    await focusWindow(second.page)
-    await expect(second.lines).toContainText('CCC')
-    await expect(second.status).toContainText('Saved')
-    expect(code()).toBe(external)
-  })
-
-  await test.step('typing in a stale tab keeps the other version and says where', async () => {
-    await typeAtTop(first, '// DDD')
-    for (const { page } of [first, second]) {
-      await expect(page.getByText(`the other version is in ${file}.as-it-was-`)).toBeVisible()
-    }
-    await expect(second.lines).toContainText('DDD')
-    expect(readFiles(workspace, /as-it-was/)).toEqual([expect.stringContaining('// CCC')])
-  })
-
-  await test.step('the note follows the same rules', async () => {
-    const notes = path.join(orrery.folder, 'data', 'notes')
-    const noteIn = ({ note }: AppPageObject) => note.getByRole('textbox')
-    for (const panes of [first, second]) await panes.show('My note')
-    await noteIn(first).fill('one')
-    await expect(noteIn(second)).toHaveValue('one')
-    await noteIn(second).fill('one two')
-    await expect(noteIn(first)).toHaveValue('one two')
-    appendFileSync(path.join(notes, 'cap-theorem.md'), ' external')
-    await noteIn(first).fill('one two three')
-    await expect(noteIn(second)).toHaveValue('one two three')
-    await expect(first.page.getByText(/cap-theorem\.md\.as-it-was-/)).toBeVisible()
-    expect(readFiles(notes, /as-it-was/)).toEqual(['one two external'])
-  })
-})
-
-test('conflicts: a custom lab follows an external editor', async ({ context, orrery }) => {
-  orrery.preferTourDone()
-  const panes = await openTab(context, `${await orrery.start()}#cap-theorem`)
-  const { page } = panes
+  const page = await orrery.open('#cap-theorem', { viewport })
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
   const data = path.join(orrery.folder, 'data')
   const prepend = (name: string, line: string): void => {
     const file = path.join(data, 'labs', 'my-cap-theorem', name)

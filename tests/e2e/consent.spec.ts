@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot, type OrreryTestApp } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -14,6 +14,7 @@ const readShipped = (file: string): string => readFileSync(path.join(retry, file
 const foreignShop = `${readShipped('services/shop.ts')}${marker}\n`
 
 const getApprovalBar = (page: Page): Locator => page.getByRole('region', { name: 'View only' })
+const getReplayStatus = (page: Page): Locator => page.locator('.replay-line [role="status"]')
 
 async function screenshot(page: Page, name: string): Promise<void> {
   const folder = process.env.ORRERY_SHOTS
@@ -53,18 +54,14 @@ async function expectReadOnly(panes: AppPageObject): Promise<void> {
   await expect(page.getByText('You can edit this code after you approve it.').first()).toBeVisible()
 }
 
-test('consent: a replay with code is view-only until its code is approved', async ({
-  context,
-  orrery,
-}) => {
+test('consent: a replay with code is view-only until its code is approved', async ({ orrery }) => {
   orrery.preferTourDone()
   const file = saveForeignReplay(orrery)
   const { events } = JSON.parse(readFileSync(file, 'utf8'))
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#load-balancer`)
+  const page = await orrery.open('#load-balancer')
   const panes = new AppPageObject(page)
   const bar = getApprovalBar(page)
-  const status = page.locator('.replay-line [role="status"]')
+  const status = getReplayStatus(page)
   const open = () => panes.chooseFile(file, () => page.keyboard.press('ControlOrMeta+O'))
   await panes.waitForLab()
 
@@ -87,7 +84,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(page.getByText(/has not been approved/).first()).toBeVisible()
     await screenshot(page, 'replay-refused')
-    expect(readdirSync(path.join(orrery.folder, 'data', 'workspace'))).toEqual([])
+    expect(readdirSync(path.join(orrery.dataFolder, 'workspace'))).toEqual([])
     await bar.getByRole('button', { name: 'Close replay' }).click()
     await expect(bar).toHaveCount(0)
     await expect(page.getByRole('button', { name: 'Variant: pattern' })).toBeVisible()
@@ -108,21 +105,17 @@ test('consent: a replay with code is view-only until its code is approved', asyn
   })
 
   await test.step('the approval survives a restart', async () => {
-    await page.goto('about:blank')
-    await orrery.stop()
-    await page.goto(`${await orrery.start()}#retry`)
-    await panes.waitForLab()
-    await open()
-    await expect(status).toHaveText('replayed: identical', longTimeout)
+    await orrery.quit()
+    const next = new AppPageObject(await orrery.open('#retry'))
+    await next.waitForLab()
+    await next.chooseFile(file, () => next.page.keyboard.press('ControlOrMeta+O'))
+    await expect(getReplayStatus(next.page)).toHaveText('replayed: identical', longTimeout)
   })
 })
 
-test('consent: imported labs, workspace files, and cards wait for approval', async ({
-  context,
-  orrery,
-}) => {
+test('consent: imported labs, workspace files, and cards wait for approval', async ({ orrery }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   const names = readdirSync(retry, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(ts|md|patch)$/.test(name))
     .map((name) => name.replaceAll(path.sep, '/'))
@@ -135,8 +128,7 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
   const settings = { revision: 2, variant, scenario, seed, knobs: {}, faults: [] }
   const run = { ...settings, code, event: 5, check: 'A check' }
   const card = { lab: 'retry', question: 'What breaks next?', answer: 'Nothing.', run }
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const panes = new AppPageObject(page)
   const bar = getApprovalBar(page)
   const go = (hash: string) => page.evaluate((to) => location.assign(to), hash)

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })
@@ -35,16 +35,12 @@ async function expectAnotherFile({ page, status }: AppPageObject) {
   await expect(status).toContainText('Saved')
 }
 
-test('edits a custom lab, reports an error in it, and adds a service', async ({
-  context,
-  orrery,
-}) => {
+test('edits a custom lab, reports an error in it, and adds a service', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#retry`)
+  const page = await orrery.open('#retry')
   const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })
-  const labs = path.join(orrery.folder, 'data', 'labs')
+  const labs = path.join(orrery.dataFolder, 'labs')
   const text = (file: string) => readFileSync(path.join(labs, 'my-retry', file), 'utf8')
 
   await test.step('the copy opens, and its definition is editable', async () => {
@@ -99,7 +95,7 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({
     const home = page.getByRole('navigation', { name: 'Labs' })
     await expect(home).toBeVisible()
     await expect(home).not.toContainText('Patience')
-    expect(existsSync(path.join(orrery.folder, 'data', 'bin', 'my-retry', 'lab.ts'))).toBe(true)
+    expect(existsSync(path.join(orrery.dataFolder, 'bin', 'my-retry', 'lab.ts'))).toBe(true)
     await page.getByRole('button', { name: 'Undo' }).click()
     await expect(page.getByRole('heading', { name: 'Patience', level: 1 })).toBeVisible()
     expect(text('lab.ts')).toContain('A night at the opera')

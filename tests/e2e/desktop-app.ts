@@ -12,9 +12,9 @@ import { DesktopWindow } from './desktop-window.ts'
 import { electronBinary, packagedApp } from './electron.ts'
 import {
   e2eRepositoryRoot,
-  emulatePage,
   OrreryTestApp,
   type PageOptions,
+  preparePage,
   type StartOptions,
 } from './orrery.ts'
 import { TestProcess } from './test-process.ts'
@@ -75,13 +75,13 @@ export class DesktopTestApp extends OrreryTestApp {
   }
 
   async open(address = '', options: LaunchOptions & PageOptions = {}): Promise<Page> {
-    if (!this.#window?.process.isRunning) {
+    const isRunning = this.#window?.process.isRunning
+    if (!isRunning)
       await this.launch({ ...options, env: { ...options.env, ORRERY_BLANK_WINDOW: '1' } })
-      await emulatePage(this.window.page, { ...this.#settings.page, ...options })
-    } else await emulatePage(this.window.page, options)
     const { page } = this.window
     // Otherwise, a URL that differs only in its fragment would not load the UI again.
     if (page.url() !== 'about:blank') await page.goto('about:blank')
+    await preparePage(page, isRunning ? options : { ...this.#settings.page, ...options })
     await page.goto(`${uiUrl}${address}`)
     return page
   }

@@ -1,20 +1,14 @@
 /** Tests the maximized editor, the file tabs, the SDK reference, and building a new lab. */
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
+import { findAxeViolations } from './axe.ts'
 import { ExercisePageObject } from './exercise-page.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
-async function expectAccessible(page: Page, selector: string): Promise<void> {
-  const { violations } = await new AxeBuilder({ page })
-    .include(selector)
-    .setLegacyMode()
-    .options({ resultTypes: ['violations'] })
-    .analyze()
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
-  expect.soft(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
+async function expectAccessible(page: Page, within: string): Promise<void> {
+  expect(await findAxeViolations(page, { within })).toEqual([])
 }
 
 /** Returns the number of whole lines that fit in the editor below its padding. */
@@ -29,10 +23,9 @@ const serviceText = `import { db, handle } from 'orrery'
 await db.query('create table if not exists links (code text primary key)')
 handle('greet', ({ n }) => db.query('insert into links values ($1)', [String(n)]))`
 
-test('maximizes the editor next to the task and the reference', async ({ context, orrery }) => {
+test('maximizes the editor next to the task and the reference', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#sharding`)
+  const page = await orrery.open('#sharding')
   const panes = new AppPageObject(page)
   const exercise = new ExercisePageObject(panes, 'grow-quietly')
   const selectedTab = panes.code.getByRole('tab', { selected: true })
@@ -83,10 +76,9 @@ test('maximizes the editor next to the task and the reference', async ({ context
   await expect(page.locator('.map')).toBeVisible()
 })
 
-test('builds a system from a blank lab', async ({ context, orrery }) => {
+test('builds a system from a blank lab', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })
   const submit = async (field: string, text: string) => {

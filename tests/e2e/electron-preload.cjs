@@ -5,6 +5,10 @@ require('./outgoing.cjs')
 // The app expects its folder as the first argument, so the switches of the tests are removed.
 process.argv.splice(1, process.argv.indexOf(__filename))
 
+const codeCacheFolder = process.env.ORRERY_CODE_CACHE
+if (codeCacheFolder)
+  app.on('session-created', (session) => session.setCodeCachePath(codeCacheFolder))
+
 if (process.env.ORRERY_COLD) {
   const { fork } = utilityProcess
   utilityProcess.fork = (program, args = [], options) => fork(program, ['--cold', ...args], options)

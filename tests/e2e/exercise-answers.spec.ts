@@ -3,18 +3,15 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
 import { ExercisePageObject } from './exercise-page.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const freePlay = createShop(chargeOrder, '// Free play.')
 const solution = createShop(chargeOrder, "import './lib/extra' // My answer.")
 
-test('the user solves one exercise, and the others keep their own code', async ({
-  page,
-  orrery,
-}) => {
+test('the user solves one exercise, and the others keep their own code', async ({ orrery }) => {
   test.slow()
-  const getPath = (name: string) => path.join(orrery.folder, 'data', name)
+  const getPath = (name: string) => path.join(orrery.dataFolder, name)
   const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
     `labs/payment/${name}`,
     text,
@@ -33,8 +30,7 @@ test('the user solves one exercise, and the others keep their own code', async (
     }
   }
   orrery.preferTourDone({ follow: false })
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.goto(`${await orrery.start()}#payment`)
+  const page = await orrery.open('#payment', { viewport: { width: 1280, height: 720 } })
   const app = new AppPageObject(page)
   const first = new ExercisePageObject(app, 'charge')
   const second = new ExercisePageObject(app, 'Charge/large')

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -18,60 +18,50 @@ const tooEarly = shipped
   .replace(`    ${marking}\n`, '')
   .replace('    await resumeTrace(trace', `    ${deleting}\n    await resumeTrace(trace`)
 
-const inputMethods = {
-  dark: (button: Locator) => button.click(),
-  light: (button: Locator) => button.press('Enter'),
-} as const
+const press = (button: Locator) => button.press('Enter')
 
-for (const [theme, press] of Object.entries(inputMethods)) {
-  const by = theme === 'dark' ? 'mouse' : 'keyboard'
-  test(`grades a wrong and a correct solution (${theme}, by ${by})`, {
-    tag: by === 'keyboard' ? '@smoke' : [],
-  }, async ({ context, orrery }) => {
-    orrery.preferTourDone()
-    const page = await context.newPage()
-    await page.emulateMedia({ colorScheme: theme as keyof typeof inputMethods })
-    await page.goto(`${await orrery.start()}#transactional-outbox`)
-    const panes = new AppPageObject(page)
-    await panes.waitForLab()
-    const exercises = panes.note.getByRole('tab', { name: /^Exercises/ })
-    await press(exercises)
-    const card = panes.note.locator('.exercise', { hasText: 'Keep the outbox small' })
-    const button = (name: string | RegExp) => card.getByRole('button', { name })
-    const verdict = card.getByRole('status')
-    await expect(button('Show a solution')).toHaveCount(0)
-    await press(button('Hint'))
-    await expect(card).toContainText('A row is safe to delete only after')
+test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, async ({ orrery }) => {
+  orrery.preferTourDone()
+  const page = await orrery.open('#transactional-outbox')
+  const panes = new AppPageObject(page)
+  await panes.waitForLab()
+  const exercises = panes.note.getByRole('tab', { name: /^Exercises/ })
+  await press(exercises)
+  const card = panes.note.locator('.exercise', { hasText: 'Keep the outbox small' })
+  const button = (name: string | RegExp) => card.getByRole('button', { name })
+  const verdict = card.getByRole('status')
+  await expect(button('Show a solution')).toHaveCount(0)
+  await press(button('Hint'))
+  await expect(card).toContainText('A row is safe to delete only after')
 
-    await press(button('Go to the code'))
-    await expect(page.getByRole('region', { name: 'Exercise answer' })).toBeVisible()
-    await panes.replaceCode(tooEarly)
-    await press(button('Check my solution'))
-    await expect(verdict).toContainText('0 events were published for it', {
-      timeout: 90_000,
-    })
-    await expect(verdict).toContainText(/run \d+: Order service crash .*, seed \d+/)
-
-    await press(button('Show the failure'))
-    await panes.waitForRunEnd()
-    await expect(panes.checks.locator('li.failed').first()).toContainText(
-      'every stored order is published',
-    )
-    const { at, of } = await panes.event()
-    expect(at).toBeGreaterThan(0)
-    expect(at).toBeLessThan(of)
-
-    await press(button('Show a solution'))
-    await expect(card.locator('.diff .removed').last()).toContainText('update outbox set sent_at')
-    await expect(card.locator('.diff .added').last()).toContainText('delete from outbox')
-    await expect(card).toContainText('You lose the record of which events')
-
-    await panes.replaceCode(right)
-    await expect(verdict).toContainText('Your code has changed since')
-    await press(button('Check my solution'))
-    await expect(verdict).toContainText(/Solved: all \d+ runs passed\./, { timeout: 90_000 })
-    await page.reload()
-    await press(exercises)
-    await expect(card.getByRole('heading')).toContainText('solved')
+  await press(button('Go to the code'))
+  await expect(page.getByRole('region', { name: 'Exercise answer' })).toBeVisible()
+  await panes.replaceCode(tooEarly)
+  await press(button('Check my solution'))
+  await expect(verdict).toContainText('0 events were published for it', {
+    timeout: 90_000,
   })
-}
+  await expect(verdict).toContainText(/run \d+: Order service crash .*, seed \d+/)
+
+  await press(button('Show the failure'))
+  await panes.waitForRunEnd()
+  await expect(panes.checks.locator('li.failed').first()).toContainText(
+    'every stored order is published',
+  )
+  const { at, of } = await panes.event()
+  expect(at).toBeGreaterThan(0)
+  expect(at).toBeLessThan(of)
+
+  await press(button('Show a solution'))
+  await expect(card.locator('.diff .removed').last()).toContainText('update outbox set sent_at')
+  await expect(card.locator('.diff .added').last()).toContainText('delete from outbox')
+  await expect(card).toContainText('You lose the record of which events')
+
+  await panes.replaceCode(right)
+  await expect(verdict).toContainText('Your code has changed since')
+  await press(button('Check my solution'))
+  await expect(verdict).toContainText(/Solved: all \d+ runs passed\./, { timeout: 90_000 })
+  await page.reload()
+  await press(exercises)
+  await expect(card.getByRole('heading')).toContainText('solved')
+})

@@ -1,18 +1,17 @@
 /** Tests the full-text search, including keyboard use, terms, and suggestions. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 
 const folder = process.env.ORRERY_SHOTS
 
-test('opens each search result at its location from any page', async ({ context, orrery }) => {
+test('opens each search result at its location from any page', async ({ orrery }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   mkdirSync(path.join(data, 'notes'), { recursive: true })
   writeFileSync(path.join(data, 'notes', 'retry.md'), 'Ask Mira about jitter on Tuesday.\n')
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const field = page.getByRole('combobox', { name: 'Find' })
   const first = page.getByRole('option').first()
   const search = async (query: string) => {
@@ -51,14 +50,9 @@ test('opens each search result at its location from any page', async ({ context,
   if (folder) await page.screenshot({ path: `${folder}/find-dark.png` })
 })
 
-test('opens a term at its explanation and keeps predictions hidden', async ({
-  context,
-  orrery,
-}) => {
+test('opens a term at its explanation and keeps predictions hidden', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.goto(await orrery.start())
+  const page = await orrery.open('', { viewport: { width: 1280, height: 720 } })
   await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Retry')
   const dialog = page.getByRole('dialog')
   const field = page.getByRole('combobox', { name: 'Find' })
@@ -70,11 +64,7 @@ test('opens a term at its explanation and keeps predictions hidden', async ({
   }
   const checkDialog = async (name: string) => {
     if (folder) await page.screenshot({ path: `${folder}/find-${name}.png` })
-    const axe = new AxeBuilder({ page }).setLegacyMode().include('.palette')
-    const { violations } = await axe.analyze()
-    expect(
-      violations.filter(({ impact }) => impact === 'serious' || impact === 'critical'),
-    ).toEqual([])
+    expect(await findAxeViolations(page, { within: '.palette' })).toEqual([])
   }
 
   await search('hot partition')

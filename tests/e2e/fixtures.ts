@@ -2,6 +2,9 @@
  * Playwright fixtures that give each test its own app and monitor it for errors and outgoing
  * network traffic. `docs/development.md` explains which of the three test functions to use.
  */
+import { mkdtempSync, rmSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
 import { test as base, expect, type TestType } from '@playwright/test'
 import { BlockingProxy } from './blocking-proxy.ts'
 import { chromiumFlags, findBrowser } from './browser.ts'
@@ -21,6 +24,8 @@ interface WorkerFixtures {
   deadEnd: { url: string; requests: readonly string[] }
   /** The display is opened on first use, because the tests in Chromium need none. */
   getDisplay: () => Promise<Display>
+  /** The tests of one worker share V8's compiled code, as the starts of an installed app do. */
+  codeCacheFolder: string
 }
 
 const monitoredTest = base.extend<TestFixtures, WorkerFixtures>({
@@ -42,6 +47,15 @@ const monitoredTest = base.extend<TestFixtures, WorkerFixtures>({
         return display
       })
       await (await display)?.close()
+    },
+    { scope: 'worker' },
+  ],
+  codeCacheFolder: [
+    // biome-ignore lint/correctness/noEmptyPattern: Playwright reads dependencies here.
+    async ({}, use) => {
+      const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-code-cache-'))
+      await use(folder)
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 })
     },
     { scope: 'worker' },
   ],
@@ -80,15 +94,29 @@ export const browserTest = monitoredTest.extend<{ orrery: WebTestApp }>({
 /** Runs a test in the desktop app, or skips it if that is impossible. */
 export const desktopTest = monitoredTest.extend<{ orrery: DesktopTestApp }>({
   orrery: async (
-    { getDisplay, deadEnd, watch, listViolations, viewport, colorScheme, locale },
+    {
+      getDisplay,
+      codeCacheFolder,
+      deadEnd,
+      watch,
+      listViolations,
+      viewport,
+      colorScheme,
+      locale,
+      contextOptions,
+    },
     use,
     testInfo,
   ) => {
     testInfo.skip(missingDesktopReason !== null, missingDesktopReason ?? '')
     const orrery = new DesktopTestApp({
-      environment: (await getDisplay()).environment,
+      environment: { ...(await getDisplay()).environment, ORRERY_CODE_CACHE: codeCacheFolder },
       switches: [...chromiumFlags, `--proxy-server=${deadEnd.url}`],
-      page: { colorScheme, ...(viewport && { viewport }) },
+      page: {
+        colorScheme,
+        reducedMotion: contextOptions.reducedMotion ?? null,
+        ...(viewport && { viewport }),
+      },
       locale: locale ?? 'en-US',
       monitor: (context) => watch.follow(context),
     })

@@ -1,18 +1,16 @@
 /** Tests reopening runs from earlier sessions on the home page and in a lab's history. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('keeps a run across a restart and replays it identically', { tag: '@smoke' }, async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
   // With a variant in the URL, the app shows its code and the lesson does not start a run.
-  await page.goto(`${await orrery.start()}#retry?variant=pattern`)
-  const panes = new AppPageObject(page)
+  let page = await orrery.open('#retry?variant=pattern')
+  let panes = new AppPageObject(page)
   await panes.waitForLab()
   await panes.focusEditor()
   await page.keyboard.press('ControlOrMeta+End')
@@ -20,10 +18,10 @@ test('keeps a run across a restart and replays it identically', { tag: '@smoke' 
   await expect(panes.status).toContainText('Saved')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()
-  await page.goto('about:blank')
-  await orrery.stop()
+  await orrery.quit()
 
-  await page.goto(await orrery.start())
+  page = await orrery.open()
+  panes = new AppPageObject(page)
   const last = page.getByRole('region', { name: 'Recent runs' })
   const run = last.getByRole('button', { name: /with edited code/ })
   await expect(run).toContainText('Retry')

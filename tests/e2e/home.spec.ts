@@ -1,15 +1,15 @@
 /** Tests the home page for a returning user. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const folder = process.env.ORRERY_SHOTS
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
-test('returns to the last paragraph read and lists labs by course', async ({ context, orrery }) => {
-  const data = path.join(orrery.folder, 'data')
+test('returns to the last paragraph read and lists labs by course', async ({ orrery }) => {
+  const data = orrery.dataFolder
   mkdirSync(data, { recursive: true })
   const lastPlace = {
     lab: 'retry',
@@ -22,8 +22,7 @@ test('returns to the last paragraph read and lists labs by course', async ({ con
   writeFileSync(path.join(data, 'preferences.json'), JSON.stringify(before))
   const progress = { retry: 'run', 'response-time': 'passed', pagination: 'opened' }
   writeFileSync(path.join(data, 'progress.json'), JSON.stringify(progress))
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   await expect(page.getByText('The obvious remedy is to repeat')).toBeVisible()
   await expect(page.getByText('1.000 s')).toBeVisible()
 
@@ -44,12 +43,9 @@ test('returns to the last paragraph read and lists labs by course', async ({ con
   await expect(lesson.locator('.current')).toBeInViewport()
 })
 
-test('shows chapters on the first start and the last timeline afterward', async ({
-  page,
-  orrery,
-}) => {
+test('shows chapters on the first start and the last timeline afterward', async ({ orrery }) => {
   orrery.preferTourDone()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const { labs, bar } = new AppPageObject(page)
   await expect(page.getByRole('heading', { name: /labs in \d+ chapters/ })).toBeVisible()
   await expect(labs.getByRole('link')).toHaveCount(0)
@@ -63,12 +59,11 @@ test('shows chapters on the first start and the last timeline afterward', async 
   await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
 
   const readPreferences = () =>
-    readFileSync(path.join(orrery.folder, 'data', 'preferences.json'), 'utf8')
+    readFileSync(path.join(orrery.dataFolder, 'preferences.json'), 'utf8')
   await expect.poll(readPreferences).toContain('sketch')
-  await page.goto('about:blank')
-  await orrery.stop()
-  await page.goto(await orrery.start())
-  const sketch = page.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
+  await orrery.quit()
+  const next = await orrery.open()
+  const sketch = next.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
   await expect(sketch.locator('.sketch-down')).toHaveCount(1)
-  await expect(page.getByText(/^Step 1 of \d+ · 9\d\d(\.\d)? ms/)).toBeVisible()
+  await expect(next.getByText(/^Step 1 of \d+ · 9\d\d(\.\d)? ms/)).toBeVisible()
 })

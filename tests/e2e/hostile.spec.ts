@@ -1,6 +1,6 @@
 /** Tests that malicious or buggy service code cannot block the UI. */
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 /**
@@ -11,6 +11,9 @@ const maxStallMs = 10_000
 
 /** The number of events after which the test stops a message flood. */
 const maxEvents = 30_000
+
+/** Each stop replaces a lab process, which takes a second of CPU time. */
+const stopCount = process.env.ORRERY_SUITE === 'full' ? 50 : 5
 
 const hostile = {
   'an endless loop': "handle('placeOrder', async () => { while (true) {} })",
@@ -24,14 +27,13 @@ const hostile = {
 })`,
 }
 
-test('stays responsive with runaway code, and Stop always works', async ({ context, orrery }) => {
+test('stays responsive with runaway code, and Stop always works', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const stop = panes.bar.getByRole('button', { name: 'Stop', exact: true })
-  await panes.open('transactional-outbox')
+  await panes.waitForLab()
   // The first snippet replaces shipped code, which creates the user's variant.
   const measured: string[] = []
 
@@ -52,16 +54,16 @@ test('stays responsive with runaway code, and Stop always works', async ({ conte
     })
   }
 
-  await test.step('stops a run 50 times', async () => {
+  await test.step(`stops a run ${stopCount} times`, async () => {
     await watchFrames(page)
-    for (let times = 0; times < 50; times++) {
+    for (let times = 0; times < stopCount; times++) {
       await page.keyboard.press('ControlOrMeta+Enter')
       await expect(stop).toBeVisible()
       await page.keyboard.press('ControlOrMeta+Shift+Enter')
       await expect(run).toBeVisible()
     }
     const stalledMs = await longestFrame(page)
-    measured.push(`Stop, 50 times: ${Math.round(stalledMs)} ms`)
+    measured.push(`Stop, ${stopCount} times: ${Math.round(stalledMs)} ms`)
     expect(stalledMs).toBeLessThan(maxStallMs)
   })
 

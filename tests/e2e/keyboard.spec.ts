@@ -1,15 +1,14 @@
 /** Tests that the main workflow is possible without a mouse. */
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 // The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })
 
-test('supports the main workflow without a mouse', async ({ context, orrery }) => {
+test('supports the main workflow without a mouse', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
   const panes = new AppPageObject(page)
   const { code, note, checks, steps, timeBar, status } = panes
 
@@ -83,11 +82,9 @@ async function pressUntil(page: Page, key: string, until: () => Promise<boolean>
 }
 
 test('keeps the tour clear of what it describes and preserves the focus across tools', async ({
-  page,
   orrery,
 }) => {
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(await orrery.start())
+  const page = await orrery.open('', { viewport: { width: 1440, height: 900 } })
   const { note, bar } = new AppPageObject(page)
   await page.getByRole('link', { name: 'Predict what happens' }).press('Enter')
   for (const step of ['1 of 3', '2 of 3']) {

@@ -1,19 +1,15 @@
 /** Tests the views that labs declare, which appear next to the map. */
 import { readFile } from 'node:fs/promises'
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('a lab view follows the playhead and can be hidden and exported', async ({
-  context,
-  orrery,
-}) => {
+test('a lab view follows the playhead and can be hidden and exported', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  const url = await orrery.start()
-  await page.goto(`${url}#rate-limiting?scenario=edge&variant=naive&seed=1&event=5`)
+  const page = await orrery.open('#rate-limiting?scenario=edge&variant=naive&seed=1&event=5', {
+    viewport: { width: 1280, height: 720 },
+  })
   const panes = new AppPageObject(page)
   await panes.waitForRunEnd()
   const view = page.getByRole('region', { name: 'Requests that reach the API' })
@@ -27,8 +23,7 @@ test('a lab view follows the playhead and can be hidden and exported', async ({
   await panes.timeBar.press('End')
 
   expect(await findClippedElements(page)).toEqual([])
-  const axe = new AxeBuilder({ page }).setLegacyMode().include('.lab-view-pane')
-  expect((await axe.analyze()).violations).toEqual([])
+  expect(await findAxeViolations(page, { within: '.lab-view-pane', isStrict: true })).toEqual([])
 
   await page.getByRole('button', { name: /^(Save|Export) Lab view/i }).click()
   const download = page.waitForEvent('download')
@@ -42,12 +37,11 @@ test('a lab view follows the playhead and can be hidden and exported', async ({
   await expect(view).toContainText('Over the limit')
 })
 
-test('a clock fault can be added in the dialog', async ({ page, orrery }) => {
+test('a clock fault can be added in the dialog', async ({ orrery }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(
-    `${await orrery.start()}#rate-limiting?scenario=edge&variant=naive&seed=1&event=5`,
-  )
+  const page = await orrery.open('#rate-limiting?scenario=edge&variant=naive&seed=1&event=5', {
+    viewport: { width: 1440, height: 900 },
+  })
   const panes = new AppPageObject(page)
   await panes.waitForRunEnd()
   await page.getByRole('button', { name: 'Experiment' }).click()
@@ -65,12 +59,11 @@ test('a clock fault can be added in the dialog', async ({ page, orrery }) => {
   ).toBeVisible()
 })
 
-test('a history view marks the operation that cannot be placed', async ({ page, orrery }) => {
+test('a history view marks the operation that cannot be placed', async ({ orrery }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(
-    `${await orrery.start()}#replication?scenario=reload&variant=naive&seed=1&event=5`,
-  )
+  const page = await orrery.open('#replication?scenario=reload&variant=naive&seed=1&event=5', {
+    viewport: { width: 1440, height: 900 },
+  })
   const panes = new AppPageObject(page)
   await panes.waitForRunEnd()
   await page.getByRole('combobox', { name: 'Lab view' }).click()
@@ -80,8 +73,7 @@ test('a history view marks the operation that cannot be placed', async ({ page, 
   await expect(view).toContainText(/Not linearizable: “read .*” cannot be placed\./)
   await expect(view.getByRole('img', { name: /no valid order includes it/ })).toBeVisible()
   await expect(view).toContainText('1. write')
-  const axe = new AxeBuilder({ page }).setLegacyMode().include('.lab-view-pane')
-  expect((await axe.analyze()).violations).toEqual([])
+  expect(await findAxeViolations(page, { within: '.lab-view-pane', isStrict: true })).toEqual([])
   await panes.timeBar.press('Home')
   await expect(view).not.toContainText('Not linearizable')
 })

@@ -1,15 +1,13 @@
 /** Tests switching the UI language, saving the choice, and setting `lang` for screen readers. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 
 test('switches to German and back by keyboard while the lesson stays in English', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#retry`)
+  const page = await orrery.open('#retry')
   const root = page.locator('html')
   const heading = page.getByRole('heading', { level: 1, name: 'Retry' })
   await expect(heading).toBeVisible()
@@ -25,7 +23,7 @@ test('switches to German and back by keyboard while the lesson stays in English'
   expect(await heading.evaluate((element) => element.closest('[lang]')?.getAttribute('lang'))).toBe(
     'en',
   )
-  const preferencesFile = path.join(orrery.folder, 'data', 'preferences.json')
+  const preferencesFile = path.join(orrery.dataFolder, 'preferences.json')
   await expect.poll(() => JSON.parse(readFileSync(preferencesFile, 'utf8')).language).toBe('de')
 
   await page.reload()
@@ -35,10 +33,11 @@ test('switches to German and back by keyboard while the lesson stays in English'
   await expect(root).toHaveAttribute('lang', 'en')
 })
 
-test('uses the system language on the first start', async ({ browser, orrery }) => {
-  const context = await browser.newContext({ locale: 'de-AT' })
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
-  await expect(page.getByRole('heading', { level: 1 }).last()).toContainText('Bestellung')
-  await context.close()
+test.describe('on a system in Austrian German', () => {
+  test.use({ locale: 'de-AT' })
+
+  test('uses the system language on the first start', async ({ orrery }) => {
+    const page = await orrery.open()
+    await expect(page.getByRole('heading', { level: 1 }).last()).toContainText('Bestellung')
+  })
 })

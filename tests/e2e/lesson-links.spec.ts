@@ -1,10 +1,11 @@
 /** Tests a lesson's event links, measured numbers, and questions. */
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
+import type { OrreryTestApp } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
-test('follows lesson links and answers a question by mouse (dark)', async ({ context, orrery }) => {
-  const panes = await openCircuitBreaker(await context.newPage(), 'dark', orrery)
+test('follows lesson links and answers a question by mouse', async ({ orrery }) => {
+  const panes = await openCircuitBreaker(orrery)
   const { page, note } = panes
   const selected = page.getByRole('option', { selected: true })
   const moment = (name: string) => note.getByRole('link', { name, exact: true })
@@ -48,11 +49,8 @@ test('follows lesson links and answers a question by mouse (dark)', async ({ con
   })
 })
 
-test('follows lesson links and answers a question by keyboard (light)', async ({
-  context,
-  orrery,
-}) => {
-  const panes = await openCircuitBreaker(await context.newPage(), 'light', orrery)
+test('follows lesson links and answers a question by keyboard', async ({ orrery }) => {
+  const panes = await openCircuitBreaker(orrery)
   const { page, note } = panes
   const link = note.getByRole('link', { name: 'payments becomes unreachable' })
   await note.getByRole('article').focus()
@@ -73,16 +71,10 @@ test('follows lesson links and answers a question by keyboard (light)', async ({
   await expect(panes.checks.locator('li.failed')).toContainText(['Checkout recovers after'])
 })
 
-async function openCircuitBreaker(
-  page: Page,
-  colorScheme: 'dark' | 'light',
-  orrery: { preferTourDone(): void; start(): Promise<string> },
-): Promise<AppPageObject> {
+async function openCircuitBreaker(orrery: OrreryTestApp): Promise<AppPageObject> {
   orrery.preferTourDone()
-  await page.emulateMedia({ colorScheme })
-  await page.goto(await orrery.start())
-  const panes = new AppPageObject(page)
-  await panes.open('circuit-breaker')
+  const panes = new AppPageObject(await orrery.open('#circuit-breaker'))
+  await panes.waitForLab()
   return panes
 }
 

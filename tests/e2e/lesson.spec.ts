@@ -1,15 +1,18 @@
 /** Tests how a lesson controls the simulation view and hides the answers to its questions. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
+
+// The lesson animates the run between its steps, which the other specs turn off.
+test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 
 test('pauses at a question, answers it with the run, and follows the lesson', {
   tag: '@smoke',
-}, async ({ context, orrery, watch }) => {
+}, async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox', {
+    viewport: { width: 1440, height: 900 },
+  })
   const panes = new AppPageObject(page)
   const { note, bar } = panes
   const question = note.getByRole('region', { name: 'What do you expect?' })
@@ -49,8 +52,11 @@ test('pauses at a question, answers it with the run, and follows the lesson', {
     await page.keyboard.press('Shift+ArrowRight')
     await expect(follow).toBeVisible()
     const { at } = await panes.event()
+    const paragraph = note.locator('.current[data-moment]').first()
+    const before = await paragraph.getAttribute('data-moment')
     await note.getByRole('article').evaluate((text) => text.scrollBy(0, -500))
-    await page.waitForTimeout(400)
+    await expect(paragraph).not.toHaveAttribute('data-moment', before!)
+    await panes.waitForRender()
     expect((await panes.event()).at).toBe(at)
     await follow.click()
     await expect(follow).toHaveCount(0)
@@ -59,27 +65,6 @@ test('pauses at a question, answers it with the run, and follows the lesson', {
 
   await test.step('with all panes open, the lesson is one line that shortcuts advance', () =>
     readByKey(panes))
-  await test.step('after a restart, the tab reconnects and remembers the answer', async () => {
-    await orrery.stop()
-    await expect(page.getByText('Orrery is not responding').first()).toBeVisible()
-    await expect(page).toHaveURL(`${await orrery.start()}#transactional-outbox`)
-    await expect(question).toContainText('Your answer')
-    await expect(moment('in the table')).toBeVisible()
-    // The lost connection is expected to log console errors.
-    const others = watch.seen.filter((what) => !/ERR_CONNECTION_REFUSED|WebSocket/.test(what))
-    watch.seen.splice(0, watch.seen.length, ...others)
-  })
-})
-
-test('opens a lesson URL without briefly showing the home page', async ({ page, orrery }) => {
-  orrery.preferTourDone()
-  await page.addInitScript(() => {
-    const look = () => document.querySelector('.front') && Reflect.set(window, 'sawFront', true)
-    new MutationObserver(look).observe(document, { childList: true, subtree: true })
-  })
-  await page.goto(`${await orrery.start()}#retry`)
-  await new AppPageObject(page).waitForLab()
-  expect(await page.evaluate(() => 'sawFront' in window)).toBe(false)
 })
 
 /**
@@ -111,12 +96,12 @@ async function readByKey(panes: AppPageObject): Promise<void> {
 }
 
 test('navigates to every lesson step except those that would reveal an answer', async ({
-  page,
   orrery,
 }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox', {
+    viewport: { width: 1440, height: 900 },
+  })
   const panes = new AppPageObject(page)
   const { note, bar } = panes
   const rail = note.getByRole('slider', { name: 'Lesson steps' })

@@ -1,6 +1,7 @@
 /** Tests a service that uses a bundled library, from typing its import to stepping through it. */
+import type { Request } from '@playwright/test'
 import { ExercisePageObject } from './exercise-page.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const screenshots = process.env.ORRERY_SHOTS
@@ -29,14 +30,16 @@ handle('checkout', async (order: { id: string; amount: number }) => {
 })
 `
 
-test('replaces the hand-written circuit breaker with cockatiel', async ({ page, orrery }) => {
+test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery }) => {
   const requestedTypes: string[] = []
-  page.context().on('request', (request) => {
+  const noteTypes = (request: Request) => {
     const [, name] = /\/types-(.+)-[\w-]{8}\.js$/.exec(request.url()) ?? []
     if (name !== undefined) requestedTypes.push(name)
-  })
+  }
   orrery.preferTourDone()
-  await page.goto(`${await orrery.start()}#circuit-breaker`)
+  const page = await orrery.open('#circuit-breaker', {
+    beforeLoad: (blank) => blank.context().on('request', noteTypes),
+  })
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await panes.variant('pattern')

@@ -1,14 +1,18 @@
 /** Tests injecting faults from the map and the form, and that the view stays as it was left. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import type { Page } from '@playwright/test'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('injects faults and restores the last run after a restart', async ({ page, orrery }) => {
+const getMarkers = (page: Page) => page.getByRole('button', { name: /^Your fault:/ })
+
+test('injects faults and restores the last run after a restart', async ({ orrery }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.goto(`${await orrery.start()}#transactional-outbox?variant=pattern`)
+  const page = await orrery.open('#transactional-outbox?variant=pattern', {
+    viewport: { width: 1280, height: 720 },
+  })
   const panes = new AppPageObject(page)
   const { bar } = panes
   await panes.waitForLab()
@@ -16,15 +20,10 @@ test('injects faults and restores the last run after a restart', async ({ page, 
   await panes.waitForRunEnd()
   const item = (name: string | RegExp) => page.getByRole('menuitem', { name, exact: true })
   const shipping = bar.locator('[data-map-node="service:shipping"] [role=option]')
-  const markers = page.getByRole('button', { name: /^Your fault:/ })
+  const markers = getMarkers(page)
   const editor = panes.code.locator('.monaco-editor').first()
-  const expectAccessible = async (selector: string) => {
-    const { violations } = await new AxeBuilder({ page })
-      .setLegacyMode()
-      .include(selector)
-      .analyze()
-    expect(violations.filter(({ impact }) => /serious|critical/.test(impact ?? ''))).toEqual([])
-  }
+  const expectAccessible = async (within: string) =>
+    expect(await findAxeViolations(page, { within })).toEqual([])
 
   await test.step('a right-click crashes a node, and one step undoes it', async () => {
     await page.keyboard.press('End')
@@ -109,23 +108,22 @@ test('injects faults and restores the last run after a restart', async ({ page, 
     await page.keyboard.insertText('throw new Error("edited after the run")\n')
     await expect(panes.status).toContainText('Saved')
     const event = await panes.event()
-    const preferences = path.join(orrery.folder, 'data', 'preferences.json')
+    const preferences = path.join(orrery.dataFolder, 'preferences.json')
     const readRow = () =>
       JSON.parse(readFileSync(preferences, 'utf8')).lastRuns?.['transactional-outbox']?.run?.row
     await expect.poll(readRow).toBe(event.at)
-    await page.goto('about:blank')
-    await orrery.stop()
-    await page.goto(await orrery.start())
-    await expect(panes.labs).toBeVisible()
-    await panes.chooseFile([], () => page.keyboard.press('ControlOrMeta+o'))
-    await panes.open('transactional-outbox')
-    await panes.waitForRunEnd()
-    await expect.poll(() => panes.event()).toEqual(event)
-    await panes.zoomToWholeRun()
-    await expect(markers).toHaveCount(3)
-    await page.keyboard.press('b')
+    await orrery.quit()
+    const next = new AppPageObject(await orrery.open())
+    await expect(next.labs).toBeVisible()
+    await next.chooseFile([], () => next.page.keyboard.press('ControlOrMeta+o'))
+    await next.open('transactional-outbox')
+    await next.waitForRunEnd()
+    await expect.poll(() => next.event()).toEqual(event)
+    await next.zoomToWholeRun()
+    await expect(getMarkers(next.page)).toHaveCount(3)
+    await next.page.keyboard.press('b')
     await expect(
-      page.getByRole('region', { name: 'Earlier' }).getByRole('listitem'),
+      next.page.getByRole('region', { name: 'Earlier' }).getByRole('listitem'),
     ).not.toHaveCount(0)
   })
 })

@@ -1,14 +1,14 @@
 /** Tests that the map shows faults, saturation, failed checks, and scaled rates. */
-import AxeBuilder from '@axe-core/playwright'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 import { findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('the map shows what has failed at the playhead', async ({ page, orrery }) => {
+test('the map shows what has failed at the playhead', async ({ orrery }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1280, height: 720 })
-  await page.emulateMedia({ reducedMotion: 'reduce' })
-  const url = await orrery.start()
+  const page = await orrery.open('#global-load-balancing', {
+    viewport: { width: 1280, height: 720 },
+  })
   const panes = new AppPageObject(page)
   const map = page.locator('.map')
   const getCard = (name: string) => map.getByRole('option', { name: new RegExp(`^${name}`) })
@@ -24,7 +24,6 @@ test('the map shows what has failed at the playhead', async ({ page, orrery }) =
   }
 
   await test.step('an unanswered prediction hides the failed check', async () => {
-    await page.goto(`${url}#global-load-balancing`)
     await expect(getCard('gate 1')).toBeVisible()
     await page.keyboard.press('End')
     await panes.waitForRender()
@@ -40,8 +39,7 @@ test('the map shows what has failed at the playhead', async ({ page, orrery }) =
     await expect(getCard('server america')).not.toHaveAttribute('data-health')
     await expect(map.getByRole('img', { name: /gate#1: partitioned/ }).first()).toBeVisible()
     await expect(callout).toBeInViewport()
-    const { violations } = await new AxeBuilder({ page }).setLegacyMode().include('.map').analyze()
-    expect(violations.filter(({ impact }) => /serious|critical/.test(impact ?? ''))).toEqual([])
+    expect(await findAxeViolations(page, { within: '.map' })).toEqual([])
     expect(await findTinyText(page)).toEqual([])
   })
 
@@ -54,7 +52,7 @@ test('the map shows what has failed at the playhead', async ({ page, orrery }) =
   })
 
   await test.step('a scaled load shows the full rate, and the bottleneck stands out', async () => {
-    await page.goto(`${url}#shop-evolution`)
+    await page.evaluate(() => location.assign('#shop-evolution'))
     await expect(getCard('customers')).toContainText('scale 1:1,000')
     await answerAndSeekToFailure()
     await expect(getCard('customers')).toContainText(/≈\d+,000\/s/)

@@ -1,7 +1,7 @@
 /** Tests creating, importing, and deleting a module in the editor. */
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1800, height: 1100 } })
@@ -11,11 +11,11 @@ const serviceText = `import { handle, log } from 'orrery'
 import { greet } from './lib/greeting.ts'
 handle('reserve', () => log(greet('a module')))`
 
-test('a new module runs, survives a restart, and can be deleted', async ({ context, orrery }) => {
+test('a new module runs, survives a restart, and can be deleted', async ({ orrery }) => {
   orrery.preferTourDone()
-  let page = await context.newPage()
+  let page = await orrery.open('#retry')
   let panes = new AppPageObject(page)
-  const stored = path.join(orrery.folder, 'data/workspace/retry@2/lib/greeting.ts')
+  const stored = path.join(orrery.dataFolder, 'workspace/retry@2/lib/greeting.ts')
   const fileMenu = () => page.getByRole('button', { name: /^File: / })
   const selectedTab = () => panes.code.getByRole('tab', { selected: true })
   const showFile = async (name: string) => {
@@ -32,7 +32,6 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
   }
 
   await test.step('the dialog validates the path and works by keyboard', async () => {
-    await page.goto(`${await orrery.start()}#retry`)
     await panes.waitForLab()
     await fileMenu().press('Enter')
     await page.getByRole('menuitem', { name: 'New file…' }).press('Enter')
@@ -77,11 +76,9 @@ test('a new module runs, survives a restart, and can be deleted', async ({ conte
   })
 
   await test.step('the module is still there after a restart', async () => {
-    await page.close()
-    await orrery.stop()
-    page = await context.newPage()
+    await orrery.quit()
+    page = await orrery.open('#retry')
     panes = new AppPageObject(page)
-    await page.goto(`${await orrery.start()}#retry`)
     await panes.waitForLab()
     await panes.variant('mine')
     await expectRunToUseModule()

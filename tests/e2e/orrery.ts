@@ -17,14 +17,18 @@ export interface StartOptions {
   readonly isCold?: boolean
 }
 
-/** The size and the media features that a page has before it loads. */
+/** The size, the media features, and the listeners that a page has before it loads. */
 export type PageOptions = NonNullable<Parameters<Page['emulateMedia']>[0]> & {
   readonly viewport?: ViewportSize
+  /** Adds listeners or scripts that must see the page load. */
+  readonly beforeLoad?: (page: Page) => unknown
 }
 
-export async function emulatePage(page: Page, { viewport, ...media }: PageOptions): Promise<void> {
+export async function preparePage(page: Page, options: PageOptions): Promise<void> {
+  const { viewport, beforeLoad, ...media } = options
   if (viewport) await page.setViewportSize(viewport)
   await page.emulateMedia(media)
+  await beforeLoad?.(page)
 }
 
 /** An Orrery instance with a temporary data folder that survives restarts. */

@@ -2,13 +2,12 @@
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Locator, Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('restores the state of a lab when the user returns to it', async ({ context, orrery }) => {
+test('restores the state of a lab when the user returns to it', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#load-balancer`)
+  const page = await orrery.open('#load-balancer')
   const panes = new AppPageObject(page)
   const { bar } = panes
   await panes.waitForLab()
@@ -51,16 +50,15 @@ test('restores the state of a lab when the user returns to it', async ({ context
   })
 })
 
-test('opens read-only if the data folder is not writable', async ({ context, orrery }) => {
+test('opens read-only if the data folder is not writable', async ({ orrery }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   mkdirSync(path.join(data, 'notes'))
   writeFileSync(path.join(data, 'notes', 'retry.md'), 'Backoff.')
   // A file in place of the folder prevents writes for every user, including root.
   writeFileSync(path.join(data, 'workspace'), '')
-  const page = await context.newPage()
   // With a variant in the URL, the lesson does not control the view, so the first file stays open.
-  await page.goto(`${await orrery.start()}#retry?variant=once`)
+  const page = await orrery.open('#retry?variant=once')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   const findNotice = (text: string) => page.locator('.notice').filter({ hasText: text })
@@ -104,17 +102,13 @@ async function chooseImport(page: Page, content: string | Buffer): Promise<Locat
   return page.getByRole('dialog', { name: 'Import data' })
 }
 
-test('previews an import, allows canceling it, and reports its backup', async ({
-  context,
-  orrery,
-}) => {
+test('previews an import, allows canceling it, and reports its backup', async ({ orrery }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   const note = Buffer.from('Größe', 'latin1')
   const answers = (said: string) => JSON.stringify({ retry: { 'Why?': { said, shown: null } } })
   writeFiles(data, { 'notes/saga.md': note, 'answers.json': answers('mine') })
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#retry`)
+  const page = await orrery.open('#retry')
   await new AppPageObject(page).waitForLab()
   const files = {
     'answers.json': answers('theirs'),
@@ -163,13 +157,11 @@ test('previews an import, allows canceling it, and reports its backup', async ({
 })
 
 test('exports and imports large and numerous files, and lists the omitted files', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#retry`)
+  const data = orrery.dataFolder
+  const page = await orrery.open('#retry')
   await new AppPageObject(page).waitForLab()
   const reviews = Array.from({ length: 50_000 }, (_, count) => {
     const at = new Date(Date.UTC(2020, 0, 1, 0, count)).toISOString()

@@ -3,13 +3,13 @@ import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { writeMockPackageManager } from '../fixtures/package-manager.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const canRun = installedPostgresBinaries !== null && process.platform !== 'win32'
 test.skip(!canRun, 'The mock needs a POSIX shell and a PostgreSQL installation to link to.')
 
-test('installs a missing server by keyboard and then runs the lab', async ({ page, orrery }) => {
+test('installs a missing server by keyboard and then runs the lab', async ({ orrery }) => {
   const { folder } = orrery
   orrery.preferTourDone()
   const env = {
@@ -18,8 +18,10 @@ test('installs a missing server by keyboard and then runs the lab', async ({ pag
     PATH: folder,
     XDG_CACHE_HOME: folder,
   }
-  await page.setViewportSize({ width: 1280, height: 800 })
-  await page.goto(`${await orrery.start({ env })}#acid-transactions`)
+  const page = await orrery.open('#acid-transactions', {
+    env,
+    viewport: { width: 1280, height: 800 },
+  })
   const panes = new AppPageObject(page)
   // The lesson starts a run, which cannot find a server.
   const offer = page.locator('.install-postgres')

@@ -1,18 +1,15 @@
 /** Tests the order of a prediction's options, and answers that were saved for other wordings. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 
-test('keeps the order of the options and the outcome of a saved answer', async ({
-  page,
-  orrery,
-}) => {
+test('keeps the order of the options and the outcome of a saved answer', async ({ orrery }) => {
   orrery.preferTourDone()
   const saved = { 'Who hears of this order?': { said: 'An earlier option', shown: 'Nobody, ever' } }
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   mkdirSync(data, { recursive: true })
   writeFileSync(path.join(data, 'answers.json'), JSON.stringify({ 'transactional-outbox': saved }))
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox')
   const question = page.getByRole('region', { name: 'What do you expect?' })
   await expect(question.locator('.wrong')).toContainText('An earlier option')
   await expect(question.locator('.right').getByRole('link')).toBeVisible()

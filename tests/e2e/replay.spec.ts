@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { simulationVersion } from '../../app/replay/replay-format.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const address = '#transactional-outbox?variant=naive&scenario=crash-between&seed=42'
@@ -22,10 +22,9 @@ async function openOldReplay(page: Page) {
   await page.keyboard.press('Escape')
 }
 
-test('verifies, saves, opens, and pins a replay', async ({ context, orrery }) => {
+test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto((await orrery.start()) + address)
+  const page = await orrery.open(address)
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -72,7 +71,7 @@ test('verifies, saves, opens, and pins a replay', async ({ context, orrery }) =>
     // A changed comment does not change the run.
     await expect(verdict(page)).toHaveText('replayed: identical', longTimeout)
     await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible()
-    expect(existsSync(path.join(orrery.folder, 'data', 'workspace', 'transactional-outbox'))).toBe(
+    expect(existsSync(path.join(orrery.dataFolder, 'workspace', 'transactional-outbox'))).toBe(
       false,
     )
   })
@@ -102,10 +101,9 @@ async function drop(page: Page, text: string): Promise<void> {
   await page.dispatchEvent('body', 'drop', { dataTransfer: data })
 }
 
-test('names the library that changed since a replay was recorded', async ({ context, orrery }) => {
+test('names the library that changed since a replay was recorded', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto((await orrery.start()) + address)
+  const page = await orrery.open(address)
   await new AppPageObject(page).waitForLab()
   const order = readFileSync('patterns/transactional-outbox/naive/order.ts', 'utf8').split('\n')
   const replay = {

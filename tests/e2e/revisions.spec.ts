@@ -1,8 +1,8 @@
 /** Edits of a rebuilt lab open with their archived revision, and the user can start over. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { installWithRebuiltLabs } from '../support/rebuilt-labs.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -11,15 +11,18 @@ const stored = JSON.parse(readFileSync(path.join(samples, 'data-folder.json'), '
 const oldShop: string = stored['workspace/retry/shop.ts']
 
 test('the user starts over on the current version and returns to the old work', async ({
-  page,
   orrery,
 }) => {
   const root = path.join(orrery.folder, 'installation')
   installWithRebuiltLabs(root)
-  const workspace = path.join(orrery.folder, 'data/workspace')
+  cpSync(path.join(e2eRepositoryRoot, 'out/preload'), path.join(root, 'out/preload'), {
+    recursive: true,
+  })
+  const workspace = path.join(orrery.dataFolder, 'workspace')
   mkdirSync(path.join(workspace, 'retry'), { recursive: true })
   writeFileSync(path.join(workspace, 'retry/shop.ts'), oldShop)
   orrery.preferTourDone()
+  const page = await orrery.open('#retry', { root })
   const app = new AppPageObject(page)
   const bar = page.getByRole('region', { name: 'Archived version' })
   const lesson = page.getByRole('article', { name: 'Lesson' })
@@ -28,7 +31,6 @@ test('the user starts over on the current version and returns to the old work', 
     if (folder) await page.screenshot({ path: path.join(folder, `revisions-${name}.png`) })
   }
 
-  await page.goto(`${await orrery.start({ root })}#retry`)
   await expect(bar).toContainText('This is revision 1 of this lab.', { timeout: 60_000 })
   await expect(lesson).toContainText('budget')
   await app.clearFocus()

@@ -4,13 +4,12 @@ import type { Page } from '@playwright/test'
 import { validateChromeTrace } from '../formats/chrome.ts'
 import { parseStrictCsv } from '../formats/csv.ts'
 import { listOtlpSpans, validateOtlpJson } from '../formats/otlp.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('exports the images, traces, and tables of a run', async ({ context, orrery }) => {
+test('exports the images, traces, and tables of a run', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await page.keyboard.press('ControlOrMeta+Enter')

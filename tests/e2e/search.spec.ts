@@ -1,15 +1,14 @@
 /** Tests the fault search in the UI. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test('finds a failing crash, minimizes it, and opens its run', async ({ context, orrery }) => {
+test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()
-  await panes.choose('show naive')
+  await panes.variant('naive')
 
   await page.keyboard.press('x')
   const dialog = page.getByRole('dialog', { name: 'Search for failures' })

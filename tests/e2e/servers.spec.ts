@@ -4,19 +4,14 @@ import os from 'node:os'
 import path from 'node:path'
 import { readMachineInfo } from '../../app/supervisor/machine-info.ts'
 import { listMissingPrograms } from '../../workers/servers/list-missing-programs.ts'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const missing = listMissingPrograms(readMachineInfo(process.env, path.delimiter, os.tmpdir()))
 
-test('offers real servers if they are installed, and runs a lab on them', async ({
-  context,
-  orrery,
-}) => {
+test('offers real servers if they are installed, and runs a lab on them', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 800 })
-  await page.goto(`${await orrery.start()}#response-time`)
+  const page = await orrery.open('#response-time', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await page.keyboard.press('k')

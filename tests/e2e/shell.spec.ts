@@ -11,39 +11,17 @@ import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
-test('runs a lab and restores an edit after a restart', async ({ orrery }) => {
-  const { process: first, page } = await orrery.launch()
-  const panes = new AppPageObject(page)
-  // The lab's current revision has a numbered workspace.
-  const orders = path.join(orrery.dataFolder, 'workspace', 'transactional-outbox@3', 'order.ts')
-
-  await test.step('a lab runs', async () => {
-    await panes.pick('transactional-outbox')
-    await page.getByRole('button', { name: 'Skip', exact: true }).click()
-    await panes.variant('pattern')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await panes.waitForRunEnd()
-    await panes.show('Checks')
-    await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
-  })
-
-  await test.step('the latest edit is saved on SIGTERM', async () => {
-    await panes.caretAfter("from 'orrery'")
-    await page.keyboard.type(' // the last word')
-    expect(await first.stop(), first.output).toBe(0)
-    expect(readFileSync(orders, 'utf8')).toContain('// the last word')
-  })
-
-  await test.step('the edit is restored', async () => {
-    const again = await orrery.launch()
-    const next = new AppPageObject(again.page)
-    await next.page.getByRole('link', { name: 'Continue reading' }).click()
-    // The editor is scrolled to the line of the last selected event.
-    await next.caretAfter("from 'orrery'")
-    await expect(next.lines).toContainText('// the last word')
-    await next.page.close()
-    expect(await again.process.ended).toBe(0)
-  })
+test('saves the latest edit when the app receives SIGTERM', async ({ orrery }) => {
+  test.skip(process.platform === 'win32', 'Windows has no signals.')
+  orrery.preferTourDone()
+  const panes = new AppPageObject(await orrery.open('#retry?variant=pattern'))
+  await panes.waitForLab()
+  await panes.focusEditor()
+  await panes.page.keyboard.press('ControlOrMeta+End')
+  await panes.page.keyboard.type('// the last word')
+  expect(await orrery.window.process.stop(), orrery.output).toBe(0)
+  const shop = path.join(orrery.dataFolder, 'workspace', 'retry@2', 'shop.ts')
+  expect(readFileSync(shop, 'utf8')).toContain('// the last word')
 })
 
 test('opens a replay file in the window of the running instance', async ({ orrery }) => {

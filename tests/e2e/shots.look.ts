@@ -9,7 +9,7 @@ import type { Locator, Page } from '@playwright/test'
 import { expect, browserTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
-import { emulateTheme } from './themes.ts'
+import { getThemeMedia } from './themes.ts'
 
 const folder = process.env.ORRERY_SHOTS ?? path.join(e2eRepositoryRoot, 'out', 'shots')
 /** The folder for the README's screenshots, which `npm run shots -- --readme` updates. */
@@ -54,7 +54,7 @@ for (const theme of themes) {
     mkdirSync(folder, { recursive: true })
     orrery.preferTourDone({ 'workedThrough.transactional-outbox': true })
     const page = await context.newPage()
-    await emulateTheme(page, theme)
+    await page.emulateMedia(getThemeMedia(theme))
     const panes = new AppPageObject(page)
     const shoot = createShooter(page, theme)
     const url = await orrery.start()

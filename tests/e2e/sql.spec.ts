@@ -1,14 +1,12 @@
 /** Tests that SQL queries follow the timeline and cannot change data. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('shows query results for the selected event and updates them with the timeline', async ({
-  context,
   orrery,
 }) => {
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#transactional-outbox`)
+  const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await page.getByRole('button', { name: 'Skip', exact: true }).click()
   await panes.variant('pattern')

@@ -1,29 +1,15 @@
-/** Tests the first paint before scripts load, and the editor's features after startup. */
+/** Tests the editor's features after startup. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const lab = 'transactional-outbox'
 
-test('paints the page in the chosen theme before any script loads', async ({ page, orrery }) => {
-  orrery.preferTourDone({ theme: 'dark' })
-  await page.emulateMedia({ colorScheme: 'light' })
-  // Block all assets so that only the HTML loads.
-  await page.route('**/assets/*', () => {})
-  await page.goto(`${await orrery.start()}#${lab}`, { waitUntil: 'commit' })
-  await expect
-    .poll(() => page.evaluate(() => performance.getEntriesByName('first-contentful-paint').length))
-    .toBe(1)
-  expect(await new AppPageObject(page).isDark()).toBe(true)
-})
-
 test('provides wrapping, completion, hover help, find, and type checks in the first editor', async ({
-  page,
   orrery,
 }) => {
   orrery.preferTourDone()
-  await page.setViewportSize({ width: 1440, height: 900 })
-  await page.goto(`${await orrery.start()}#${lab}`)
+  const page = await orrery.open(`#${lab}`, { viewport: { width: 1440, height: 900 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   const rows = panes.lines.locator('.view-line')

@@ -1,6 +1,6 @@
-/** Tests a new user's first session in both themes, starting with an empty data folder. */
+/** Tests a new user's first session, starting with an empty data folder. */
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 const crash = 'Order service crash before publishing'
@@ -8,32 +8,27 @@ const crash = 'Order service crash before publishing'
 // The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })
 
-for (const theme of ['dark', 'light'] as const) {
-  test(`takes a new user from the catalogue to their own code (${theme})`, {
-    tag: theme === 'dark' ? '@smoke' : [],
-  }, async ({ context, orrery }) => {
-    const page = await context.newPage()
-    await page.emulateMedia({ colorScheme: theme })
-    await page.goto(await orrery.start())
-    const panes = new AppPageObject(page)
-    await expect.poll(() => panes.isDark()).toBe(theme === 'dark')
+test('takes a new user from the catalogue to their own code', { tag: '@smoke' }, async ({
+  orrery,
+}) => {
+  const panes = new AppPageObject(await orrery.open('', { colorScheme: 'dark' }))
+  await expect.poll(() => panes.isDark()).toBe(true)
+  await panes.page.emulateMedia({ colorScheme: 'light' })
+  await expect.poll(() => panes.isDark()).toBe(false)
 
-    await test.step('a lab opens from the catalogue', () => openLab(panes))
-    await test.step('the pattern passes its checks', () => runThePattern(panes))
-    await test.step('the timeline moves backward and forward', () => stepThroughRun(panes))
-    await test.step('the naive code loses an order', () => runTheNaive(panes))
-    await test.step('the failed check links to the failing event', () => jumpToTheCrash(panes))
-    await test.step('the user edits the code', () => edit(panes))
-    await test.step('the edited code runs and is compared with the pattern', () => runMine(panes))
-    await test.step('a reset can be undone', () => resetAndUndo(panes))
+  await test.step('a lab opens from the catalogue', () => openLab(panes))
+  await test.step('the pattern passes its checks', () => runThePattern(panes))
+  await test.step('the timeline moves backward and forward', () => stepThroughRun(panes))
+  await test.step('the naive code loses an order', () => runTheNaive(panes))
+  await test.step('the failed check links to the failing event', () => jumpToTheCrash(panes))
+  await test.step('the user edits the code', () => edit(panes))
+  await test.step('the edited code runs and is compared with the pattern', () => runMine(panes))
+  await test.step('a reset can be undone', () => resetAndUndo(panes))
 
-    await page.close()
-    await orrery.stop()
-    const again = await context.newPage()
-    await again.goto(await orrery.start())
-    await test.step('the edit survives a restart', () => findTheEdit(new AppPageObject(again)))
-  })
-}
+  await orrery.quit()
+  const again = await orrery.open()
+  await test.step('the edit survives a restart', () => findTheEdit(new AppPageObject(again)))
+})
 
 async function openLab(panes: AppPageObject): Promise<void> {
   const { page, note } = panes

@@ -1,26 +1,23 @@
 /** Tests study paths, the rule for due cards, and the review page. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import AxeBuilder from '@axe-core/playwright'
 import type { Page } from '@playwright/test'
-import { expect, browserTest as test } from './fixtures.ts'
+import { findAxeViolations } from './axe.ts'
+import { expect, test } from './fixtures.ts'
 
 test.use({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' })
 
-async function expectAccessible(page: Page, selector: string): Promise<void> {
-  const axe = new AxeBuilder({ page }).setLegacyMode().include(selector)
-  const { violations } = await axe.options({ resultTypes: ['violations'] }).analyze()
-  const serious = violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')
-  expect(serious.map(({ id, nodes }) => `${id}: ${nodes[0]?.target}`)).toEqual([])
+async function expectAccessible(page: Page, within: string): Promise<void> {
+  expect(await findAxeViolations(page, { within })).toEqual([])
 }
 
-test('follows a path, schedules finished labs, and prints a review', async ({ page, orrery }) => {
+test('follows a path, schedules finished labs, and prints a review', async ({ orrery }) => {
   orrery.preferTourDone()
-  const file = (name: string) => path.join(orrery.folder, 'data', name)
+  const file = (name: string) => path.join(orrery.dataFolder, name)
   const readJson = (name: string) => JSON.parse(readFileSync(file(name), 'utf8'))
   writeFileSync(file('preferences.json'), '{ "tourDone": true, "lastLab": "retry" }')
   writeFileSync(file('progress.json'), '{ "retry": "run" }')
-  await page.goto(await orrery.start())
+  const page = await orrery.open()
 
   await test.step('a lab that was only run has no due cards', async () => {
     await expect(page.getByRole('region', { name: 'No cards today' })).toContainText('exercises')

@@ -1,17 +1,12 @@
 /** Tests runs on real threads. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('labels a run on real threads as measured and steps through it', async ({
-  context,
-  orrery,
-}) => {
+test('labels a run on real threads as measured and steps through it', async ({ orrery }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.setViewportSize({ width: 1280, height: 800 })
-  await page.goto(`${await orrery.start()}#response-time`)
+  const page = await orrery.open('#response-time', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()
   await page.keyboard.press('k')

@@ -1,17 +1,15 @@
 /** Tests editing faults on the timeline. */
 
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const page = await context.newPage()
-  await page.goto(await orrery.start())
+  const page = await orrery.open('#mapreduce')
   const panes = new AppPageObject(page)
-  await panes.open('mapreduce')
+  await panes.waitForLab()
   await panes.scenario('Worker crash in the map phase')
   await page.keyboard.press('ControlOrMeta+Enter')
   await panes.waitForRunEnd()

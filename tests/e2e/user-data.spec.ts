@@ -1,18 +1,17 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { expect, browserTest as test } from './fixtures.ts'
+import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
 const folder = process.env.ORRERY_SHOTS
 
 test('tracks best results and stars, copies a lab, and exports and imports all data', async ({
-  context,
   orrery,
 }) => {
   orrery.preferTourDone()
-  const data = path.join(orrery.folder, 'data')
+  const data = orrery.dataFolder
   const ownership = readFileSync(
     path.join(e2eRepositoryRoot, 'patterns/bounded-contexts/services/lib/ownership.ts'),
     'utf8',
@@ -33,8 +32,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
     measured: [{ title: 'calls between services', unit: '', value: 7, atMost: 4 }],
   }
   writeFileSync(path.join(data, 'results.jsonl'), `${JSON.stringify(before)}\n`)
-  const page = await context.newPage()
-  await page.goto(`${await orrery.start()}#bounded-contexts`)
+  const page = await orrery.open('#bounded-contexts')
   await page.getByRole('tab', { name: /^Exercises/ }).click()
   const exercise = page.locator('.exercise', { hasText: 'Reach three design targets' })
   await exercise.getByRole('button', { name: 'Check my solution' }).click()

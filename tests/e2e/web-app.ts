@@ -4,9 +4,9 @@ import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
 import {
   e2eRepositoryRoot,
-  emulatePage,
   OrreryTestApp,
   type PageOptions,
+  preparePage,
   type StartOptions,
 } from './orrery.ts'
 import { TestProcess } from './test-process.ts'
@@ -46,7 +46,7 @@ export class WebTestApp extends OrreryTestApp {
     const context = this.#getContext()
     const page = context.pages()[0] ?? (await context.newPage())
     await page.goto('about:blank')
-    await emulatePage(page, options)
+    await preparePage(page, options)
     await page.goto(`${await this.start(options)}${address}`)
     return page
   }
