@@ -1,9 +1,12 @@
-/** Tests study paths, the rule for due cards, and the review page. */
+/**
+ * Tests study paths, the rule for due cards, and the review page. It runs in Chromium, because only
+ * the browser mode prints. The desktop app saves a PDF instead.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { findAxeViolations } from './axe.ts'
-import { expect, test } from './fixtures.ts'
+import { expect, browserTest as test } from './fixtures.ts'
 
 test.use({ viewport: { width: 1280, height: 720 }, colorScheme: 'dark' })
 
