@@ -239,6 +239,7 @@ export default [
       },
     ],
     targets: [
+      { title: 'IDs out of order', atMost: 0, measure: (run) => findDecreasingIds(run).length },
       { title: 'Slowest post', unit: 'ms', atMost: maxLatencyMs, measure: getMaxLatencyMs },
       { title: 'SQL statements', atMost: maxStatements, measure: countStatements },
     ],
