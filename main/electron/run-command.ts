@@ -15,7 +15,9 @@ import { createUtilityProcessFactory } from './utility-process.ts'
 export function runCommand(args: readonly string[], entryPointUrl: string): void {
   // Electron would show an uncaught error in a dialog and keep running.
   process.on('uncaughtException', exitWithError)
-  useTemporaryChromiumFolder()
+  // Until the command handles signals, Electron responds to one by quitting with exit code 0.
+  app.once('before-quit', () => app.exit(1))
+  app.setPath('userData', createProfileFolder())
   app.disableHardwareAcceleration()
   app.dock?.hide()
   execute(args, path.dirname(fileURLToPath(entryPointUrl))).catch(exitWithError)
@@ -24,7 +26,6 @@ export function runCommand(args: readonly string[], entryPointUrl: string): void
 async function execute(args: readonly string[], entryFolder: string): Promise<void> {
   // Chromium installs its signal handlers during startup, so the command's handlers come after it.
   await app.whenReady()
-  // Chromium would report success after these signals.
   for (const signal of ['SIGTERM', 'SIGHUP'] as const)
     process.on(signal, () => app.exit(128 + os.constants.signals[signal]))
   const paths = resolveInstallPaths(entryFolder, process.resourcesPath)
@@ -43,12 +44,12 @@ async function execute(args: readonly string[], entryFolder: string): Promise<vo
 }
 
 /** Chromium needs a profile folder, which a command must not share with the window. */
-function useTemporaryChromiumFolder(): void {
+function createProfileFolder(): string {
+  // A command stores nothing there, but on Linux, Chromium would recreate a removed folder.
+  if (process.platform === 'linux') return os.devNull
   const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-command-'))
-  app.setPath('userData', folder)
-  // On Linux, a background task would recreate the folder after its removal to store a client ID.
-  if (process.platform === 'linux') app.setPath('crashDumps', os.devNull)
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }))
+  return folder
 }
 
 function exitWithError(error: Error): void {
