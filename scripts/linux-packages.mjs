@@ -26,17 +26,25 @@ const debianArchitecture = process.arch === 'x64' ? 'amd64' : process.arch
 /** In a Debian version, a tilde sorts a prerelease before its release. */
 const debianVersion = version.replace('-', '~')
 
-/** The libraries that Electron links to. Debian 13 and Ubuntu 24.04 added the suffix `t64`. */
-const dependencies = [
-  ...['libasound2', 'libatk-bridge2.0-0', 'libatk1.0-0', 'libatspi2.0-0'],
-  ...['libcups2', 'libglib2.0-0', 'libgtk-3-0'],
+/** Debian 13 and Ubuntu 24.04 added the suffix `t64` to the names of these libraries. */
+const renamedLibraries = [
+  'libasound2',
+  'libatk-bridge2.0-0',
+  'libatk1.0-0',
+  'libatspi2.0-0',
+  'libcups2',
+  'libglib2.0-0',
+  'libgtk-3-0',
 ]
-  .map((name) => `${name}t64 | ${name}`)
-  .concat(
-    ['libc6 (>= 2.28)', 'libcairo2', 'libdbus-1-3', 'libexpat1', 'libgbm1', 'libgcc-s1'],
-    ['libnspr4', 'libnss3', 'libpango-1.0-0', 'libudev1', 'libx11-6', 'libxcb1'],
-    ['libxcomposite1', 'libxdamage1', 'libxext6', 'libxfixes3', 'libxkbcommon0', 'libxrandr2'],
-  )
+
+/** Electron links to the libraries, and the script that stops a PostgreSQL server needs `ps`. */
+const dependencies = [
+  ...renamedLibraries.map((name) => `${name}t64 | ${name}`),
+  ...['libc6 (>= 2.28)', 'libcairo2', 'libdbus-1-3', 'libexpat1', 'libgbm1', 'libgcc-s1'],
+  ...['libnspr4', 'libnss3', 'libpango-1.0-0', 'libudev1', 'libx11-6', 'libxcb1'],
+  ...['libxcomposite1', 'libxdamage1', 'libxext6', 'libxfixes3', 'libxkbcommon0', 'libxrandr2'],
+  'procps',
+]
 
 /** The files outside the app's folder. Triggers of other packages update the desktop's caches. */
 const systemFiles = {
