@@ -4,6 +4,7 @@
  */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
+import { listPackagedAppSteps, packagedAppSpec } from './packaged-app-steps.mjs'
 import {
   createBrowserStep,
   createVitestStep,
@@ -42,6 +43,11 @@ if (isComplete || otherPaths.length > 0) {
   const selection = isComplete ? ['--project=!labs'] : otherPaths
   steps.push(createVitestStep('unit and integration tests', [...selection, shardOption], suite))
 }
-if (isComplete || browserPaths.length > 0)
-  steps.push(createBrowserStep([...browserPaths, shardOption], suite))
+const packagedSpec = path.join(root, packagedAppSpec)
+const selectedBrowserPaths = browserPaths.map((name) => path.resolve(root, name))
+if (isComplete || selectedBrowserPaths.some((name) => name !== packagedSpec))
+  steps.push(createBrowserStep([...browserPaths, '--grep-invert=@packaged', shardOption], suite))
+const selectsPackagedApp = selectedBrowserPaths.some((name) => packagedSpec.startsWith(name))
+if (shard.number === 1 && (isComplete || selectsPackagedApp))
+  steps.push(...listPackagedAppSteps(suite))
 await runSteps(steps)

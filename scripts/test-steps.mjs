@@ -110,13 +110,13 @@ function countPlaywrightResults({ stats }) {
  * @param {readonly string[]} args
  * @param {Environment} environment
  */
-export function createBrowserStep(args, environment = {}) {
+export function createBrowserStep(args, environment = {}, title = 'browser tests') {
   const command = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json', ...args]
   /** @param {string} file */
   const run = async (file) =>
     (await runNode(['scripts/build.mjs'])) &&
     runNode(command, { ...environment, PLAYWRIGHT_JSON_OUTPUT_NAME: file })
-  return createStep('browser tests', () => runWithReport(run, countPlaywrightResults))
+  return createStep(title, () => runWithReport(run, countPlaywrightResults))
 }
 
 const biome = 'node_modules/@biomejs/biome/bin/biome'

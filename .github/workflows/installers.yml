@@ -31,22 +31,22 @@ jobs:
           fi
           npx playwright test shell utility-process
       - run: npm run package
-      - name: Start the packaged app and run labs in it
+      - name: Test the packaged app
         shell: bash
         run: |
           # The app must use its own PostgreSQL, so the copy that it was made from is removed.
           rm -rf ~/.cache/orrery-programs ~/Library/Caches/orrery-programs ~/AppData/Local/orrery-programs
           rm -rf dist/postgresql
           export ORRERY_SYSTEM_POSTGRES=0
-          for app in dist/linux-unpacked/orrery dist/mac*/Orrery.app/Contents/MacOS/Orrery dist/win-unpacked/Orrery.exe; do
-            if [ -f "$app" ]; then export ORRERY_PACKAGED_APP="$app"; fi
-          done
-          test -n "$ORRERY_PACKAGED_APP"
           if [ "$RUNNER_OS" = Linux ]; then
-            xvfb-run --auto-servernum npx playwright test shell --grep fingerprints
+            sudo apt-get update
+            sudo apt-get install -y ./dist/orrery_*.deb
+            export ORRERY_PACKAGED_APP=/usr/bin/orrery
           else
-            npx playwright test shell --grep fingerprints
+            ORRERY_PACKAGED_APP="$(node -e "import('./scripts/unpacked-app.mjs').then((app) => console.log(app.getUnpackedProgram()))")"
+            export ORRERY_PACKAGED_APP
           fi
+          npx playwright test shell packaged --grep 'fingerprints|@packaged'
       - name: Keep the npm package of only one system, because the files have the same name
         if: runner.os != 'Linux'
         shell: bash
@@ -57,7 +57,7 @@ jobs:
           path: |
             dist/*.tgz
             dist/*.tar.gz
-            dist/*.AppImage
+            dist/*.deb
             dist/*.dmg
             dist/*.exe
   # Creates one draft release with all installers, which a maintainer checks before publishing it.

@@ -1,0 +1,165 @@
+/** Tests the packaged app as a user without Node.js or PostgreSQL would use it. */
+import { execFileSync, spawn } from 'node:child_process'
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import manifest from '../../package.json' with { type: 'json' }
+import { readLabRecords } from '../labs/verification/lab-records.mjs'
+import { packagedApp } from './electron.ts'
+import { ExercisePageObject } from './exercise-page.ts'
+import { expect, desktopTest as test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+import { TestProcess } from './test-process.ts'
+
+const withoutPrograms = { PATH: '', ORRERY_POSTGRES: '', ORRERY_SYSTEM_POSTGRES: '0' }
+
+const readLabFile = (file: string): string =>
+  readFileSync(path.join(e2eRepositoryRoot, 'patterns', file), 'utf8')
+
+/** Starts a command in `folder`, without a display and in its own process group. */
+function startCommand(folder: string, args: string, environment = {}): TestProcess {
+  const { DISPLAY: _x11, WAYLAND_DISPLAY: _wayland, ...inherited } = process.env
+  const env = { ...inherited, ...withoutPrograms, ...environment }
+  return new TestProcess(spawn(packagedApp!, args.split(' '), { cwd: folder, env, detached: true }))
+}
+
+/** Runs a command, checks its exit code, and returns its output. */
+async function runCommand(folder: string, args: string, exitCode = 0): Promise<string> {
+  const command = startCommand(folder, args)
+  expect(await command.ended, command.output).toBe(exitCode)
+  return command.output
+}
+
+/** Lists the processes of a group, except those that have ended and wait for their parent. */
+const listProcessGroup = (group: number): string[] =>
+  execFileSync('ps', ['-A', '-o', 'pgid=,stat=,comm='], { encoding: 'utf8' })
+    .split('\n')
+    .filter((line) => new RegExp(`^\\s*${group}\\s+[^Z\\s]`).test(line))
+
+async function openAbout(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Appearance and help' }).click()
+  await page.getByRole('menuitem', { name: /About/ }).click()
+}
+
+function defineWindowTest(): void {
+  test('supports a study session', async ({ orrery }) => {
+    const orderService = readLabFile('transactional-outbox/services/order.ts')
+    const exportFile = path.join(orrery.folder, 'export.json')
+    orrery.preferTourDone()
+    const first = await orrery.launch({ env: withoutPrograms })
+    const { page } = first
+    const panes = new AppPageObject(page)
+
+    await test.step('read a lesson', async () => {
+      await panes.open('transactional-outbox')
+      await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
+      const start = await panes.event()
+      await page.keyboard.press('j')
+      await expect.poll(() => panes.event()).not.toEqual(start)
+    })
+
+    await test.step('edit a service and run it', async () => {
+      await panes.variant('pattern')
+      await panes.caretAfter('update outbox set sent_at')
+      await panes.replaceCode(`${orderService}\nconsole.log('My edit ran.')\n`)
+      await page.keyboard.press('ControlOrMeta+Enter')
+      await expect(panes.bar.getByRole('button', { name: /^Variant to run/ })).toContainText('mine')
+      await panes.waitForRunEnd()
+      await panes.show('Log')
+      await expect(page.getByRole('tabpanel', { name: /^Log/ })).toContainText('My edit ran.')
+    })
+
+    await test.step('solve an exercise', async () => {
+      const ownership = readLabFile('bounded-contexts/services/lib/ownership.ts')
+      await panes.open('bounded-contexts')
+      const exercise = new ExercisePageObject(panes, 'three-targets')
+      await exercise.enter()
+      await exercise.typeAnswer(ownership.replace("payment: 'payment'", "payment: 'order'"))
+      expect(await exercise.grade()).toMatch(/Solved: all \d+ runs passed/)
+      await exercise.leave()
+    })
+
+    await test.step('run the ACID lab on the bundled server', async () => {
+      await panes.open('acid-transactions')
+      await panes.variant('pattern')
+      await page.keyboard.press('ControlOrMeta+Enter')
+      await panes.waitForRunEnd()
+      await panes.show('Checks')
+      await expect(panes.checks.locator('li.held')).not.toHaveCount(0)
+      await expect(panes.checks.locator('li.failed')).toHaveCount(0)
+    })
+
+    await test.step('save a replay in the terminal, and open it in the window', async () => {
+      await runCommand(orrery.folder, 'run retry --save retry.orrery')
+      const second = orrery.spawn({ args: [path.join(orrery.folder, 'retry.orrery')] })
+      expect(await second.ended, second.output).toBe(0)
+      await expect(page.getByText('replayed: identical')).toBeVisible()
+    })
+
+    await test.step('export the data', async () => {
+      await openAbout(page)
+      const downloading = page.waitForEvent('download')
+      await page.getByRole('button', { name: 'Export all data' }).click()
+      await (await downloading).saveAs(exportFile)
+      expect(await first.close(), first.process.output).toBe(0)
+    })
+
+    await test.step('import the data into an empty data folder', async () => {
+      const dataFolder = path.join(orrery.folder, 'other')
+      const { page: empty } = await orrery.launch({ env: withoutPrograms, dataFolder })
+      const other = new AppPageObject(empty)
+      await openAbout(empty)
+      await other.chooseFile(exportFile, () =>
+        empty.getByRole('button', { name: 'Import data' }).click(),
+      )
+      await empty.getByRole('button', { name: /^Import \d+ files$/ }).click()
+      const reload = empty.getByRole('button', { name: 'Close and reload' })
+      await Promise.all([empty.waitForEvent('load'), reload.click()])
+      await other.pick('bounded-contexts')
+      const exercise = new ExercisePageObject(other, 'three-targets')
+      await exercise.showCard()
+      await expect(exercise.card.getByRole('heading')).toContainText('solved')
+    })
+  })
+}
+
+function defineCommandTests(): void {
+  test('runs commands without a display', async ({ orrery: { folder } }) => {
+    expect(await runCommand(folder, '--version')).toBe(`${manifest.version}\n`)
+    expect(await runCommand(folder, '--help')).toMatch(/^Usage: orrery <command>/)
+    expect(await runCommand(folder, 'rnu retry', 2)).toMatch(/^Unknown command "rnu"/)
+    const acid = 'run acid-transactions --variant naive --scenario last-seats --seed 1'
+    const report = await runCommand(folder, `${acid} --fail-on-violation`, 3)
+    expect(report).toMatch(/reproduce +orrery run acid-transactions/)
+    // On Windows, runs in which statements wait for locks are not deterministic.
+    if (process.platform !== 'win32')
+      expect(report).toContain(readLabRecords()['acid-transactions']!.runs['last-seats naive 1'])
+  })
+
+  test('stops a command on Ctrl+C and leaves nothing behind', async ({ orrery: { folder } }) => {
+    test.skip(process.platform === 'win32', 'Windows has no process groups.')
+    const temporary = path.join(folder, 'temporary')
+    mkdirSync(temporary)
+    const command = startCommand(folder, 'sweep retry --seeds 10000', { TMPDIR: temporary })
+    const group = command.child.pid!
+    try {
+      await command.waitForOutput(/sweep|seeds/)
+      process.kill(-group, 'SIGINT')
+      expect(await command.ended, command.output).toBe(1)
+      expect(command.output).toMatch(/stopped/i)
+      await expect.poll(() => listProcessGroup(group)).toEqual([])
+      expect(readdirSync(temporary)).toEqual([])
+    } finally {
+      await command.kill()
+    }
+  })
+}
+
+if (process.env.ORRERY_SUITE === 'full' || packagedApp !== undefined)
+  test.describe('the packaged app', { tag: '@packaged' }, () => {
+    test.skip(packagedApp === undefined, 'There is no packaged app. Set ORRERY_PACKAGED_APP.')
+    test.slow()
+    defineWindowTest()
+    defineCommandTests()
+  })
