@@ -75,8 +75,8 @@ function buildFileMenu(state: MenuBarState): MenuBarMenu {
   return {
     label: t('menus.file'),
     items: [
-      dialog('new-lab'),
-      dialog('copy-lab', state.hasLab),
+      command('new-lab'),
+      command('copy-lab', state.hasLab),
       dialog('new-file'),
       '-',
       dialog('open-replay'),
