@@ -35,12 +35,13 @@ const { values, positionals } = parseArgs({
 const dataFolder = path.resolve(typeof values.data === 'string' ? values.data : defaultDataFolder())
 
 const files = positionals.filter(isReplayPath).map(resolveReplayPath)
-const log = new LogFile(path.join(dataFolder, 'logs', 'orrery.log'))
+const chromiumFolder = createChromiumFolder()
+const log = new LogFile(path.join(chromiumFolder, 'logs', 'orrery.log'))
 
 logErrors(log)
 registerAppScheme()
 // Chromium's files are kept separate from the user's files.
-app.setPath('userData', createChromiumFolder())
+app.setPath('userData', chromiumFolder)
 
 // macOS reports a double-clicked file with `open-file`, possibly before the app is ready.
 let open = (morePaths: readonly string[]): void => {

@@ -222,7 +222,8 @@ test('survives an import, a busy page, a restart, and crashes', async ({ orrery 
     expect(
       await second.answerDialog('showMessageBox', { response: 0 }, crashAndWaitForReload),
     ).toMatchObject({ message: 'The window crashed several times.' })
-    const log = readFileSync(path.join(orrery.dataFolder, 'logs', 'orrery.log'), 'utf8')
+    const logFile = path.join(orrery.dataFolder, 'electron', 'logs', 'orrery.log')
+    const log = readFileSync(logFile, 'utf8')
     expect(log.match(/The window's process ended/g)).toHaveLength(3)
   })
 })
