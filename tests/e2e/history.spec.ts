@@ -4,9 +4,7 @@ import { expect, test } from './fixtures.ts'
 import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('keeps a run across a restart and replays it identically', { tag: '@smoke' }, async ({
-  orrery,
-}) => {
+test('keeps a run across a restart and replays it identically', async ({ orrery }) => {
   orrery.preferTourDone()
   // With a variant in the URL, the app shows its code and the lesson does not start a run.
   let page = await orrery.open('#retry?variant=pattern')

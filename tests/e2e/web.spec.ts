@@ -6,7 +6,10 @@ import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
-test('paints the page in the chosen theme before any script loads', async ({ page, orrery }) => {
+test('paints the page in the chosen theme before any script loads', { tag: '@smoke' }, async ({
+  page,
+  orrery,
+}) => {
   orrery.preferTourDone({ theme: 'dark' })
   await page.emulateMedia({ colorScheme: 'light' })
   // Block all assets so that only the HTML loads.
@@ -18,7 +21,7 @@ test('paints the page in the chosen theme before any script loads', async ({ pag
   expect(await new AppPageObject(page).isDark()).toBe(true)
 })
 
-test('opens a lesson URL directly and reconnects after a restart', { tag: '@smoke' }, async ({
+test('opens a lesson URL directly and reconnects after a restart', async ({
   page,
   orrery,
   watch,
