@@ -1,12 +1,10 @@
 /** The handlers that export and import the user's data. */
-import { readFileSync } from 'node:fs'
-import path from 'node:path'
 import type { ApiCallerWindow, ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { importExportMethods, SkippedFile } from '../../app/contract/import-export.ts'
 import type { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { BeforeImportHook } from '../transfer/before-import-hook.ts'
-import { createDataExport, listDataFiles } from '../transfer/data-export.ts'
+import { createDataExport, listDataFiles, readLatestBytes } from '../transfer/data-export.ts'
 import { type ImportContext, UserDataImportJob } from '../transfer/data-import.ts'
 import {
   createExportTooLargeError,
@@ -44,7 +42,7 @@ function createSingleFileHandlers(
     },
     readDataFile: ({ file }) => {
       try {
-        return { text: decodeDataFile(file, readFileSync(path.join(folder, file))) }
+        return { text: decodeDataFile(file, readLatestBytes(folder, file)) }
       } catch {
         return { text: null }
       }

@@ -60,6 +60,21 @@ export function hasUnsavedChanges(file: string): boolean {
   return [...busyWriters].some((writer) => writer.unsaved(file) !== undefined)
 }
 
+/**
+ * Returns the changes in a folder that are not on disk yet, by their path in it with `/`
+ * separators. Null is a deletion.
+ */
+export function listUnsavedChanges(folder: string): Map<string, string | null> {
+  const changes = new Map<string, string | null>()
+  for (const writer of busyWriters) {
+    for (const file of writer.unsavedFiles()) {
+      const names = path.relative(folder, file).split(path.sep)
+      if (names[0] !== '..') changes.set(names.join('/'), writer.unsaved(file) ?? null)
+    }
+  }
+  return changes
+}
+
 /** Debounces writes and performs them atomically. Writes to the same file never overlap. */
 export class AtomicWriter {
   readonly #clock: AtomicWriterClock

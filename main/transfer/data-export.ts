@@ -8,7 +8,7 @@ import {
 } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { FileSkipReason, SkippedFile } from '../../app/contract/import-export.ts'
-import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
+import { listUnsavedChanges, temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
 import { readJsonObject } from '../storage/merge-imported-files.ts'
@@ -25,9 +25,15 @@ const localEntries = ['cache', 'consent', 'electron', 'instance.json', 'lock']
 /** Symbolic links are followed, so a link to a parent folder needs a limit. */
 const maxDepth = 10
 
-/** Lists the files that an export contains, and all other files with the reason. */
+/**
+ * Lists the files that an export contains, and all other files with the reason. Changes that the
+ * disk has rejected are included, because an export to another disk is the way to rescue them.
+ */
 export function listDataFiles(folder: string): { files: string[]; omitted: SkippedFile[] } {
-  const found: string[] = []
+  const unsaved = listUnsavedChanges(folder)
+  const found = [...unsaved.keys()].filter(
+    (file) => unsaved.get(file) !== null && findDataPathProblem(file) === null,
+  )
   const omitted: SkippedFile[] = []
   const omit = (file: string, reason: FileSkipReason, detail = '') => {
     omitted.push({ file, reason, detail })
@@ -35,7 +41,7 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
   const visit = (names: readonly string[]): void => {
     const file = names.join('/')
     const name = names.at(-1) ?? ''
-    if (localEntries.includes(file) || name === '.DS_Store') return
+    if (localEntries.includes(file) || name === '.DS_Store' || unsaved.has(file)) return
     if (name.startsWith('.') && name.endsWith(temporaryFileSuffix)) return
     try {
       const stats = statSync(path.join(folder, file))
@@ -56,15 +62,20 @@ export function listDataFiles(folder: string): { files: string[]; omitted: Skipp
   try {
     for (const name of readdirSync(folder)) visit([name])
   } catch (error) {
-    throw createOrreryError(
-      'storage',
-      `The data folder could not be read: ${describeFsError(error)}.`,
-      folder,
-    )
+    const reason = describeFsError(error)
+    if (found.length === 0)
+      throw createOrreryError('storage', `The data folder could not be read: ${reason}.`, folder)
+    omit('./', 'unreadable', reason)
   }
   const collisions = findFileNameCollisions(found)
   for (const [file, other] of collisions) omit(file, 'name-collision', other)
   return { files: found.filter((file) => !collisions.has(file)).sort(), omitted }
+}
+
+/** Returns the latest content of a file, whether or not it is on disk yet. */
+export function readLatestBytes(folder: string, file: string): Buffer {
+  const text = listUnsavedChanges(folder).get(file)
+  return typeof text === 'string' ? Buffer.from(text) : readFileSync(path.join(folder, file))
 }
 
 export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
@@ -73,7 +84,7 @@ export function createDataExport(folder: string): { bytes: Buffer; omitted: Skip
   let totalBytes = 0
   for (const file of files) {
     try {
-      const bytes = readFileSync(path.join(folder, file))
+      const bytes = readLatestBytes(folder, file)
       totalBytes += bytes.length
       contents.set(chooseExportedName(folder, file, bytes), bytes)
     } catch (error) {
