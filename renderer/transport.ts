@@ -10,6 +10,7 @@ import {
   createApiClient,
 } from '../app/contract/client.ts'
 import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/message-codec.ts'
+import { maxSocketCallBytes } from '../app/contract/size-limits.ts'
 import { t } from './i18n/translate.ts'
 
 declare global {
@@ -93,6 +94,11 @@ export function createSocketTransport(
       new Promise((resolve) => {
         const id = nextId++
         const frame = encodeMessageFrame({ id, method, params })
+        // The server would close the connection, which fails every other call as well.
+        if (frame.length > maxSocketCallBytes) {
+          const message = t('transport.tooLarge', { limit: maxSocketCallBytes >> 20 })
+          return resolve({ failure: { code: 'invalid', message, detail: method } })
+        }
         pending.set(id, { resolve })
         if (socket.readyState === socket.OPEN) socket.send(frame as Uint8Array<ArrayBuffer>)
         else unsent.push(frame)

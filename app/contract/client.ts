@@ -4,6 +4,7 @@
 import { createNanoEvents } from 'nanoevents'
 import type { ApiEventName, ApiEventPayload, ApiMethodName, ApiParams, ApiResult } from './api.ts'
 import { type ApiFailure, OrreryError, toApiFailure } from './errors.ts'
+import { findExceededSizeLimit } from './size-limits.ts'
 
 /** One function for each API method, plus event subscription. */
 export type ApiClient = {
@@ -44,6 +45,9 @@ export function createApiClient(transport: ApiTransport): ApiClient {
     return off
   }
   const call = async (method: string, params: unknown = {}) => {
+    // The call may be too large for the transport, so the main process could not explain it.
+    const exceeded = findExceededSizeLimit(method, params)
+    if (exceeded !== null) throw new OrreryError(exceeded)
     const response = await transport.call(method, params).catch((error: unknown) => ({
       failure: toApiFailure(error),
     }))

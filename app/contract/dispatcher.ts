@@ -12,6 +12,7 @@ import {
 } from './api.ts'
 import type { ApiResponse } from './client.ts'
 import { createOrreryError, toApiFailure } from './errors.ts'
+import { findExceededSizeLimit } from './size-limits.ts'
 
 export type EmitApiEvent = <E extends ApiEventName>(event: E, payload: ApiEventPayload<E>) => void
 
@@ -95,6 +96,8 @@ async function dispatchCall(
     const methodName = apiMethodNames.find((name) => name === method)
     if (methodName === undefined)
       throw createOrreryError('invalid', `There is no method ${formatForError(method)}.`)
+    const exceeded = findExceededSizeLimit(methodName, params)
+    if (exceeded !== null) return { failure: exceeded }
     const checked = apiMethods[methodName].params.safeParse(params)
     if (!checked.success) {
       throw createOrreryError(

@@ -1,11 +1,12 @@
 /** Methods for replay files, both in the data folder and opened from elsewhere. */
 import { z } from 'zod'
+import { maxReplayCharacters } from '../protocol/input-limits.ts'
 import {
   createTitledObjectSchema,
   createUnvalidatedSchema,
   revisionSchema,
 } from '../protocol/input-schemas.ts'
-import { maxReplayCharacters, type Replay } from '../replay/replay-format.ts'
+import type { Replay } from '../replay/replay-format.ts'
 import { runTimestampSchema } from './run-history.ts'
 
 /**

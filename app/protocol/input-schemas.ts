@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { isModuleFile, isServiceCode } from '../lab/lab-files.ts'
 import type { FaultKind, FaultOfKind } from '../sdk/fault-kinds.ts'
 import type { Fault, When } from '../sdk/orrery.d.ts'
+import { maxAddedFaults, maxTextCharacters } from './input-limits.ts'
 
 /** A lab's ID, which is the name of its folder. */
 export const labIdSchema = z.string().regex(/^[a-z0-9](?:[a-z0-9-]{0,62}[a-z0-9])?$/)
@@ -29,11 +30,8 @@ export const codeFileNameSchema = z
     (name) => serviceFilePattern.test(name) || isModuleFile(name),
     'must be a service file such as order.ts or a module such as lib/retry.ts',
   )
-/**
- * The text of an edited source file. The 512 kB limit is about 50 times the size of the longest
- * shipped file.
- */
-export const sourceTextSchema = z.string().max(512 << 10)
+/** The text of an edited source file or a note. */
+export const sourceTextSchema = z.string().max(maxTextCharacters)
 /** A version of a text file, as `hashText` computes it. */
 export const textHashSchema = z.string().regex(/^[0-9a-f]{16}$/)
 /** The version that an edit started from; null if the file did not exist. */
@@ -145,7 +143,7 @@ export const runRequestFields = {
   seed: seedSchema,
   knobs: knobValuesSchema,
   /** Faults in addition to those of the scenario. A sweep includes them in every schedule. */
-  faults: z.array(faultSchema).max(1_000).readonly(),
+  faults: z.array(faultSchema).max(maxAddedFaults).readonly(),
   /** Omits the scenario's own faults. */
   withoutScenarioFaults: z.boolean().optional(),
   /** Service files and modules, saved or unsaved, that override all others. */

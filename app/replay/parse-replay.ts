@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { parseLenientJson } from '../formats/lenient-json.ts'
 import { formatList } from '../lab/name-suggestions.ts'
+import { maxAddedFaults, maxReplayCharacters } from '../protocol/input-limits.ts'
 import {
   codeFileNameSchema,
   faultSchema,
@@ -11,7 +12,7 @@ import {
   sourceTextSchema,
   variantIdSchema,
 } from '../protocol/input-schemas.ts'
-import { maxReplayCharacters, type Replay, replayFormatVersion } from './replay-format.ts'
+import { type Replay, replayFormatVersion } from './replay-format.ts'
 
 const name = z.string().min(1).max(100)
 const digest = (digits: number) => z.string().regex(new RegExp(`^[0-9a-f]{${digits}}$`))
@@ -31,7 +32,7 @@ const replayFileSchema = z.strictObject({
   scenario: name,
   seed: seedSchema,
   knobs: knobValuesSchema.default({}),
-  faults: z.array(faultSchema).max(1_000).default([]),
+  faults: z.array(faultSchema).max(maxAddedFaults).default([]),
   withoutScenarioFaults: z.boolean().default(false),
   exercise: name.nullable().default(null),
   shipped: digest(16),

@@ -21,8 +21,6 @@ export const replayFormatVersion = 1
  * produces, and explain the change in `version-changes.ts`. Files from version 1 omit the field.
  */
 export const simulationVersion = 3
-/** The maximum length of a replay file in characters. */
-export const maxReplayCharacters = 3_000_000
 /** A run with more events than this is saved without its rows. */
 export const maxReplayRows = 50_000
 

@@ -2,12 +2,12 @@ import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { replayMethods } from '../../app/contract/replays.ts'
 import type { runHistoryMethods } from '../../app/contract/run-history.ts'
+import { maxReplayCharacters } from '../../app/protocol/input-limits.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
 import {
   createReplay,
   getReplayFileName,
   labHasChanged,
-  maxReplayCharacters,
   type Replay,
   replayToRunSpec,
   serializeReplay,

@@ -4,12 +4,9 @@ import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { isReplayFileName, type SavedReplaySummary } from '../../app/contract/replays.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
+import { maxReplayCharacters } from '../../app/protocol/input-limits.ts'
 import { parseReplay } from '../../app/replay/parse-replay.ts'
-import {
-  maxReplayCharacters,
-  type Replay,
-  serializeReplay,
-} from '../../app/replay/replay-format.ts'
+import { type Replay, serializeReplay } from '../../app/replay/replay-format.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 

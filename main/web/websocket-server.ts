@@ -6,11 +6,10 @@ import type { ApiEventName } from '../../app/contract/api.ts'
 import type { ApiServer } from '../../app/contract/dispatcher.ts'
 import { type ApiFailure, toApiFailure } from '../../app/contract/errors.ts'
 import { decodeMessageFrame, encodeMessageFrame } from '../../app/contract/message-codec.ts'
+import { maxSocketCallBytes } from '../../app/contract/size-limits.ts'
 
 /** The required WebSocket subprotocol. */
 const protocol = 'orrery.1'
-/** The largest call contains a few edited files. */
-const maxFrameBytes = 4 << 20
 const maxWindows = 16
 /** A socket that does not complete the closing handshake in this time is terminated. */
 const closeTimeoutMs = 300
@@ -33,7 +32,7 @@ export interface ApiSocketServer {
 export function createApiSocketServer(host: ApiServer): ApiSocketServer {
   const server = new WebSocketServer({
     noServer: true,
-    maxPayload: maxFrameBytes,
+    maxPayload: maxSocketCallBytes,
     perMessageDeflate: false,
     handleProtocols: (offered) => (offered.has(protocol) ? protocol : false),
   })

@@ -1,0 +1,10 @@
+/** The size limits of input. They are apart from the schemas, which the UI does not load. */
+
+/** The limit for a source file or a note. It is about 50 times the longest shipped file. */
+export const maxTextCharacters = 512 << 10
+
+/** The number of faults that a run can have in addition to those of its scenario. */
+export const maxAddedFaults = 1_000
+
+/** The maximum length of a replay file in characters. */
+export const maxReplayCharacters = 3_000_000
