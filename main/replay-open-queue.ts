@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
 import type { OpenedReplayFile } from '../app/contract/replays.ts'
 import { decodeTextFile } from '../app/formats/decode-text.ts'
-import { maxReplayCharacters } from '../app/replay/replay-format.ts'
+import { maxReplayCharacters } from '../app/protocol/input-limits.ts'
 import { describeFsError, isFileNotFoundError } from './storage/fs-errors.ts'
 
 export const isReplayPath = (arg: string): boolean => /^[^-].*\.orrery$/i.test(arg)

@@ -165,11 +165,17 @@ export function describeUnusedEdits(files: LabFileMap, edited: LabFileMap): read
   const services = listServiceFileNames(folder(files, 'services'))
   return Object.keys(expandSharedServiceFiles(edited))
     .filter((name) => !services.includes(name) && !isModuleFile(name))
-    .map(
-      (name) =>
-        `${name} in your workspace is not used because it matches no service. ` +
-        `The service files are ${formatList(services)}.`,
+    .map((name) =>
+      services.includes(name.toLowerCase())
+        ? describeMiscasedFile(name)
+        : `${name} in your workspace is not used because it matches no service. ` +
+          `The service files are ${formatList(services)}.`,
     )
+}
+
+/** Explains that a file is ignored because its name has capital letters. */
+export function describeMiscasedFile(name: string): string {
+  return `${name} is not read because file names are case-sensitive. Rename it to ${name.toLowerCase()}.`
 }
 
 /** The path that differs from a missing part only in case, such as `note.MD`. */
@@ -180,8 +186,7 @@ function findMiscased(files: LabFileMap, part: string): string | undefined {
 /** Explains that one of {@link requiredLabFiles} is missing. */
 export function describeMissingLabFile(files: LabFileMap, part: string): string {
   const miscased = findMiscased(files, part)
-  if (miscased === undefined) return `${part} is missing.`
-  return `${miscased} is not read because file names are case-sensitive. Rename it to ${part}.`
+  return miscased === undefined ? `${part} is missing.` : describeMiscasedFile(miscased)
 }
 
 /**

@@ -36,6 +36,8 @@ export function createCustomLabHandlers(
         const original = await labService.workspaces.open(lab, { revision })
         if (original.lab.challenge)
           throw createOrreryError('invalid', 'A design challenge cannot be copied into a lab.')
+        if (original.lab.folderProblem)
+          throw createOrreryError('invalid', original.lab.folderProblem.message)
         const edits = await original.readApprovedEdits()
         const { answers } = await readAnswers(original)
         const answerEdits = await Promise.all(answers.map((answer) => answer.readApprovedEdits()))

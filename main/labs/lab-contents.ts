@@ -2,7 +2,6 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { selectLessonGlossary } from '../../app/lab/glossary.ts'
 import {
-  describeUnusedEdits,
   listVariantNames,
   listVariantOverrides,
   resolveVariantFiles,
@@ -45,7 +44,7 @@ export async function readLabContents(
     ...(answers.length > 0 && { exerciseCode: answers.map((answer) => answer.toExerciseCode()) }),
     unsaved: [workspace, ...answers].flatMap(({ name }) => files.unsaved(name)),
     needsConsent: hasPendingAnswer || workspace.listPendingFiles(edits).length > 0,
-    faults: [...lab.faults, ...describeUnusedEdits(all, edits), ...problems],
+    faults: [...lab.faults, ...workspace.describeUnusedEdits(edits), ...problems],
     cards: lab.cards.map((card) => ({ ...card })),
     ownNote,
     answers: study.readAnswers(lab),

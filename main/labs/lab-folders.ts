@@ -8,7 +8,7 @@ import { expandLabFolder, validateLabFolder } from '../../app/lab/lab-files.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import { labIdSchema } from '../../app/protocol/input-schemas.ts'
-import type { LabFiles } from '../../app/protocol/run-types.ts'
+import type { LabFiles, RunProblem } from '../../app/protocol/run-types.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 
 export interface LoadedLab {
@@ -22,6 +22,8 @@ export interface LoadedLab {
   readonly own: boolean
   /** Present if the lab represents a design challenge. */
   readonly challenge?: Challenge
+  /** Present if the lab only stands for a folder that cannot be opened, and explains why. */
+  readonly folderProblem?: RunProblem
 }
 
 /** The chapter that lists labs whose errors prevent them from being ordered. */
@@ -70,8 +72,8 @@ export class LabFolderReader {
 
   #listIds(): string[] {
     const entries = readdirSync(this.#folder, { withFileTypes: true })
-    const names = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name)
-    return names.filter((name) => labIdSchema.safeParse(name).success)
+    const folders = entries.filter((entry) => entry.isDirectory() || entry.isSymbolicLink())
+    return folders.map(({ name }) => name).filter((name) => labIdSchema.safeParse(name).success)
   }
 }
 

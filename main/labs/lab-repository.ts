@@ -14,6 +14,7 @@ import { AtomicWriter } from '../storage/atomic-writer.ts'
 import { ChallengeLabs } from './challenge-labs.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 import { invalidLabsChapterName, LabFolderReader, type LoadedLab, parseLab } from './lab-folders.ts'
+import { listMisnamedLabs } from './misnamed-labs.ts'
 import { readReleasedIdTable } from './released-id-tables.ts'
 
 /** All labs, in reading order. */
@@ -44,6 +45,7 @@ export class LabRepository {
   readonly #folder: string
   readonly #shippedLabs: LabFolderReader
   readonly #customLabs: LabFolderReader | null
+  readonly #customFolder: string | undefined
   readonly #cacheFile: string
   readonly #describe: (lab: LabFiles) => Promise<LabDescribedReport>
   readonly #writer = new AtomicWriter()
@@ -74,6 +76,7 @@ export class LabRepository {
     this.challenges = new ChallengeLabs(folder)
     this.#shippedLabs = new LabFolderReader(folder, null)
     this.#customLabs = customLabs && new LabFolderReader(customLabs.folder, customLabs)
+    this.#customFolder = customLabs?.folder
     this.#cacheFile = cacheFile
     this.#describe = describe
     this.#cache = readCache(cacheFile)
@@ -90,14 +93,18 @@ export class LabRepository {
     // Custom labs are left out of the ordering so that they do not affect the order of shipped
     // labs.
     const { chapters, labs } = orderLabs(this.#shippedLabs.readAll())
-    if (customLabs.length === 0) return { chapters, labs }
-    const customChapter = { title: customLabsChapter, labs: customLabs.map(({ id }) => id) }
-    return { chapters: [...chapters, customChapter], labs: [...labs, ...customLabs] }
+    const withCustomLabs = addToChapter({ chapters, labs }, customLabsChapter, customLabs)
+    return addToChapter(withCustomLabs, invalidLabsChapterName, this.#listMisnamedLabs())
+  }
+
+  #listMisnamedLabs(): readonly LoadedLab[] {
+    if (this.#customFolder === undefined) return []
+    return listMisnamedLabs(this.#customFolder, (id) => this.shipped(id) !== null)
   }
 
   #listCustomLabs(): readonly LoadedLab[] {
     try {
-      // A folder with the ID of a shipped lab can never be opened, so it is not listed.
+      // A folder with the ID of a shipped lab can never be opened, so it is listed as misnamed.
       return (this.#customLabs?.readAll() ?? []).filter(({ id }) => this.shipped(id) === null)
     } catch {
       // The folder does not exist until the first custom lab is created.
@@ -114,7 +121,13 @@ export class LabRepository {
 
   /** Returns the lab's current contents, or null if it does not exist. */
   async lab(id: string): Promise<LoadedLab | null> {
-    return this.#shippedLabs.read(id) ?? this.#customLabs?.read(id) ?? this.challenges.findLab(id)
+    return (
+      this.#shippedLabs.read(id) ??
+      this.#customLabs?.read(id) ??
+      this.challenges.findLab(id) ??
+      this.#listMisnamedLabs().find((lab) => lab.id === id) ??
+      null
+    )
   }
 
   /** Returns the shipped lab with this ID, or null if there is none. */
@@ -196,6 +209,8 @@ export class LabRepository {
    * shared.
    */
   description(lab: LoadedLab): Promise<LabDescriptionResult> {
+    if (lab.folderProblem !== undefined)
+      return Promise.resolve({ description: null, problem: lab.folderProblem })
     const known = this.getCachedDescription(lab)
     if (known !== null) return Promise.resolve({ description: known, problem: null })
     const hash = hashLabCode(lab.files)
@@ -239,6 +254,19 @@ export class LabRepository {
   flush(): Promise<void> {
     return this.#writer.flush()
   }
+}
+
+/** Appends labs to a chapter, which is created at the end if it does not exist. */
+function addToChapter(
+  list: OrderedLabList,
+  title: string,
+  added: readonly LoadedLab[],
+): OrderedLabList {
+  if (added.length === 0) return list
+  const existing = list.chapters.find((chapter) => chapter.title === title)
+  const chapter = { title, labs: [...(existing?.labs ?? []), ...added.map(({ id }) => id)] }
+  const others = list.chapters.filter((other) => other !== existing)
+  return { chapters: [...others, chapter], labs: [...list.labs, ...added] }
 }
 
 /**

@@ -177,7 +177,7 @@ export class LabService {
       description: description
         ? description.description
         : this.#catalogue.getCachedDescription(lab),
-      problem: description?.problem ?? null,
+      problem: description?.problem ?? lab.folderProblem ?? null,
       progress: this.#files.progress.getStage(lab.id),
       solved: this.#files.progress.solved(lab.id),
       edited: this.#files.isEdited(lab.id),

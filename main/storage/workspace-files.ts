@@ -42,7 +42,7 @@ export function listWorkspaceSources(
     try {
       return readdirSync(current, { withFileTypes: true }).flatMap((entry) => {
         const parts = [...subfolders, entry.name]
-        if (/^[^.].*\.ts$/.test(entry.name)) return parts.join('/')
+        if (/^[^.].*\.ts$/i.test(entry.name)) return parts.join('/')
         // One extra level is listed so that a module that is nested too deeply is reported.
         const isListed = canContainModules(entry.name) && subfolders.length <= maxModuleDepth
         return entry.isDirectory() && isListed ? list(parts) : []

@@ -65,7 +65,8 @@ export function suggestNextLab(catalogue: LabCatalogue, after: string): LabSumma
     catalogue.labs.flatMap(({ id, progress }) => (progress === 'new' ? [] : [id])),
   )
   const ready = catalogue.labs.filter(
-    (lab) => !started.has(lab.id) && !lab.own && lab.after.every((id) => started.has(id)),
+    (lab) =>
+      !started.has(lab.id) && !lab.own && !lab.problem && lab.after.every((id) => started.has(id)),
   )
   const chapter = catalogue.labs.find(({ id }) => id === after)?.chapter
   const following = ready.filter((lab) => lab.after.includes(after))

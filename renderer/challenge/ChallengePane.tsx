@@ -7,6 +7,7 @@ import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
+import { LabProblems } from '../note/LabProblems.tsx'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
 import { showError } from '../store/rpc-client-and-notices.ts'
 import { Brief } from './Brief.tsx'
@@ -72,6 +73,7 @@ export function ChallengePane(props: { contents: LabContents; challenge: Challen
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area needs keyboard focus
           <div key={part === 'results' ? stage : part} className="scroll" tabIndex={0}>
             <div className="prose">
+              <LabProblems problems={contents.faults} />
               {part === 'brief' && (
                 <Brief
                   challenge={challenge}

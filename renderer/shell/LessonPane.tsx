@@ -4,7 +4,6 @@ import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
-import { CodeText } from '../controls/CodeText.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { Tabs } from '../controls/Tabs.tsx'
@@ -12,6 +11,7 @@ import { useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { ExerciseList } from '../exercise/ExerciseList.tsx'
 import { t } from '../i18n/translate.ts'
+import { LabProblems } from '../note/LabProblems.tsx'
 import { LabScopeAndSources } from '../note/LabScopeAndSources.tsx'
 import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
@@ -200,11 +200,9 @@ function Lesson(props: {
           <Eyebrow contents={contents} />
           <h1>{summary.title}</h1>
           <EarlierWorkLinks contents={contents} />
-          {[...faults, ...(summary.problem ? [summary.problem.message] : [])].map((fault) => (
-            <p key={fault} className="fault">
-              <CodeText text={fault} />
-            </p>
-          ))}
+          <LabProblems
+            problems={[...faults, ...(summary.problem ? [summary.problem.message] : [])]}
+          />
           <LessonText blocks={blocks} lab={summary.description} context={{ ...context, moments }} />
           <LessonEnd lab={summary.id} />
         </div>

@@ -72,18 +72,24 @@ export async function reloadLabFiles(): Promise<void> {
   const hasNewCode =
     edits !== contents.edits || exerciseCode !== contents.exerciseCode || withCode !== contents
   // Code that another window imported must be locked here too.
-  const { needsConsent } = fresh
-  if (!hasNewCode && !hasNewNote && needsConsent === contents.needsConsent) return
+  const { needsConsent, faults } = fresh
+  const hasNewFaults = JSON.stringify(faults) !== JSON.stringify(contents.faults)
+  if (!hasNewCode && !hasNewNote && !hasNewFaults && needsConsent === contents.needsConsent) return
 
   const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
-  const merged = { ...withCode, edits, exerciseCode, ownNote, needsConsent }
+  const merged = { ...withCode, edits, exerciseCode, ownNote, needsConsent, faults }
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }
   const workspace = selectWorkspace(merged, state.exercise)
   const isExerciseGone = workspace.exercise !== state.exercise
+  // Undoing a reset must not overwrite what another editor has written since then.
+  const isUndoOutdated = Object.keys(state.removed ?? {}).some(
+    (file) => workspace.edits[file] !== state.edits[file],
+  )
   updateLabFiles({
     ...workspace,
+    ...(isUndoOutdated ? { removed: null } : {}),
     ...(isExerciseGone ? { variant: userVariant, comparedVariant: null, removed: null } : {}),
     ...(hasNewCode ? { revision: getNextLabRevision() } : {}),
   })
@@ -130,11 +136,11 @@ function mergeAnswers(
   return JSON.stringify(merged) === JSON.stringify(shown.exerciseCode) ? shown.exerciseCode : merged
 }
 
-/** In a custom lab, every file can change, and with it the lesson, the cards, and the errors. */
+/** In a custom lab, every file can change, and with it the lesson and the cards. */
 function mergeCustomLab(shown: LabContents, fresh: LabContents, readAt: number): LabContents {
   const definition = mergeFiles(shown.summary.id, shown.definition, fresh.definition, readAt)
   const merged = definition === shown.definition ? shown : withLabFiles(shown, definition)
-  const changed = (['note', 'cards', 'faults'] as const)
+  const changed = (['note', 'cards'] as const)
     .filter((key) => JSON.stringify(shown[key]) !== JSON.stringify(fresh[key]))
     .map((key) => [key, fresh[key]])
   return changed.length === 0 ? merged : { ...merged, ...Object.fromEntries(changed) }

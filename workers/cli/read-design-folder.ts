@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs'
 import type { DesignFiles } from '../../app/challenge/challenge-library.ts'
 import { systemFile } from '../../app/challenge/parse-system.ts'
+import { describeMiscasedFile } from '../../app/lab/lab-files.ts'
 import { UsageError } from './args/usage-error.ts'
 import { joinFolderPath, statIfPresent } from './lab-folder/paths.ts'
 import { readSourceText } from './read-code-folder.ts'
@@ -14,6 +15,10 @@ export function readDesignFolder(folder: string, warn: (line: string) => void): 
   if (!statIfPresent(folder)?.isDirectory())
     throw new UsageError(`${folder} does not exist or is not a folder. Specify a design's folder.`)
   const isFile = (name: string) => statIfPresent(joinFolderPath(folder, name))?.isFile()
+  for (const name of readdirSync(folder)) {
+    const isMiscased = /^[^.].*\.ts$/i.test(name) && name !== name.toLowerCase()
+    if (isMiscased) warn(describeMiscasedFile(name))
+  }
   if (!isFile(systemFile)) {
     throw new UsageError(
       `${folder} is not a design because it has no ${systemFile}. To create a design, use challenge start <id> DIR.`,

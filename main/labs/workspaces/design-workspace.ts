@@ -15,6 +15,7 @@ import { formatPlatformRules, formatRequirements } from '../../../app/challenge/
 import { systemFile } from '../../../app/challenge/parse-system.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
+import { describeMiscasedFile } from '../../../app/lab/lab-files.ts'
 import { createConsentError } from '../../consent/require-consent.ts'
 import type { LoadedLab } from '../lab-folders.ts'
 import type { ResolvedLab } from '../revision-resolver.ts'
@@ -39,6 +40,12 @@ export class DesignWorkspace extends LabWorkspace {
   /** Any file can be a service of a design. */
   override acceptsFile(): boolean {
     return true
+  }
+
+  /** The file of a removed service is kept on purpose, so only a wrong name is reported. */
+  override describeUnusedEdits(edits: DesignFiles): readonly string[] {
+    const miscased = Object.keys(edits).filter((file) => file !== file.toLowerCase())
+    return miscased.map(describeMiscasedFile)
   }
 
   /**
@@ -88,12 +95,11 @@ export class DesignWorkspace extends LabWorkspace {
   }
 
   /** Replaces the generated files of the lab with those of the design. */
-  override getContents(): Pick<LabContents, 'variants' | 'definition' | 'faults' | 'challenge'> {
+  override getContents(): Pick<LabContents, 'variants' | 'definition' | 'challenge'> {
     const challenge = this.#challenge
     return {
       variants: { pattern: { ...getStartingDesign(challenge) } },
       definition: {},
-      faults: [],
       challenge: {
         id: challenge.id,
         spec: challenge.spec,

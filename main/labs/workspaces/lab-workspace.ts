@@ -1,6 +1,11 @@
 import type { LabContents } from '../../../app/contract/api.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
-import { isUsableEdit, type LabFileMap, resolveVariantFiles } from '../../../app/lab/lab-files.ts'
+import {
+  describeUnusedEdits,
+  isUsableEdit,
+  type LabFileMap,
+  resolveVariantFiles,
+} from '../../../app/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../../app/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
@@ -68,6 +73,11 @@ export class LabWorkspace implements Workspace {
   /** Edits of services that the lab no longer has remain on disk, but they are not used. */
   acceptsFile(file: string): boolean {
     return isUsableEdit(this.#patternFiles, file)
+  }
+
+  /** Explains each stored file that never runs. */
+  describeUnusedEdits(edits: LabFileMap): readonly string[] {
+    return describeUnusedEdits(this.lab.files.files, edits)
   }
 
   beforeSave(file: string, _text: string): void {

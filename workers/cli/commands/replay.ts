@@ -5,14 +5,10 @@
 import { readFileSync, statSync } from 'node:fs'
 import { decodeTextFile } from '../../../app/formats/decode-text.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { maxReplayCharacters } from '../../../app/protocol/input-limits.ts'
 import type { RunResult } from '../../../app/protocol/run-types.ts'
 import { parseReplay } from '../../../app/replay/parse-replay.ts'
-import {
-  labHasChanged,
-  maxReplayCharacters,
-  type Replay,
-  replayToRunSpec,
-} from '../../../app/replay/replay-format.ts'
+import { labHasChanged, type Replay, replayToRunSpec } from '../../../app/replay/replay-format.ts'
 import { decodeReplayRows } from '../../../app/replay/rows-codec.ts'
 import {
   computeReplayVerdict,

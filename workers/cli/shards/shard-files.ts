@@ -75,7 +75,7 @@ function listJsonFiles(argument: string): string[] {
   const stats = statIfPresent(argument)
   if (!stats) throw new UsageError(`Cannot merge ${argument} because it does not exist.`)
   if (!stats.isDirectory()) return [argument]
-  const names = readdirSync(argument).filter((name) => name.endsWith('.json'))
+  const names = readdirSync(argument).filter((name) => /\.json$/i.test(name))
   if (names.length === 0) throw new UsageError(`The folder ${argument} contains no .json files.`)
   return names.sort().map((name) => path.join(argument, name))
 }

@@ -1,0 +1,55 @@
+/** Finds the folders in `labs/` that cannot be opened as labs because of a name. */
+import { readdirSync } from 'node:fs'
+import path from 'node:path'
+import { hashText } from '../../app/formats/text-hash.ts'
+import { canContainModules, describeMissingLabFile } from '../../app/lab/lab-files.ts'
+import { labIdSchema } from '../../app/protocol/input-schemas.ts'
+import { blankNote, type LoadedLab } from './lab-folders.ts'
+
+/**
+ * Returns an empty lab for each such folder, which states the required change. It contains none of
+ * the folder's code. `isShipped` identifies the IDs that a custom lab cannot use.
+ */
+export function listMisnamedLabs(folder: string, isShipped: (id: string) => boolean): LoadedLab[] {
+  return listNames(folder)
+    .filter(canContainModules)
+    .flatMap((name) => {
+      const entries = listNames(path.join(folder, name))
+      if (!entries.some((entry) => /\.ts$|^note\.md$|^services$/i.test(entry))) return []
+      const nameProblem = findNameProblem(name, isShipped)
+      if (nameProblem !== null) return createLab(`misnamed-${hashText(name)}`, name, nameProblem)
+      if (entries.includes('lab.ts')) return []
+      const files = Object.fromEntries(entries.map((entry) => [entry, '']))
+      return createLab(name, name, describeMissingLabFile(files, 'lab.ts'))
+    })
+}
+
+function findNameProblem(name: string, isShipped: (id: string) => boolean): string | null {
+  if (labIdSchema.safeParse(name).success) {
+    if (!isShipped(name)) return null
+    return `A built-in lab has the same name. Rename the folder, for example to my-${name}.`
+  }
+  const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? ['my', 'lab']
+  const id = words.join('-').slice(0, 60).replace(/-$/, '')
+  return (
+    'The name of a lab’s folder can have up to 64 lowercase letters, digits, and hyphens. ' +
+    `Rename the folder, for example to ${isShipped(id) ? `my-${id}` : id}.`
+  )
+}
+
+function createLab(id: string, name: string, problem: string): LoadedLab {
+  const message = `labs/${name} in your data folder cannot be opened. ${problem}`
+  const note = { ...blankNote, title: name, summary: message }
+  const files = { id, files: {} }
+  const folderProblem = { code: 'lab', message } as const
+  return { id, files, note, cards: [], faults: [message], own: false, folderProblem }
+}
+
+/** Returns an empty list for a file, or for a folder that is missing or unreadable. */
+function listNames(folder: string): string[] {
+  try {
+    return readdirSync(folder).sort()
+  } catch {
+    return []
+  }
+}
