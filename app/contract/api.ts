@@ -91,6 +91,8 @@ const labContents = createTitledObjectSchema('LabContents', {
   summary: labSummary,
   /** Present only if the lab has archived revisions. */
   revisions: labRevisionInfoSchema.optional(),
+  /** The revision of each solved exercise that the user has not solved in the opened revision. */
+  solvedElsewhere: z.record(z.string(), revisionSchema).optional(),
   /** Present for a design challenge. `pattern` is then its starting design. */
   challenge: challengeContentsSchema.optional(),
   note: z.object({

@@ -19,6 +19,8 @@ const exerciseParams = { ...exerciseKey, revision: revisionSchema.optional() }
 
 const result = createTitledObjectSchema('ExerciseResult', {
   ...exerciseKey,
+  /** Absent if the lab had only one revision, or if an earlier release stored the result. */
+  revision: revisionSchema.optional(),
   at: z.iso.datetime(),
   solved: z.boolean(),
   /** The number of seeds on which the exercise's main run was graded. */
@@ -67,9 +69,9 @@ export const exerciseMethods = {
     says: 'Grades the user’s files on all runs of an exercise. For an exercise with `editable`, these are the files of its answer. `judged` reports the verdict, and `stopRun` cancels grading.',
   },
   exerciseResults: {
-    params: z.strictObject({ lab: labIdSchema }),
+    params: z.strictObject({ lab: labIdSchema, revision: revisionSchema.optional() }),
     result: z.object({ results: z.array(result) }),
-    says: 'Lists the results of the user’s submissions for a lab, oldest first.',
+    says: 'Lists the results of the user’s submissions for a lab, oldest first. With `revision`, it lists only those for that revision.',
   },
   exerciseSolution: {
     params: z.strictObject(exerciseParams),

@@ -115,6 +115,7 @@ export const studyMethods = {
   saveAnswer: {
     params: z.strictObject({
       lab: labIdSchema,
+      revision: revisionSchema.optional(),
       /** The text of the question. */
       question: answerText,
       answer: lessonAnswerSchema.nullable(),

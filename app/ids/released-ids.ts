@@ -23,7 +23,7 @@ export interface ReleasedItem {
   /** Absent if the item already had its ID when it was released. */
   readonly text?: string
   /** The reason why the item was removed from the lab. */
-  readonly retired?: string
+  readonly retired?: string | undefined
 }
 
 export type ReleasedIdTable = Readonly<Record<LabItemKind, readonly ReleasedItem[]>>

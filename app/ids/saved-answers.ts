@@ -4,7 +4,7 @@ import { findPredictionQuestions } from '../note/find-lesson-links.ts'
 import { parseMarkdownBlocks } from '../note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
 import { getQuestionText } from '../note/prediction-questions.ts'
-import { findStoredItem, type LabItem, type ReleasedItem } from './released-ids.ts'
+import { findReleasedItem, findStoredItem, type LabItem, type ReleasedItem } from './released-ids.ts'
 
 interface PredictionItem extends LabItem {
   readonly options: readonly string[]
@@ -30,9 +30,14 @@ export class SavedAnswerResolver {
   readonly #items: readonly PredictionItem[]
   readonly #table: readonly ReleasedItem[]
 
-  constructor(markdown: string, table: readonly ReleasedItem[]) {
+  /** An archived lesson can still ask a question that the current one has retired. */
+  constructor(markdown: string, table: readonly ReleasedItem[], isArchived = false) {
     this.#items = listPredictionItems(markdown)
-    this.#table = table
+    const isAsked = ({ id, text }: ReleasedItem): boolean =>
+      this.#items.some((item) => (item.id === undefined ? item.text === text : item.id === id))
+    this.#table = table.map((entry) =>
+      isArchived && isAsked(entry) ? { ...entry, retired: undefined } : entry,
+    )
   }
 
   /** Returns the answers by current question. Answers to unknown questions keep their keys. */
@@ -61,8 +66,11 @@ export class SavedAnswerResolver {
   }
 
   #find(key: string): PredictionItem | undefined {
+    // The answer can be stored under an ID that an archived lesson does not have yet.
+    const released = this.#table.find(({ id }) => `{#${id}}` === key)
     return (
       this.#items.find((item) => item.id !== undefined && getStorageKey(item) === key) ??
+      (released && findReleasedItem(this.#items, this.#table, released)) ??
       findStoredItem(this.#items, this.#table, { text: key })
     )
   }

@@ -42,12 +42,17 @@ export function createExerciseHandlers(
         if (solved) labService.markExercise(workspace, exercise, true).catch(() => {})
         if (!solved && (error !== null || measured.length === 0)) return
         const at = new Date().toISOString()
-        const result = { lab, exercise, at, solved, seeds: verdict.seeds }
+        const { revisions } = workspace.lab
+        const result = { lab, exercise, ...(revisions && { revision: revisions.revision }), at, solved, seeds: verdict.seeds }
         const saved = results.add({ ...result, measured: measured.map((item) => ({ ...item })) })
         saved.catch(({ message, detail }) => caller.emit('notice', { message, detail }))
       })
     },
-    exerciseResults: ({ lab }) => ({ results: results.all().filter((item) => item.lab === lab) }),
+    exerciseResults: async ({ lab, revision }) => {
+      const all = results.all().filter((item) => item.lab === lab)
+      if (revision === undefined) return { results: all }
+      return { results: await labService.solved.filterResults(await labService.lab(lab, { revision }), all) }
+    },
     exerciseSolution: async (params) => {
       const { exercise } = params
       const { workspace, found: described } = await requireExercise(params)

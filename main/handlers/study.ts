@@ -45,11 +45,11 @@ export const createStudyHandlers = (
     const card = await cards.remove((existing) => getStudyCardKey(existing) === key)
     return { card: card && labService.labelCard(card) }
   },
-  saveAnswer: ({ lab, question, answer }) =>
+  saveAnswer: ({ lab, revision, question, answer }) =>
     // The run's outcome is saved right after the user's choice, so the two saves must stay in
     // order.
     labService.runSerially(async () => {
-      labService.study.saveAnswer(await labService.lab(lab), question, answer)
+      labService.study.saveAnswer(await labService.lab(lab, { revision }), question, answer)
       return {}
     }),
 })

@@ -15,7 +15,7 @@ export async function readLabContents(
   study: StudyHistory,
 ): Promise<Omit<LabContents, 'summary'>> {
   const { lab } = workspace
-  const { catalogue, files } = workspace.context
+  const { catalogue, files, solved } = workspace.context
   const [edits, ownNote, glossary] = await Promise.all([
     workspace.readEdits(),
     files.note(lab.id),
@@ -26,7 +26,7 @@ export async function readLabContents(
   const all = lab.files.files
   const variants = listVariantNames(all)
   return {
-    ...(lab.revisions && { revisions: lab.revisions }),
+    ...(lab.revisions && { revisions: lab.revisions, solvedElsewhere: await solved.findSolvedElsewhere(lab) }),
     note: {
       markdown: lab.note.markdown,
       sources: lab.note.sources.map((source) => ({ ...source })),

@@ -12,12 +12,13 @@ import { readLabContents } from './lab-contents.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'
 import { type ResolvedLab, type RevisionRequest, RevisionResolver } from './revision-resolver.ts'
+import { SolvedExercises } from './solved-exercises.ts'
 import { StudyHistory } from './study-history.ts'
 import type { LabWorkspace } from './workspaces/lab-workspace.ts'
 import { userVariantId, type WorkspaceContext } from './workspaces/workspace.ts'
 import { WorkspaceResolver } from './workspaces/workspace-resolver.ts'
 
-export interface LabServiceOptions extends Omit<WorkspaceContext, 'revisions'> {
+export interface LabServiceOptions extends Omit<WorkspaceContext, 'revisions' | 'solved'> {
   /** Sends an event to every window. */
   readonly broadcast: EmitApiEvent
 }
@@ -25,6 +26,7 @@ export interface LabServiceOptions extends Omit<WorkspaceContext, 'revisions'> {
 /** Lists and opens labs with the user's progress, and tells every window when they change. */
 export class LabService {
   readonly study: StudyHistory
+  readonly solved: SolvedExercises
   readonly workspaces: WorkspaceResolver
   readonly #catalogue: LabRepository
   readonly #files: UserFiles
@@ -43,11 +45,13 @@ export class LabService {
     this.#broadcast = broadcast
     this.study = new StudyHistory(catalogue, files.progress)
     this.#revisions = new RevisionResolver(catalogue, files)
+    this.solved = new SolvedExercises(catalogue, files)
     this.workspaces = new WorkspaceResolver({
       catalogue,
       files,
       consent,
       revisions: this.#revisions,
+      solved: this.solved,
     })
   }
 
@@ -110,12 +114,14 @@ export class LabService {
   }
 
   /**
-   * Records an exercise's status immediately. Solving the last exercise marks the lab as passed.
+   * Records an exercise's status immediately. Solving the last exercise of a revision marks the lab
+   * as passed.
    */
   async markExercise(workspace: LabWorkspace, exercise: string, isSolved: boolean): Promise<void> {
     const { id } = workspace.lab
-    if (!this.#files.progress.markExercise(id, exercise, isSolved)) return
-    const solved = this.#files.progress.solved(id)
+    if (!(await this.solved.mark(workspace.lab, exercise, isSolved))) return
+    const elsewhere = await this.solved.findSolvedElsewhere(workspace.lab)
+    const solved = this.#files.progress.solved(id).filter((item) => !Object.hasOwn(elsewhere, item))
     const all = await workspace.listExercises()
     if (all.every((item) => solved.includes(item.id))) this.#files.progress.advance(id, 'passed')
     this.notifyChanged(id)

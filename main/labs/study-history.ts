@@ -7,8 +7,10 @@ import { addReleasedQuestions, createReviewResolver } from '../../app/ids/card-h
 import { SavedAnswerResolver } from '../../app/ids/saved-answers.ts'
 import { type FlashcardReview, stripQuestionLinks } from '../../app/study/spaced-repetition.ts'
 import type { ProgressFiles } from '../storage/progress.ts'
-import type { LoadedLab } from './lab-folders.ts'
 import type { LabRepository } from './lab-repository.ts'
+import type { ResolvedLab } from './revision-resolver.ts'
+
+type LessonSource = Pick<ResolvedLab, 'id' | 'note' | 'revisions'>
 
 export class StudyHistory {
   readonly #catalogue: LabRepository
@@ -79,21 +81,22 @@ export class StudyHistory {
   }
 
   /** Returns the user's answers by the current text of their questions. */
-  readAnswers(lab: LoadedLab): Record<string, LessonAnswer> {
+  readAnswers(lab: LessonSource): Record<string, LessonAnswer> {
     const stored = this.#progress.answers(lab.id)
     // Parsing the lesson would needlessly delay the first visit to a lab.
     return Object.keys(stored).length === 0 ? stored : this.#createResolver(lab).resolve(stored)
   }
 
   /** Saves an answer in place of any answer to an earlier wording. Null removes them all. */
-  saveAnswer(lab: LoadedLab, question: string, answer: LessonAnswer | null): void {
+  saveAnswer(lab: LessonSource, question: string, answer: LessonAnswer | null): void {
     const stored = this.#progress.answers(lab.id)
     const { key, replaced } = this.#createResolver(lab).planSave(question, stored)
     this.#progress.saveAnswer(lab.id, key, answer)
     for (const oldKey of replaced) this.#progress.saveAnswer(lab.id, oldKey, null)
   }
 
-  #createResolver({ id, note }: LoadedLab): SavedAnswerResolver {
-    return new SavedAnswerResolver(note.markdown, this.#catalogue.getReleasedIds(id).predictions)
+  #createResolver({ id, note, revisions }: LessonSource): SavedAnswerResolver {
+    const { predictions } = this.#catalogue.getReleasedIds(id)
+    return new SavedAnswerResolver(note.markdown, predictions, revisions?.archived)
   }
 }

@@ -2,6 +2,7 @@
  * Stores the user's progress, which consists of each lab's stage, solved exercises, and answers.
  */
 import path from 'node:path'
+import { getLabOfWorkspace, getWorkspaceName } from '../../app/contract/data-folder-paths.ts'
 import { type LessonAnswer, lessonAnswerSchema } from '../../app/contract/study.ts'
 import type { Json } from '../../app/protocol/input-schemas.ts'
 import { type LabProgress, labProgressSchema as stage } from '../../app/protocol/input-schemas.ts'
@@ -12,7 +13,10 @@ import { type JsonFileChanges, JsonObjectFile, type NotifyUser } from './json-fi
 export class ProgressFiles {
   /** The stage of each lab. */
   readonly #labs: JsonObjectFile
-  /** The ISO timestamp at which each exercise was solved, by lab and exercise. */
+  /**
+   * The ISO timestamp at which each exercise was solved, by lab and exercise. The key
+   * `<lab>@<revision>` repeats the exercises that were solved in that revision.
+   */
   readonly #exercises: JsonObjectFile
   /** The user's answers, by lab and question. */
   readonly #answers: JsonObjectFile
@@ -67,6 +71,7 @@ export class ProgressFiles {
         ...(this.solved(lab).length === 0 ? [] : [this.#exercises]),
         ...(Object.keys(this.answers(lab)).length === 0 ? [] : [this.#answers]),
       ]
+      for (const key of this.#listRevisionKeys(lab)) this.#save(this.#exercises, { [key]: undefined })
       for (const entries of filesWithProgress) this.#save(entries, { [lab]: undefined })
       return filesWithProgress.length > 0
     }
@@ -79,7 +84,7 @@ export class ProgressFiles {
 
   /** Returns the IDs of a lab's solved exercises. */
   solved(lab: string): string[] {
-    return Object.keys(asObject(this.#exercises.all().get(lab)) ?? {})
+    return Object.keys(this.#readExercises(lab))
   }
 
   /** Marks an exercise as solved or unsolved. Returns whether anything changed. */
@@ -90,9 +95,37 @@ export class ProgressFiles {
     const { [exercise]: _, ...others } = existing
     const solved = isSolved ? { ...others, [exercise]: new Date().toISOString() } : others
     this.#save(this.#exercises, { [lab]: solved })
+    if (!isSolved) for (const key of this.#listRevisionKeys(lab)) this.markExercise(key, exercise, false)
     // A lab is passed only while all of its exercises are solved.
     if (!isSolved && this.getStage(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
     return true
+  }
+
+  /** Returns the recorded revisions in which an exercise was solved, in the order of solving. */
+  listSolvedRevisions(lab: string, exercise: string): number[] {
+    return this.#listRevisionKeys(lab)
+      .filter((key) => this.solved(key).includes(exercise))
+      .map((key) => ({ key, at: String(this.#readExercises(key)[exercise]) }))
+      .sort((a, b) => a.at.localeCompare(b.at))
+      .map(({ key }) => Number(key.slice(lab.length + 1)))
+  }
+
+  /** Records a revision in which a solved exercise was solved. Returns whether it is a new one. */
+  addSolvedRevision(lab: string, exercise: string, revision: number): boolean {
+    const known = this.listSolvedRevisions(lab, exercise)
+    if (known.includes(revision) || !this.solved(lab).includes(exercise)) return false
+    const key = getWorkspaceName(lab, revision)
+    const at = known.length === 0 ? this.#readExercises(lab)[exercise]! : new Date().toISOString()
+    this.#save(this.#exercises, { [key]: { ...this.#readExercises(key), [exercise]: at } })
+    return true
+  }
+
+  #listRevisionKeys(lab: string): string[] {
+    return [...this.#exercises.all().keys()].filter((key) => key !== lab && getLabOfWorkspace(key) === lab)
+  }
+
+  #readExercises(key: string): Record<string, Json> {
+    return asObject(this.#exercises.all().get(key)) ?? {}
   }
 
   /** Returns the user's answers to a lesson's questions, by question text. */

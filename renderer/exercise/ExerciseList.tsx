@@ -39,6 +39,7 @@ export function ExerciseList({
   const { id, description, solved } = contents.summary
   const exercises = description?.exercises ?? []
   if (exercises.length === 0) return null
+  const solvedElsewhere = new Map(Object.entries(contents.solvedElsewhere ?? {}))
   return (
     <section aria-label={t('exercise.gradedExercises')}>
       {exercises.map((exercise) => (
@@ -47,6 +48,7 @@ export function ExerciseList({
           lab={id}
           exercise={exercise}
           isSolved={solved.includes(exercise.id)}
+          solvedElsewhere={solvedElsewhere.get(exercise.id)}
           context={context}
         />
       ))}
@@ -59,6 +61,8 @@ function ExerciseCard(props: {
   exercise: Exercise
   /** True if the exercise was ever solved, with any code. */
   isSolved: boolean
+  /** The revision in which it was solved, if that is not the displayed one. */
+  solvedElsewhere: number | undefined
   context: LessonContext
 }) {
   const { lab, exercise, isSolved, context } = props
@@ -69,15 +73,18 @@ function ExerciseCard(props: {
   const attempt = useStore(gradingStore, (state) => findGradingAttempt(state, lab, exercise.id))
   const busy = attempt !== null && isBeingGraded(attempt)
   const results = useExerciseResults(lab, exercise.id, attempt?.verdict ?? null)
-  const hasTried = isSolved || isSolutionVisible || attempt?.verdict
+  // The lab is not loaded again when the exercise is solved, but its results are.
+  const revision = results.some(({ solved }) => solved) ? undefined : props.solvedElsewhere
+  const isSolvedHere = isSolved && revision === undefined
+  const hasTried = isSolvedHere || isSolutionVisible || attempt?.verdict
   return (
     <div className="exercise" data-exercise={exercise.id}>
       <h3>
         {exercise.title}
         {isSolved && (
           <span className="solved">
-            <Icon name="check" size={13} />
-            {t('exercise.solved')}
+            {isSolvedHere && <Icon name="check" size={13} />}
+            {revision === undefined ? t('exercise.solved') : t('revisions.solvedIn', { revision })}
           </span>
         )}
         <ExerciseStars results={results} />

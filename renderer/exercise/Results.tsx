@@ -5,6 +5,7 @@ import type { ExerciseTargetMeasurement } from '../../app/protocol/exercise-type
 import { Button } from '../controls/Button.tsx'
 import { CodeText } from '../controls/CodeText.tsx'
 import { t } from '../i18n/translate.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import type { GradingOutcome } from './grading-store.ts'
 
@@ -25,7 +26,7 @@ export function useExerciseResults(
   useEffect(() => {
     let isCurrent = true
     getRpcClient()
-      .exerciseResults({ lab })
+      .exerciseResults({ lab, ...getRevisionParam(lab) })
       .then((response) => {
         if (isCurrent) setResults(response.results.filter((result) => result.exercise === exercise))
       }, showError)

@@ -4,6 +4,7 @@ import type { ParsedPredictionQuestion } from '../../app/note/parse-markdown-blo
 import { getQuestionText } from '../../app/note/prediction-questions.ts'
 import { createStore } from '../create-store.ts'
 import { labStore } from '../store/lab.ts'
+import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 
 /** The user's answer and its verdict. Answers are identified by their text. */
@@ -47,6 +48,7 @@ export function recordPredictionAnswer(
   })
   const saved = {
     lab,
+    ...getRevisionParam(lab),
     question: getQuestionText(question),
     answer: answer && toSavedAnswer(answer),
   }

@@ -123,6 +123,7 @@ export class WorkspaceResolver {
     const { description, problem } = await this.#context.catalogue.description(parent.lab)
     if (!description?.exercises.some((candidate) => candidate.id === exercise))
       throw createOrreryError('not-found', problem?.message ?? `${id} has no exercise ${exercise}.`)
+    await this.#context.solved.recordInferred(parent.lab, exercise)
     const workspace = await openExerciseWorkspace(parent, exercise)
     return workspace === parent ? null : workspace
   }

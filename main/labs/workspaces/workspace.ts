@@ -7,6 +7,7 @@ import type { ConsentManager } from '../../consent/consent.ts'
 import type { UserFiles } from '../../storage/user-files.ts'
 import type { LabRepository } from '../lab-repository.ts'
 import type { RevisionResolver } from '../revision-resolver.ts'
+import type { SolvedExercises } from '../solved-exercises.ts'
 
 /** A folder of the user's edits, together with the code that those edits overlay. */
 export interface Workspace {
@@ -27,6 +28,7 @@ export interface WorkspaceContext {
   readonly files: UserFiles
   readonly consent: ConsentManager
   readonly revisions: RevisionResolver
+  readonly solved: SolvedExercises
 }
 
 /** The name of the variant that consists of the user's edited files. */
