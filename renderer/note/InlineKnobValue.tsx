@@ -5,6 +5,7 @@ import { Popover } from '../controls/Popover.tsx'
 import { t } from '../i18n/translate.ts'
 import { KnobControl } from '../run-settings/Knob.tsx'
 import { startPresetRun } from '../run-settings/start-and-stop-run.ts'
+import { forgetChosenSettings, recordChosenKnobValue } from '../store/chosen-settings.ts'
 import type { KnobDescription } from '../store/run-settings.ts'
 
 /**
@@ -26,6 +27,8 @@ export function InlineKnobValue(props: {
   const run = () => {
     setOpen(false)
     const { [knob.id]: _, ...others } = target.knobs
+    forgetChosenSettings()
+    recordChosenKnobValue(knob.id, chosen)
     startPresetRun({
       ...target,
       knobs: chosen === defaultValue ? others : { ...others, [knob.id]: chosen },

@@ -24,6 +24,7 @@ import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { createRunRequest, getRunCacheKey } from '../store/run-settings.ts'
 import { inferBaseVariant, userVariant } from '../store/variant-files.ts'
 import { findExerciseCode } from '../store/workspaces.ts'
+import { hasSettingOfOtherLink, omitDefaultKnobs } from './lesson-link-settings.ts'
 
 /** A finished run that can be queried, together with the request that started it. */
 export interface QueryableRun extends SqlQueryableRun, TracedRun {
@@ -93,13 +94,15 @@ export function describeRunDifference(
  */
 export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRunReference): boolean {
   const settings = { ...target, faults: [], withoutScenarioFaults: false }
-  return (
-    getRunCacheKey(spec) ===
-    getRunCacheKey(createRunRequest(spec.lab, target.variant, {}, settings))
-  )
+  const getKey = (request: QueryableRun['spec']): string =>
+    getRunCacheKey({ ...request, knobs: omitDefaultKnobs(request.scenario, request.knobs) })
+  return getKey(spec) === getKey(createRunRequest(spec.lab, target.variant, {}, settings))
 }
 
-/** A variation may differ in seed, code, faults, and any knob that the lesson does not specify. */
+/**
+ * In a variation, the learner may have changed the seed, the code, the faults, and any knob that the
+ * lesson does not specify.
+ */
 function isVariationOf(
   { spec, result, origin }: QueryableRun,
   target: ResolvedRunReference,
@@ -108,7 +111,8 @@ function isVariationOf(
   return (
     spec.scenario === target.scenario &&
     origin === target.variant &&
-    named.every(([knob, value]) => result.knobs[knob] === value)
+    named.every(([knob, value]) => result.knobs[knob] === value) &&
+    !hasSettingOfOtherLink(spec, target)
   )
 }
 

@@ -16,6 +16,7 @@ import { runStore } from '../current-run/run-store.ts'
 import { getOrExecuteRun } from '../run-history/background-runs.ts'
 import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { applyRunSettings } from '../run-history/select-run.ts'
+import { forgetChosenSettings } from '../store/chosen-settings.ts'
 import { createRunRequest } from '../store/run-settings.ts'
 import { showOnlyRunView } from '../store/visible-panes.ts'
 import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
@@ -57,6 +58,7 @@ export async function withDisplayedRun(
   if (record === null || !isCurrent || finishedRunCache.get(record.id) === undefined) return
   const rows = record.indexes.trace.count
   runWithoutExitingFollowMode(rows, () => {
+    forgetChosenSettings()
     applyRunSettings(record.spec)
     finishedRunCache.show(record.id, rows)
   })

@@ -2,7 +2,12 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { t } from '../i18n/translate.ts'
-import { randomizeSeed, runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
+import {
+  randomizeSeed,
+  runSettingsStore,
+  type ScenarioDescription,
+  setSeed,
+} from '../store/run-settings.ts'
 
 /**
  * Edits the seed of the next run, with buttons to randomize it and to restore the scenario's seed.
@@ -17,7 +22,7 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
         min={0}
         max={Number.MAX_SAFE_INTEGER}
         width={Math.max(2, String(seed).length)}
-        onChange={(value) => runSettingsStore.set({ seed: Math.floor(value) })}
+        onChange={(value) => setSeed(Math.floor(value))}
       />
       <IconButton
         icon="dice"
@@ -30,7 +35,7 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
           icon="cross"
           size={12}
           label={t('run.resetSeed', { seed: scenario.seed })}
-          onClick={() => runSettingsStore.set({ seed: scenario.seed })}
+          onClick={() => setSeed(scenario.seed)}
         />
       )}
     </span>

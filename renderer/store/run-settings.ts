@@ -6,6 +6,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { isRealTimeHost, type RunHost } from '../../app/protocol/run-types.ts'
 import type { Fault } from '../../app/sdk/orrery.d.ts'
 import { createStore } from '../create-store.ts'
+import { forgetChosenSettings, recordChosenKnobValue, recordChosenSeed } from './chosen-settings.ts'
 import { getRevisionParam } from './lab-revision.ts'
 import type { LabUrlState } from './url-state.ts'
 import { type FileTextsByName, patternVariantName, userVariant } from './variant-files.ts'
@@ -18,7 +19,7 @@ export type KnobValues = Readonly<Record<string, number | string>>
 export interface NextRunSettings {
   scenario: string
   seed: number
-  /** Only the values that the user has set. */
+  /** Only the values that the user, a lesson, or an exercise has set. */
   knobs: KnobValues
   /** Faults that add to or replace the scenario's faults. */
   faults: readonly Fault[]
@@ -60,6 +61,7 @@ export function resetSettingsForLab(
   const exercise = description?.exercises?.find(({ id }) => id === address.exercise)
   const scenario = all.find(({ id }) => id === (address.scenario ?? exercise?.scenario)) ?? all[0]
   const preset = exercise?.scenario === scenario?.id ? exercise : undefined
+  forgetChosenSettings()
   runSettingsStore.set({
     scenario: scenario?.id ?? '',
     seed: address.seed ?? preset?.seed ?? scenario?.seed ?? 1,
@@ -89,6 +91,7 @@ export function setScenario(
 
 /** Sets a knob. Undefined restores the scenario's value. */
 export function setKnob(id: string, value: number | string | undefined): void {
+  if (value !== undefined) recordChosenKnobValue(id, value)
   runSettingsStore.set(({ knobs }) => {
     const rest = Object.entries(knobs).filter(([name]) => name !== id)
     return { knobs: Object.fromEntries(value === undefined ? rest : [...rest, [id, value]]) }
@@ -104,9 +107,14 @@ export function resolveKnobValue(
   return overrides[knob.id] ?? scenario?.knobs[knob.id] ?? knob.default
 }
 
+export function setSeed(seed: number): void {
+  recordChosenSeed(seed)
+  runSettingsStore.set({ seed })
+}
+
 /** Picks a random seed. Six digits give enough variety and are easy to share. */
 export function randomizeSeed(): void {
-  runSettingsStore.set({ seed: Math.floor(Math.random() * 1_000_000) })
+  setSeed(Math.floor(Math.random() * 1_000_000))
 }
 
 /** Omits the lesson, the cards, and the patches, which do not affect a run. */
