@@ -110,3 +110,14 @@ test('does not reconnect after an explicit close', () => {
   transport.close()
   expect([timers, states]).toEqual([[], ['open']])
 })
+
+test('rejects a call that would make the server close the connection', async () => {
+  const { client, sockets } = start()
+  sockets[0]!.open()
+  const text = 'x'.repeat(500_000)
+  const save = client.saveFile({ lab: 'retry', file: 'shop.ts', text: text.repeat(10) })
+  await expect(save).rejects.toThrow('shop.ts was not saved because it is longer than the limit')
+  const code = Object.fromEntries([...'abcdefghi'].map((name) => [`lib/${name}.ts`, text]))
+  await expect(client.reviewCode({ lab: 'retry', code })).rejects.toThrow('exceed 4 MiB in total')
+  expect(sockets[0]!.sent).toEqual([])
+})

@@ -34,6 +34,7 @@ import {
   challengeMethods,
   challengeSummarySchema,
 } from './challenges.ts'
+import { codeBackupMethods } from './code-backups.ts'
 import { consentMethods } from './consent.ts'
 import { customLabMethods } from './custom-labs.ts'
 import { desktopEvents, desktopMethods } from './desktop.ts'
@@ -200,8 +201,9 @@ export const apiMethods = {
       baseHashes: z.record(z.string(), textHashSchema).optional(),
     }),
     result: z.object({ removed: files }),
-    says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone. If `exercise` declares `editable`, only its answer is reset.',
+    says: 'Removes one edited file, or all edits of a lab, and returns their text so that the reset can be undone. It keeps a backup first, and fails if it cannot. If `exercise` declares `editable`, only its answer is reset.',
   },
+  ...codeBackupMethods,
   saveNote: {
     params: z.strictObject({
       lab: labIdSchema,

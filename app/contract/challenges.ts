@@ -125,7 +125,7 @@ export const challengeMethods = {
       code: z.record(codeFileNameSchema, sourceTextSchema).optional(),
     }),
     result: z.object({ result: result.nullable() }),
-    says: 'Judges the user’s design, stores the result, and returns it. The result is null if the submission was canceled. A new submission cancels the window’s previous one.',
+    says: 'Judges the user’s design, stores the result, and returns it. A design that passes is kept as a backup. The result is null if the submission was canceled. A new submission cancels the window’s previous one.',
   },
   cancelSubmission: {
     params: z.strictObject({}),

@@ -9,6 +9,13 @@ import {
 
 const hash = z.string().regex(/^[0-9a-f]{64}$/)
 
+export const diffHunksSchema = z.array(
+  z.object({
+    line: z.int(),
+    lines: z.array(z.object({ sign: z.enum([' ', '-', '+']), text: z.string() })),
+  }),
+)
+
 const pendingFile = createTitledObjectSchema('PendingFile', {
   /** Whether the file belongs to the lab, to the user's workspace, or to the run in the request. */
   origin: z.enum(['lab', 'workspace', 'run']),
@@ -18,12 +25,7 @@ const pendingFile = createTitledObjectSchema('PendingFile', {
   /** The SHA-256 hash of the code, which `approveCode` takes. */
   hash,
   /** The differences from the lab's version of the file. `line` counts from 1 in that version. */
-  changes: z.array(
-    z.object({
-      line: z.int(),
-      lines: z.array(z.object({ sign: z.enum([' ', '-', '+']), text: z.string() })),
-    }),
-  ),
+  changes: diffHunksSchema,
 })
 /** A file that does not run until the user approves it. */
 export type FileAwaitingApproval = z.infer<typeof pendingFile>

@@ -33,7 +33,7 @@ export const customLabMethods = {
     params: z.strictObject({
       lab: labIdSchema,
       file: labFilePath,
-      /** Null deletes the file. `lab.ts` cannot be deleted. */
+      /** Null deletes the file and keeps a backup. `lab.ts` cannot be deleted. */
       text: sourceTextSchema.nullable(),
       baseHash: editBaseHashSchema,
     }),

@@ -38,11 +38,15 @@ export const dataFolders: readonly string[] = [
 export const getWorkspaceName = (lab: string, revision: number): string => `${lab}@${revision}`
 
 /**
- * Returns the path of the folder that holds the answers for one revision. A lab without an archive
- * is revision 1, so its answers stay in place when a later release archives it.
+ * Names the folder of one revision among answers and backups. A lab without an archive is revision
+ * 1, so its folder stays in place when a later release archives it.
  */
+export const getRevisionFolderName = (lab: string, revision: number): string =>
+  revision === 1 ? lab : getWorkspaceName(lab, revision)
+
+/** Returns the path of the folder that holds the answers for one revision. */
 export const getAnswersFolder = (lab: string, revision: number): string =>
-  `answers/${revision === 1 ? lab : getWorkspaceName(lab, revision)}`
+  `answers/${getRevisionFolderName(lab, revision)}`
 
 /** Returns the name of the workspace that holds one answer, which is also its path. */
 export function getAnswerWorkspaceName(lab: string, revision: number, exercise: string): string {
@@ -71,7 +75,9 @@ export const getWorkspacePath = (name: string): string =>
 
 const timestamp = String.raw`\d{4}-\d\d-\d\dT[\d-]+Z(?:-\d+)?`
 const backupSuffix = new RegExp(String.raw`(?:\.as-it-was-${timestamp})+(?=(?:\.json)?$)`)
-const importBackupFolders = new RegExp(`^(?:backups/import-${timestamp}/)+`)
+/** Matches the start of the name of a folder that holds a backup of code. */
+export const codeBackupKindPattern = String.raw`reset|reset-file|delete|restore|passed-stage-[1-9]\d?`
+const backupFolders = new RegExp(`^(?:backups/(?:import|${codeBackupKindPattern})-${timestamp}/)+`)
 
 /** Windows reserves these names for devices, with any extension. */
 const deviceName = /^(?:con|prn|aux|nul|conin\$|conout\$|(?:com|lpt)[\d¹²³]) *(?:\.|$)/i
@@ -82,7 +88,7 @@ const maxPathLength = 800
 /** Returns why a path with `/` separators cannot be exported or imported, or null if it can. */
 export function findDataPathProblem(path: string): 'unsafe-name' | 'unknown-file' | null {
   if (path.length > maxPathLength || !path.split('/').every(isSafeName)) return 'unsafe-name'
-  const names = path.replace(importBackupFolders, '').split('/')
+  const names = path.replace(backupFolders, '').split('/')
   return isKnownFile(names) ? null : 'unknown-file'
 }
 

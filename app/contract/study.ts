@@ -4,6 +4,7 @@ import {
   createTitledObjectSchema,
   exerciseIdSchema,
   labIdSchema,
+  revisionSchema,
   runRequestFields,
 } from '../protocol/input-schemas.ts'
 

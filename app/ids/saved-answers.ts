@@ -4,7 +4,12 @@ import { findPredictionQuestions } from '../note/find-lesson-links.ts'
 import { parseMarkdownBlocks } from '../note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
 import { getQuestionText } from '../note/prediction-questions.ts'
-import { findReleasedItem, findStoredItem, type LabItem, type ReleasedItem } from './released-ids.ts'
+import {
+  findReleasedItem,
+  findStoredItem,
+  type LabItem,
+  type ReleasedItem,
+} from './released-ids.ts'
 
 interface PredictionItem extends LabItem {
   readonly options: readonly string[]

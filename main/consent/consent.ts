@@ -65,7 +65,8 @@ export class ConsentManager {
     } else {
       // Without the records, the user's code cannot be told apart from imported code.
       backUpConsentRecords(dataFolder)
-      for (const source of readCodeSources(dataFolder, userCodePaths)) this.#markPending(source)
+      for (const source of readCodeSources(dataFolder, [...userCodePaths, 'backups']))
+        this.#markPending(source)
       broadcast('notice', {
         message:
           'The record of approved code is missing or damaged. Your files are unchanged, but you ' +

@@ -1,17 +1,23 @@
 /** Judges designs, and stores the estimates and results of design challenges. */
-import { type Challenge, getReferenceDesign } from '../../app/challenge/challenge-library.ts'
+import {
+  type Challenge,
+  type DesignFiles,
+  getReferenceDesign,
+} from '../../app/challenge/challenge-library.ts'
 import { findEstimatedTrial, hashDesign } from '../../app/challenge/design-workspace.ts'
 import { type JudgingRequest, judgeDesign } from '../../app/challenge/judge-design.ts'
 import type { DesignVerdict, JudgingProgress } from '../../app/challenge/verdict-types.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ChallengeSummary, challengeMethods } from '../../app/contract/challenges.ts'
+import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
 import type { ApiCallerWindow, ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
+import { createOrreryError, toApiFailure } from '../../app/contract/errors.ts'
 import type { RunDoneReport, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { ChallengeRecordStore } from '../storage/challenge-records.ts'
+import type { CodeBackupStore } from '../storage/code-backup-store.ts'
 
 export function listChallengeSummaries(
   challenges: ChallengeLabs,
@@ -42,6 +48,7 @@ export function listChallengeSummaries(
 export function createChallengeHandlers(
   challenges: ChallengeLabs,
   records: ChallengeRecordStore,
+  backups: CodeBackupStore,
   labService: LabService,
   supervisor: Supervisor,
 ): Pick<ApiHandlers, keyof typeof challengeMethods> {
@@ -53,11 +60,31 @@ export function createChallengeHandlers(
       throw createOrreryError('not-found', `${id} has no stage ${stage}.`)
     return challenge
   }
+  const keepPassedDesign = (challenge: Challenge, stage: number, files: DesignFiles): void => {
+    const source = getWorkspacePath(getChallengeLabId(challenge))
+    backups.add(source, files, { reason: 'passed', stage }, 'The passed design was not kept')
+  }
+  /** Earlier releases stored only the hash of a passed design, which may still be the current one. */
+  const keepEarlierPasses = async (challenge: Challenge): Promise<void> => {
+    const passes = records.read(challenge.id).results.filter(({ passed }) => passed)
+    const findMissing = () => {
+      const kept = backups.list(getChallengeLabId(challenge))
+      return passes.filter(({ stage }) => !kept.some((backup) => backup.stage === stage))
+    }
+    if (findMissing().length === 0) return
+    const files = await (await labService.workspaces.openDesign(challenge)).readApprovedDesign()
+    for (const { stage, designHash } of findMissing())
+      if (designHash === hashDesign(files)) keepPassedDesign(challenge, stage, files)
+  }
   /** The latest submission of each window. */
   const submissions = new WeakMap<ApiCallerWindow, AbortController>()
   const references = new Map<string, Promise<ApiResult<'referenceDesign'>>>()
   return {
-    challengeProgress: ({ challenge }) => records.read(requireStage(challenge).id),
+    challengeProgress: async ({ challenge: id }) => {
+      // If the design awaits approval or the disk is full, the next call tries again.
+      await keepEarlierPasses(requireStage(id)).catch(() => {})
+      return records.read(id)
+    },
     saveEstimate: async (estimate) => {
       requireStage(estimate.challenge, estimate.stage)
       await records.save({ kind: 'estimate', ...estimate, at: new Date().toISOString() })
@@ -82,9 +109,16 @@ export function createChallengeHandlers(
       const at = new Date().toISOString()
       const result = { kind: 'result', at, designHash: hashDesign(files), ...verdict } as const
       // The window receives the verdict even if the disk is full.
-      await records
-        .save(result)
-        .catch(({ message, detail }) => caller.emit('notice', { message, detail }))
+      const report = (error: unknown): void => {
+        const { message, detail } = toApiFailure(error)
+        caller.emit('notice', { message, detail })
+      }
+      try {
+        if (result.passed) keepPassedDesign(challenge, stage, files)
+      } catch (error) {
+        report(error)
+      }
+      await records.save(result).catch(report)
       return { result }
     },
     cancelSubmission: (_, caller) => {

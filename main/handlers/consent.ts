@@ -2,7 +2,6 @@
 
 import type { consentMethods, FileAwaitingApproval } from '../../app/contract/consent.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
-import { diffTexts } from '../../app/exercise/solution-diff.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import { hashCodeForConsent } from '../consent/approval-records.ts'
 import { extractLabCode } from '../consent/collect-code-sources.ts'
@@ -11,9 +10,7 @@ import type { LabRepository } from '../labs/lab-repository.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import { readAnswers } from '../labs/workspaces/answer-workspace.ts'
 import { userVariantId } from '../labs/workspaces/workspace.ts'
-
-/** Aligning two files can take time in proportion to the product of their line counts. */
-const maxAlignedLinePairs = 4_000_000
+import { diffFileVersions } from './diff-file-versions.ts'
 
 export function createConsentHandlers(
   consent: ConsentManager,
@@ -78,15 +75,6 @@ function describeFiles(
 ): FileAwaitingApproval[] {
   return Object.entries(files).map(([file, text]) => {
     const base = Object.hasOwn(bases, file) ? bases[file]! : null
-    return { origin, file, hash: hashCodeForConsent(text), changes: diffAgainst(base, text) }
+    return { origin, file, hash: hashCodeForConsent(text), changes: diffFileVersions(base, text) }
   })
-}
-
-/** Shows the whole file as added if there is nothing useful to compare it with. */
-function diffAgainst(base: string | null, text: string): FileAwaitingApproval['changes'] {
-  const lines = text.split('\n')
-  const isComparable =
-    base !== null && base !== text && base.split('\n').length * lines.length <= maxAlignedLinePairs
-  if (!isComparable) return [{ line: 1, lines: lines.map((text) => ({ sign: '+', text })) }]
-  return diffTexts(base, text).map(({ line, lines }) => ({ line, lines: [...lines] }))
 }

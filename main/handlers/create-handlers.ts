@@ -10,6 +10,7 @@ import type { SweepSpec } from '../../app/protocol/sweep-types.ts'
 import { readMachineInfo } from '../../app/supervisor/machine-info.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { listMissingPrograms } from '../../workers/servers/list-missing-programs.ts'
+import type { ConsentManager } from '../consent/consent.ts'
 import type { CustomLabStore } from '../labs/custom-labs.ts'
 import { LabService, type LabServiceOptions } from '../labs/lab-service.ts'
 import { SearchService } from '../labs/search-service.ts'
@@ -21,6 +22,7 @@ import type { ReplayStore } from '../storage/replays.ts'
 import type { RunHistoryStore } from '../storage/run-history.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import { createChallengeHandlers, listChallengeSummaries } from './challenges.ts'
+import { createCodeBackupHandlers } from './code-backups.ts'
 import { createConsentHandlers } from './consent.ts'
 import { createCustomLabHandlers } from './custom-labs.ts'
 import { createUnavailableDesktopHandlers, type DesktopHandlers } from './desktop.ts'
@@ -71,7 +73,8 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
       await files.revisions.set(lab, 'selected', revision)
       return {}
     },
-    ...createWritingHandlers(labService, files),
+    ...createWritingHandlers(labService, files, consent),
+    ...createCodeBackupHandlers(labService, files.backups, options.ownLabs),
     ...createCustomLabHandlers(labService, files, options.ownLabs, consent),
     ...createConsentHandlers(consent, labService, options.catalogue),
 
@@ -103,6 +106,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     ...createChallengeHandlers(
       challenges,
       options.study.challenges,
+      files.backups,
       labService,
       options.supervisor,
     ),
@@ -129,7 +133,11 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
 type WritingHandlers = Pick<ApiHandlers, 'saveFile' | 'resetFile' | 'saveNote' | 'markProgress'>
 
 /** Creates the handlers that save the user's code, note, and progress. */
-const createWritingHandlers = (labService: LabService, files: UserFiles): WritingHandlers => ({
+const createWritingHandlers = (
+  labService: LabService,
+  files: UserFiles,
+  consent: ConsentManager,
+): WritingHandlers => ({
   saveFile: async (params) => {
     const { lab, file, text, baseHash } = params
     const { saved } = await labService.runSerially(async () => {
@@ -147,8 +155,13 @@ const createWritingHandlers = (labService: LabService, files: UserFiles): Writin
   resetFile: async (params, { emit }) => {
     const { lab, file, baseHashes } = params
     const { removed, saved } = await labService.runSerially(async () => {
-      const workspace = await labService.workspaces.findNameToReset(params)
-      return files.removeEdits(workspace, file, baseHashes)
+      const { name, source } = await labService.workspaces.findResetTarget(params)
+      return files.removeEdits(name, file, baseHashes, (texts) => {
+        // Only its hash identifies pending code in a backup, and this call records the hash.
+        consent.inspectWorkspace(name, texts)
+        const reason = file === undefined ? 'reset' : 'reset-file'
+        files.backups.add(source, texts, { reason }, 'Nothing was reset')
+      })
     })
     labService.notifyChanged(lab)
     // The edits stay removed in memory even if the files cannot be deleted.

@@ -76,6 +76,16 @@ export function createCustomLabHandlers(
       }
       // Loading the lab restricts it if it holds pending code, so this change stays pending too.
       if (consent.hasPending) await labService.runSerially(() => labService.lab(lab))
+      if (text === null) {
+        const deleted = customLabs.readFile(lab, file)
+        if (deleted !== null)
+          files.backups.add(
+            `labs/${lab}`,
+            { [file]: deleted },
+            { reason: 'delete' },
+            `${file} was not deleted`,
+          )
+      }
       await customLabs.save(lab, file, text, baseHash)
       // The response does not wait for this, because the file is saved even if it has errors.
       void labService.refreshDescription(lab)

@@ -43,7 +43,14 @@ export function createExerciseHandlers(
         if (!solved && (error !== null || measured.length === 0)) return
         const at = new Date().toISOString()
         const { revisions } = workspace.lab
-        const result = { lab, exercise, ...(revisions && { revision: revisions.revision }), at, solved, seeds: verdict.seeds }
+        const result = {
+          lab,
+          exercise,
+          ...(revisions && { revision: revisions.revision }),
+          at,
+          solved,
+          seeds: verdict.seeds,
+        }
         const saved = results.add({ ...result, measured: measured.map((item) => ({ ...item })) })
         saved.catch(({ message, detail }) => caller.emit('notice', { message, detail }))
       })
@@ -51,7 +58,12 @@ export function createExerciseHandlers(
     exerciseResults: async ({ lab, revision }) => {
       const all = results.all().filter((item) => item.lab === lab)
       if (revision === undefined) return { results: all }
-      return { results: await labService.solved.filterResults(await labService.lab(lab, { revision }), all) }
+      return {
+        results: await labService.solved.filterResults(
+          await labService.lab(lab, { revision }),
+          all,
+        ),
+      }
     },
     exerciseSolution: async (params) => {
       const { exercise } = params

@@ -1,5 +1,5 @@
 /** Stores custom labs, which start as blank labs or as copies, in `labs/` in the data folder. */
-import { existsSync, mkdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { mkdir, writeFile } from 'node:fs/promises'
 import path from 'node:path'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
@@ -50,6 +50,19 @@ export class CustomLabStore {
       else current.delete(name)
     }
     return Object.fromEntries([...current].sort(([a], [b]) => (a < b ? -1 : 1)))
+  }
+
+  /** Returns the latest text of a file, including unsaved changes, or null if it has none. */
+  readFile(id: string, file: string): string | null {
+    const target = path.join(this.#getLabFolder(id), file)
+    const unsaved = this.#writer.unsaved(target)
+    if (unsaved !== undefined) return unsaved
+    try {
+      return readFileSync(target, 'utf8')
+    } catch {
+      // A save renames a file that cannot be read instead of replacing it.
+      return null
+    }
   }
 
   /** Resolves when the file is on disk. A null text deletes the file. */

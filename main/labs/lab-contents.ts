@@ -26,7 +26,10 @@ export async function readLabContents(
   const all = lab.files.files
   const variants = listVariantNames(all)
   return {
-    ...(lab.revisions && { revisions: lab.revisions, solvedElsewhere: await solved.findSolvedElsewhere(lab) }),
+    ...(lab.revisions && {
+      revisions: lab.revisions,
+      solvedElsewhere: await solved.findSolvedElsewhere(lab),
+    }),
     note: {
       markdown: lab.note.markdown,
       sources: lab.note.sources.map((source) => ({ ...source })),

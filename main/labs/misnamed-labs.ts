@@ -1,9 +1,9 @@
 /** Finds the folders in `labs/` that cannot be opened as labs because of a name. */
-import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { hashText } from '../../app/formats/text-hash.ts'
 import { canContainModules, describeMissingLabFile } from '../../app/lab/lab-files.ts'
 import { labIdSchema } from '../../app/protocol/input-schemas.ts'
+import { listNames } from '../storage/list-folder.ts'
 import { blankNote, type LoadedLab } from './lab-folders.ts'
 
 /**
@@ -43,13 +43,4 @@ function createLab(id: string, name: string, problem: string): LoadedLab {
   const files = { id, files: {} }
   const folderProblem = { code: 'lab', message } as const
   return { id, files, note, cards: [], faults: [message], own: false, folderProblem }
-}
-
-/** Returns an empty list for a file, or for a folder that is missing or unreadable. */
-function listNames(folder: string): string[] {
-  try {
-    return readdirSync(folder).sort()
-  } catch {
-    return []
-  }
 }

@@ -22,7 +22,8 @@ export class SolvedExercises {
   async mark(lab: ResolvedLab, exercise: string, isSolved: boolean): Promise<boolean> {
     const { progress } = this.#files
     // Nothing is awaited for a first solution, so it is recorded before the window gets the verdict.
-    if (isSolved && progress.solved(lab.id).includes(exercise)) await this.recordInferred(lab, exercise)
+    if (isSolved && progress.solved(lab.id).includes(exercise))
+      await this.recordInferred(lab, exercise)
     const hasChanged = progress.markExercise(lab.id, exercise, isSolved)
     if (!isSolved || lab.revisions === undefined) return hasChanged
     return progress.addSolvedRevision(lab.id, exercise, lab.revisions.revision) || hasChanged
@@ -49,7 +50,10 @@ export class SolvedExercises {
   }
 
   /** Returns the results that belong to this revision of the lab. */
-  async filterResults({ id, revisions }: ResolvedLab, results: readonly ExerciseResult[]): Promise<ExerciseResult[]> {
+  async filterResults(
+    { id, revisions }: ResolvedLab,
+    results: readonly ExerciseResult[],
+  ): Promise<ExerciseResult[]> {
     if (revisions === undefined) return [...results]
     const kept: ExerciseResult[] = []
     for (const result of results) {

@@ -238,7 +238,7 @@ async function syncFolder(folder: string): Promise<void> {
   }
 }
 
-function syncFolderNow(folder: string): void {
+export function syncFolderNow(folder: string): void {
   if (process.platform === 'win32') return
   const descriptor = openSync(folder, 'r')
   try {

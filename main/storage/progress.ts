@@ -71,7 +71,8 @@ export class ProgressFiles {
         ...(this.solved(lab).length === 0 ? [] : [this.#exercises]),
         ...(Object.keys(this.answers(lab)).length === 0 ? [] : [this.#answers]),
       ]
-      for (const key of this.#listRevisionKeys(lab)) this.#save(this.#exercises, { [key]: undefined })
+      for (const key of this.#listRevisionKeys(lab))
+        this.#save(this.#exercises, { [key]: undefined })
       for (const entries of filesWithProgress) this.#save(entries, { [lab]: undefined })
       return filesWithProgress.length > 0
     }
@@ -95,7 +96,8 @@ export class ProgressFiles {
     const { [exercise]: _, ...others } = existing
     const solved = isSolved ? { ...others, [exercise]: new Date().toISOString() } : others
     this.#save(this.#exercises, { [lab]: solved })
-    if (!isSolved) for (const key of this.#listRevisionKeys(lab)) this.markExercise(key, exercise, false)
+    if (!isSolved)
+      for (const key of this.#listRevisionKeys(lab)) this.markExercise(key, exercise, false)
     // A lab is passed only while all of its exercises are solved.
     if (!isSolved && this.getStage(lab) === 'passed') this.#save(this.#labs, { [lab]: 'run' })
     return true
@@ -121,7 +123,9 @@ export class ProgressFiles {
   }
 
   #listRevisionKeys(lab: string): string[] {
-    return [...this.#exercises.all().keys()].filter((key) => key !== lab && getLabOfWorkspace(key) === lab)
+    return [...this.#exercises.all().keys()].filter(
+      (key) => key !== lab && getLabOfWorkspace(key) === lab,
+    )
   }
 
   #readExercises(key: string): Record<string, Json> {

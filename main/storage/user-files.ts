@@ -2,7 +2,7 @@
  * Stores the user's edits, notes, preferences, and progress as plain files. The files are the
  * source of truth and are read again for each lab, so changes from other editors are picked up.
  */
-import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
 import {
@@ -17,7 +17,9 @@ import { hashText } from '../../app/formats/text-hash.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/lab/lab-files.ts'
 import { codeFileNameSchema, labIdSchema } from '../../app/protocol/input-schemas.ts'
 import { AtomicWriter, temporaryFileSuffix } from './atomic-writer.ts'
+import { CodeBackupStore } from './code-backup-store.ts'
 import { describeFsError } from './fs-errors.ts'
+import { listNames } from './list-folder.ts'
 import { PreferencesFile } from './preferences.ts'
 import { ProgressFiles } from './progress.ts'
 import { RevisionChoicesFile } from './revision-choices.ts'
@@ -45,6 +47,7 @@ export class UserFiles {
   readonly preferences: PreferencesFile
   readonly progress: ProgressFiles
   readonly revisions: RevisionChoicesFile
+  readonly backups: CodeBackupStore
   /** The workspaces that are known to have edits. */
   readonly #edited = new Set<string>()
   /**
@@ -66,6 +69,7 @@ export class UserFiles {
     this.preferences = new PreferencesFile(folder, writer, notify)
     this.progress = new ProgressFiles(folder, writer, notify, () => this.#storageNotice !== null)
     this.revisions = new RevisionChoicesFile(folder, writer, notify)
+    this.backups = new CodeBackupStore(folder)
     this.checkWritable()
     this.findEditedLabs()
     this.#reportUnknownEntries()
@@ -205,16 +209,20 @@ export class UserFiles {
 
   /**
    * Removes one edit or all edits of a lab. Returns their texts and a promise for the deletion. If
-   * `baseHashes` is given, any version that it does not list is kept in a copy.
+   * `baseHashes` is given, any version that it does not list is kept in a copy. If `beforeRemove`
+   * throws, nothing is removed.
    */
   async removeEdits(
     lab: string,
     file?: string,
     baseHashes?: Readonly<Record<string, string>>,
+    beforeRemove: (removed: Record<string, string>) => void = () => {},
   ): Promise<{ removed: Record<string, string>; saved: Promise<unknown> }> {
     const stored = await this.#storedEdits(lab)
     const edits = expandSharedServiceFiles(stored)
     const names = file === undefined ? Object.keys(edits) : [file].filter((name) => name in edits)
+    const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
+    if (names.length > 0) beforeRemove(removed)
     const isAffected = (name: string) =>
       expandSharedFileName(name).some((service) => names.includes(service))
     const obsolete = Object.keys(stored).filter(isAffected)
@@ -232,7 +240,6 @@ export class UserFiles {
       return this.#save(path.join(folder, name), null, describeEdit(lab, name), baseHash)
     })
     if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
-    const removed = Object.fromEntries(names.map((name) => [name, edits[name]!]))
     return { removed, saved: Promise.all(saved) }
   }
 
@@ -336,15 +343,6 @@ function clearTemporaries(folder: string): void {
     if (name.startsWith('.') && name.endsWith(temporaryFileSuffix))
       rmSync(file, { recursive: true })
     else if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) clearTemporaries(file)
-  }
-}
-
-/** Returns an empty list if the folder is missing or unreadable. */
-function listNames(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
   }
 }
 

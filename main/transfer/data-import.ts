@@ -101,10 +101,10 @@ export class UserDataImportJob {
     await this.#context.beforeImport(files)
   }
 
-  /** A batch never ends inside a lab, so stopping an import does not leave half a lab. */
+  /** A batch never ends inside a lab or a backup, so stopping an import does not leave half of one. */
   #takeBatch(): string[] {
     const queue = this.#queue
-    const getLab = (file = '') => /^(?:labs|bin|workspace|answers)\/[^/]+/.exec(file)?.[0]
+    const getLab = (file = '') => /^(?:labs|bin|workspace|answers|backups)\/[^/]+/.exec(file)?.[0]
     const lastLab = getLab(queue[batchSize - 1])
     let end = batchSize
     while (lastLab !== undefined && getLab(queue[end]) === lastLab) end++

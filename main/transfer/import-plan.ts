@@ -52,7 +52,8 @@ export function planFileImport(
 
 function fileHasCode(file: string, bytes: Buffer): boolean {
   if (/\.orrery$/i.test(file)) return runHasCode(readJsonObject(bytes))
-  if (!/^(?:labs|bin)\/[^/]+\/note\.md$/.test(file)) return /\.(?:ts|patch)$/i.test(file)
+  if (!/^(?:backups\/[^/]+\/)*(?:labs|bin)\/[^/]+\/note\.md$/.test(file))
+    return /\.(?:ts|patch)$/i.test(file)
   // The front matter of a lesson can contain SQL queries, which the app runs.
   const note = parseNote(bytes.toString())
   return note.ok && Object.keys(note.value.figures).length > 0

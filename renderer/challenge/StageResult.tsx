@@ -4,6 +4,7 @@ import { challengePlatform } from '../../app/challenge/platform.ts'
 import type { JudgingProgress } from '../../app/challenge/verdict-types.ts'
 import type { LabContents } from '../../app/contract/api.ts'
 import type { ChallengeContents, DesignResult } from '../../app/contract/challenges.ts'
+import { showCodeBackups } from '../backups/code-backups.ts'
 import { Button } from '../controls/Button.tsx'
 import { CodeText } from '../controls/CodeText.tsx'
 import { useStore } from '../create-store.ts'
@@ -34,13 +35,14 @@ export function StageResult(props: {
   const isJudging = submission?.challenge === challenge.id && submission.stage === stage
   const results = progress.results.filter((result) => result.stage === stage)
   const result = results.at(-1)
+  const lastPass = results.findLast(({ passed }) => passed)
   const isPassed = stage <= progress.passedStages
   const comparison = isPassed && (
     <ReferenceComparison
       challenge={challenge}
       stage={stage}
       estimate={progress.estimates.findLast((estimate) => estimate.stage === stage)}
-      result={results.findLast(({ passed }) => passed)}
+      result={lastPass}
     />
   )
   return (
@@ -57,6 +59,13 @@ export function StageResult(props: {
       {!isJudging && (
         <>
           {result ? <Summary result={result} files={files} /> : <p>{t('challenge.submitHelp')}</p>}
+          {lastPass && lastPass.designHash !== hashDesign(files) && (
+            <p>
+              <Button icon="clock" onClick={() => showCodeBackups(stage)}>
+                {t('backups.openPassed', { stage })}
+              </Button>
+            </p>
+          )}
           {isPassed && stage < stages.length && (
             <p>
               <Button icon="right" onClick={() => onContinue(stage + 1)}>

@@ -192,6 +192,7 @@ export const commandTable = [
     scope: 'window',
   },
   { id: 'undo-reset', group: 'Code', keys: [], scope: 'window' },
+  { id: 'restore-code', group: 'Code', keys: [], scope: 'window' },
   {
     id: 'format',
     group: 'Code',

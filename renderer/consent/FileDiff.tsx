@@ -7,7 +7,7 @@ const classNames = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 export function FileDiff({
   file: { file, origin, exercise, changes },
 }: {
-  file: FileAwaitingApproval
+  file: Pick<FileAwaitingApproval, 'file' | 'changes'> & Partial<FileAwaitingApproval>
 }) {
   const isLesson = origin === 'lab' && file.toLowerCase() === 'note.md'
   const name = exercise === undefined ? file : t('consent.answerFile', { file, exercise })

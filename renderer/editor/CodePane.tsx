@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
+import { showCodeBackups } from '../backups/code-backups.ts'
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
@@ -209,6 +210,7 @@ function useCodeCommands(state: LabState, contents: LabContents): void {
         : showNotice(t('editor.nothingToReset', { file })),
     'reset-lab': () => void resetUserEdits().catch(showError),
     'undo-reset': undoUserEditsReset,
+    'restore-code': () => showCodeBackups(),
     save: () => void flushPendingCodeEdits(),
   })
 }

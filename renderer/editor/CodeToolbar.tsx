@@ -1,4 +1,5 @@
 import type { LabContents } from '../../app/contract/api.ts'
+import { showCodeBackups } from '../backups/code-backups.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../controls/Menu.tsx'
@@ -127,6 +128,7 @@ function EditActions({ state, contents }: { state: LabState; contents: LabConten
         <MenuItem disabled={!removed} onSelect={undoUserEditsReset}>
           {t('editor.undoReset')}
         </MenuItem>
+        <MenuItem onSelect={() => showCodeBackups()}>{t('backups.open')}</MenuItem>
         <MenuSeparator />
         <MenuCheckboxItem checked={follow} onChange={(on) => updatePreferences({ follow: on })}>
           {t('editor.followRun')}

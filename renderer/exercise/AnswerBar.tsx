@@ -1,4 +1,5 @@
-import { Button } from '../controls/Button.tsx'
+import { showCodeBackups } from '../backups/code-backups.ts'
+import { Button, IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -41,6 +42,7 @@ export function AnswerBar() {
           {t('exercise.showAnswer')}
         </Button>
       )}
+      <IconButton icon="clock" label={t('backups.open')} onClick={() => showCodeBackups()} />
       <Button onClick={leaveExerciseAnswer}>{t('exercise.backToLabCode')}</Button>
     </section>
   )

@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
+import { CodeBackupsDialog } from '../backups/CodeBackupsDialog.tsx'
 import { LabSwitcherDialog } from '../catalogue/LabSwitcherDialog.tsx'
 import { KeyboardShortcutsDialog } from '../commands/KeyboardShortcutsDialog.tsx'
 import { ConsentBar } from '../consent/ConsentBar.tsx'
@@ -234,6 +235,7 @@ function Dialogs() {
       <SweepDialog open={dialog === 'search'} onClose={close} />
       <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
       <NewFileDialog open={dialog === 'new-file'} onClose={close} />
+      <CodeBackupsDialog open={dialog === 'code-backups'} onClose={close} />
       <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
       <OnboardingTour open={dialog === 'tour'} onClose={close} />
     </>

@@ -5,14 +5,20 @@ import { t } from '../i18n/translate.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, isLabOpen, labNoticeTopic, labStore } from './lab.ts'
 import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
-import { codeDrafts, flushPendingCodeEdits, getFileDraftKey, queueEdits } from './save-code.ts'
+import {
+  codeDrafts,
+  discardDrafts,
+  flushPendingCodeEdits,
+  getFileDraftKey,
+  queueEdits,
+} from './save-code.ts'
 import { isUserAddedModule } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { getWorkspaceEdits, withWorkspaceEdits } from './workspaces.ts'
 
 /**
  * Discards the user's edits to one file or to the active workspace, which deletes the modules that
- * the user created. {@link undoUserEditsReset} restores them.
+ * the user created. {@link undoUserEditsReset} restores them, and the main process keeps a backup.
  */
 export async function resetUserEdits(file?: string): Promise<void> {
   const before = labStore.get()
@@ -25,9 +31,15 @@ export async function resetUserEdits(file?: string): Promise<void> {
     Object.entries(edits).map(([name, text]) => [name, hashText(text)]),
   )
   const target = file === undefined ? address : { ...address, file }
-  const { removed } = await getRpcClient().resetFile({ ...target, baseHashes })
-  for (const name of Object.keys(removed))
-    codeDrafts.accept(getFileDraftKey(address.lab, name, exercise), null)
+  const getKey = (name: string) => getFileDraftKey(address.lab, name, exercise)
+  // A text that could not be saved, such as one that is too long, exists only in this window.
+  const unsaved = Object.entries(edits).filter(
+    ([name]) => name === (file ?? name) && codeDrafts.hasUnsent(getKey(name)),
+  )
+  const response = await getRpcClient().resetFile({ ...target, baseHashes })
+  const removed = { ...response.removed, ...Object.fromEntries(unsaved) }
+  discardDrafts(unsaved.map(([name]) => getKey(name)))
+  for (const name of Object.keys(removed)) codeDrafts.accept(getKey(name), null)
   const state = labStore.get()
   if (state.id !== before.id) return
   const remaining = Object.fromEntries(

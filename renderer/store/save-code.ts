@@ -74,6 +74,11 @@ export function discardDraftsOfRemovedServices(): void {
     .filter((file) => !files.includes(file))
     .map((file) => getFileDraftKey(contents.summary.id, file, exercise))
     .filter((key) => codeDrafts.hasUnsent(key))
+  discardDrafts(keys)
+}
+
+/** Drops unsaved edits, so that they are not sent again. */
+export function discardDrafts(keys: readonly string[]): void {
   for (const key of keys) codeDrafts.discard(key)
   if (keys.length > 0) markSavedIfComplete()
 }

@@ -18,6 +18,7 @@ export type DialogId =
   | 'search'
   | 'new-card'
   | 'new-file'
+  | 'code-backups'
   | 'own-lab'
 
 export const windowViewStore = createStore<{

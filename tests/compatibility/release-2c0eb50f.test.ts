@@ -34,6 +34,7 @@ test('opens a data folder from release 2c0eb50f without changing it', async () =
   expect(retry.edits).toEqual(listStoredFiles('workspace/retry@2'))
   expect(retry.ownNote).toBe(stored['notes/retry.md'])
   expect(retry.summary).toMatchObject({ progress: 'run', solved: ['cap-the-wait'], edited: true })
+  expect(retry.solvedElsewhere).toEqual({})
   const answer = retry.exerciseCode?.find(({ exercise }) => exercise === 'cap-the-wait')
   expect(answer?.edits).toEqual(listStoredFiles('answers/retry@2/cap-the-wait'))
   const { results } = await call('exerciseResults', { lab: 'retry' })
@@ -76,6 +77,9 @@ test('opens a data folder from release 2c0eb50f without changing it', async () =
   expect(progress.results).toMatchObject([{ passed: true, requirements: submission!.requirements }])
   // The record also has fields that the contract does not return.
   expect(submission).toMatchObject(progress.results[0]!)
+  // That release stored only the hash of the passed design, which is still the current one.
+  const { backups } = await call('listCodeBackups', { lab: designLab })
+  expect(backups).toMatchObject([{ reason: 'passed', stage: 1 }])
 
   const custom = await call('openLab', { lab: 'my-lab' })
   expect(custom.faults).toEqual([])

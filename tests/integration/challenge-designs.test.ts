@@ -89,6 +89,18 @@ test('a design is stored as plain files and opens even if it is invalid', async 
   await expect(client.submitDesign({ challenge, stage: 5 })).rejects.toThrow('has no stage 5')
 })
 
+test('a design reports the files whose names have capital letters', async () => {
+  const { client, dataFolder, save } = openApp()
+  await save({ 'System.ts': design['system.ts']!, 'api.TS': design['api.ts'] })
+  const problems = [/^System.ts .* Rename it to system.ts/, /^api.TS .* Rename it to api.ts/]
+  const expected = problems.map((pattern) => expect.stringMatching(pattern))
+  expect((await client.openLab({ lab })).faults).toEqual(expected)
+  const warnings: string[] = []
+  const folder = path.join(dataFolder, 'workspace', lab)
+  expect(() => readDesignFolder(folder, (line) => warnings.push(line))).toThrow('no system.ts')
+  expect(warnings.sort()).toEqual(expected)
+})
+
 test('a canceled submission stores nothing, and a failure can be repeated as a run', async () => {
   const { client, dataFolder, next, run } = openApp()
   const started = next('submissionProgress')
@@ -107,7 +119,7 @@ test('a canceled submission stores nothing, and a failure can be repeated as a r
   await expect(client.referenceDesign(firstStage)).rejects.toThrow('Pass stage 1')
 })
 
-test('a pass is exported and merged, and the imported design needs consent', async () => {
+test('a pass is exported with its design, which needs consent when it is restored', async () => {
   const author = openApp()
   await author.save(design)
   await author.client.saveEstimate(estimate)
@@ -117,6 +129,7 @@ test('a pass is exported and merged, and the imported design needs consent', asy
   const measured = await author.client.referenceDesign(firstStage)
   expect(measured).toMatchObject({ files: reference, bill: result!.bill })
   expect(measured.cores).toBeGreaterThan(0)
+  await author.save({ 'api.ts': '// A later edit.', 'lib/later.ts': 'export {}' })
   await author.client.startExport()
   const { bytes } = await author.client.readExport({ offset: 0 })
 
@@ -125,6 +138,10 @@ test('a pass is exported and merged, and the imported design needs consent', asy
   await client.uploadImport({ offset: 0, bytes })
   await client.previewImport()
   expect(await client.applyImport()).toMatchObject({ remaining: 0, rejected: [] })
+  const { backups } = await client.listCodeBackups({ lab })
+  expect(backups).toMatchObject([{ reason: 'passed', stage: 1 }])
+  await client.restoreCodeBackup({ lab, id: backups[0]!.id })
+  expect((await client.openLab({ lab })).edits).toEqual(design)
   expect(readFileSync(path.join(dataFolder, 'workspace', lab, 'api.ts'), 'utf8')).toContain('My')
   expect(await client.challengeProgress({ challenge })).toMatchObject({
     passedStages: 1,

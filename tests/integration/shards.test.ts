@@ -1,5 +1,5 @@
 /** Tests that `merge` turns the results of `--shard` into the result of one unsharded command. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
@@ -66,6 +66,7 @@ describe('sweep', () => {
   test('shards can divide the plans of one seed, and the text report is the same', async () => {
     const command = 'sweep ./counter --crash-points --max 40'
     await runShards(command, 2, 'crashes')
+    renameSync(path.join(cwd, 'crashes/2.json'), path.join(cwd, 'crashes/2.JSON'))
     const [whole, merged] = [await orrery(command), await orrery('merge crashes')]
     const omitSpeed = (text: string) => text.replace(/\(.* per second\)/, '')
     expect(merged.out).toContain('run ./counter --scenario steady')

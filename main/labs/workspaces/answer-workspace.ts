@@ -61,6 +61,10 @@ export class AnswerWorkspace implements Workspace {
     return answer
   }
 
+  getBaseFiles(): LabFileMap {
+    return this.starting.files
+  }
+
   async readApprovedEdits(): Promise<LabFileMap> {
     this.#parent.requireConsent()
     const pending = Object.keys(this.pending)

@@ -37,6 +37,10 @@ export class DesignWorkspace extends LabWorkspace {
     this.#challenge = challenge
   }
 
+  override getBaseFiles(): DesignFiles {
+    return getStartingDesign(this.#challenge)
+  }
+
   /** Any file can be a service of a design. */
   override acceptsFile(): boolean {
     return true

@@ -35,6 +35,10 @@ export class LabWorkspace implements Workspace {
     this.#patternFiles = resolveVariantFiles(lab.files.files, 'pattern') ?? {}
   }
 
+  getBaseFiles(): LabFileMap {
+    return this.#patternFiles
+  }
+
   readEdits(): Promise<LabFileMap> {
     return this.context.files.edits(this.name)
   }

@@ -1,5 +1,6 @@
 import type { Challenge } from '../../../app/challenge/challenge-library.ts'
 import type { ApiParams } from '../../../app/contract/api.ts'
+import { getRevisionFolderName, getWorkspacePath } from '../../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../../app/contract/errors.ts'
 import type { RequestedNames } from '../../../app/revisions/match-names.ts'
 import { getChallengeLabId } from '../challenge-labs.ts'
@@ -94,11 +95,18 @@ export class WorkspaceResolver {
     return name
   }
 
-  /** Returns the name of the workspace that a reset changes. */
-  async findNameToReset(params: ApiParams<'resetFile'>): Promise<string> {
+  /**
+   * Returns the name of the workspace that a reset changes, and its path in a backup. That path
+   * identifies the revision, because `workspace/<lab>/` can pass to another one once it is empty.
+   */
+  async findResetTarget(params: ApiParams<'resetFile'>): Promise<{ name: string; source: string }> {
     const { lab, revision, file } = params
     const answer = await this.#findEditedAnswer(params)
-    return answer?.name ?? this.findName(lab, { revision, names: { files: [file] } })
+    if (answer !== null) return { name: answer.name, source: answer.name }
+    if (!this.#isVersioned(lab, revision)) return { name: lab, source: getWorkspacePath(lab) }
+    const { name, lab: opened } = await this.open(lab, { revision, names: { files: [file] } })
+    const folder = getRevisionFolderName(lab, opened.revisions?.revision ?? 1)
+    return { name, source: getWorkspacePath(folder) }
   }
 
   /** Returns the name of a revision's workspace. The lab itself does not have to exist. */

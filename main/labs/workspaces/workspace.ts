@@ -13,6 +13,8 @@ import type { SolvedExercises } from '../solved-exercises.ts'
 export interface Workspace {
   /** The name under which {@link UserFiles} stores the edits. */
   readonly name: string
+  /** Returns the code that the edits overlay. */
+  getBaseFiles(): LabFileMap
   /** Throws `consent` if the stored lab or the stored edits are not approved. */
   readApprovedEdits(): Promise<LabFileMap>
   /** Must be called before an edit is saved. Throws if the workspace does not accept the file. */

@@ -1,0 +1,50 @@
+/** Methods for the copies of code that Orrery keeps before a reset and after a passed stage. */
+import { z } from 'zod'
+import { createTitledObjectSchema, labIdSchema, revisionSchema } from '../protocol/input-schemas.ts'
+import { diffHunksSchema } from './consent.ts'
+
+const codeBackup = createTitledObjectSchema('CodeBackup', {
+  /** The path of the backup's files in `backups/`. */
+  id: z.string(),
+  /**
+   * - `reset`: All edits were reset.
+   * - `reset-file`: One file was reset, or a module was deleted.
+   * - `delete`: A file of a custom lab was deleted.
+   * - `restore`: Another backup was restored.
+   * - `passed`: The design passed `stage`.
+   */
+  reason: z.enum(['reset', 'reset-file', 'delete', 'restore', 'passed']),
+  stage: z.int().optional(),
+  at: z.iso.datetime(),
+  /** Whether the files are edits of the lab, an answer, or the own files of a custom lab. */
+  target: z.enum(['workspace', 'answer', 'lab']),
+  revision: revisionSchema,
+  /** For an answer, the ID of its exercise. */
+  exercise: z.string().optional(),
+  files: z.array(z.string()),
+})
+export type CodeBackup = z.infer<typeof codeBackup>
+
+const backupKey = z.strictObject({ lab: labIdSchema, id: z.string().max(800) })
+
+export const codeBackupMethods = {
+  listCodeBackups: {
+    params: z.strictObject({ lab: labIdSchema }),
+    result: z.object({ backups: z.array(codeBackup) }),
+    says: 'Lists the backups of a lab’s or a design’s code, for all revisions and answers, newest first.',
+  },
+  previewCodeBackup: {
+    params: backupKey,
+    result: z.object({
+      files: z.array(z.object({ file: z.string(), changes: diffHunksSchema })),
+      /** Explains each file that can no longer be restored. */
+      problems: z.array(z.string()),
+    }),
+    says: 'Returns the changes that restoring a backup would make to the current code.',
+  },
+  restoreCodeBackup: {
+    params: backupKey,
+    result: z.object({ replaced: z.string().nullable() }),
+    says: 'Restores a backup, and returns the ID of a new backup that holds the replaced code, if there was any. Imported code still needs approval.',
+  },
+}

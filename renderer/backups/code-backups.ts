@@ -1,0 +1,56 @@
+/** Opens the list of the open lab's code backups, and restores one of them. */
+import type { CodeBackup } from '../../app/contract/code-backups.ts'
+import { createStore } from '../create-store.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { t } from '../i18n/translate.ts'
+import { switchLabRevision } from '../revisions/switch-revision.ts'
+import { showLabFile, updateLabFiles } from '../store/displayed-code.ts'
+import { reloadLabFiles } from '../store/file-sync.ts'
+import { labNoticeTopic, labStore } from '../store/lab.ts'
+import { isRevisionDisplayed } from '../store/lab-revision.ts'
+import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-notices.ts'
+import { codeDrafts, flushPendingCodeEdits } from '../store/save-code.ts'
+import { switchWorkspace } from '../store/switch-workspace.ts'
+import { userVariant } from '../store/variant-files.ts'
+import { showWindowView, windowViewStore } from '../store/window-view.ts'
+
+/** `stage` is the stage whose passed design the dialog selects first. */
+export const codeBackupsStore = createStore<{ stage: number | undefined }>({ stage: undefined })
+
+export function showCodeBackups(stage?: number): void {
+  codeBackupsStore.set({ stage })
+  windowViewStore.set({ dialog: 'code-backups' })
+}
+
+/** Saves what the user has typed, and returns whether all of it is saved. */
+export async function saveTypedCode(): Promise<boolean> {
+  await flushPendingCodeEdits()
+  await codeDrafts.settled()
+  return !codeDrafts.hasUnsent()
+}
+
+/** Restores a backup and shows the restored code. `file` is the file to display. */
+export async function restoreCodeBackup(
+  lab: string,
+  backup: CodeBackup,
+  file: string | undefined,
+): Promise<void> {
+  // The main process can back up only the text that it has received.
+  if (!(await saveTypedCode())) return showNotice(t('backups.hasUnsavedChanges'))
+  const { replaced } = await getRpcClient().restoreCodeBackup({ lab, id: backup.id })
+  if (labStore.get().id !== lab) return
+  if (isRevisionDisplayed(backup.revision)) await reloadLabFiles()
+  else await switchLabRevision(backup.revision)
+  if (backup.target !== 'lab') {
+    // The lesson would otherwise switch to the variant of its next paragraph.
+    exitLessonFollowMode()
+    switchWorkspace(backup.exercise ?? null)
+    updateLabFiles({ variant: userVariant, comparedVariant: null, removed: null })
+    if (file !== undefined && file in labStore.get().edits) showLabFile(file)
+    showWindowView('code')
+  }
+  if (replaced === null) return showNotice(t('backups.restored'), { topic: labNoticeTopic })
+  const run = () => void restoreCodeBackup(lab, { ...backup, id: replaced }, file).catch(showError)
+  const action = { label: t('store.undo'), run }
+  showNotice(t('backups.restoredAndKept'), { topic: labNoticeTopic, action })
+}
