@@ -35,7 +35,7 @@ test.each([
   ['My-Shop/lab.ts', 'Rename the folder, for example to my-shop.'],
   ['my_shop/lab.ts', 'Rename the folder, for example to my-shop.'],
   ['my shop/lab.ts', 'Rename the folder, for example to my-shop.'],
-  ['queue/lab.ts', 'Rename the folder, for example to my-queue.'],
+  ['Queue/lab.ts', 'Rename the folder, for example to my-queue.'],
   ['my-shop/Lab.ts', 'Rename it to lab.ts.'],
   ['my-shop/checks.ts', 'lab.ts is missing.'],
 ])('labs/%s is listed with the required change', async (file, change) => {
@@ -47,6 +47,15 @@ test.each([
   expect(summary.problem?.message).toContain(change)
   rmSync(path.join(dataFolder, 'labs'), { recursive: true })
   expect((await client.catalogue()).labs).toHaveLength(2)
+})
+
+test('a lab that a shipped lab hides is reported once', async () => {
+  const { client } = start({ 'labs/queue/lab.ts': '// lab' })
+  const notices: string[] = []
+  client.on('notice', ({ message }) => notices.push(message))
+  await client.catalogue()
+  await client.catalogue()
+  expect(notices).toEqual([expect.stringMatching(/^labs\/queue .* to my-queue\.$/)])
 })
 
 test.each(['Order.ts', 'order.TS'])(

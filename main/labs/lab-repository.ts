@@ -14,7 +14,7 @@ import { AtomicWriter } from '../storage/atomic-writer.ts'
 import { ChallengeLabs } from './challenge-labs.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 import { invalidLabsChapterName, LabFolderReader, type LoadedLab, parseLab } from './lab-folders.ts'
-import { listMisnamedLabs } from './misnamed-labs.ts'
+import { describeHiddenLabs, listMisnamedLabs } from './misnamed-labs.ts'
 import { readReleasedIdTable } from './released-id-tables.ts'
 
 /** All labs, in reading order. */
@@ -97,6 +97,12 @@ export class LabRepository {
     return addToChapter(withCustomLabs, invalidLabsChapterName, this.#listMisnamedLabs())
   }
 
+  /** Explains each custom lab that has the ID of a shipped one. */
+  describeHiddenLabs(): string[] {
+    if (this.#customFolder === undefined) return []
+    return describeHiddenLabs(this.#customFolder, (id) => this.shipped(id) !== null)
+  }
+
   #listMisnamedLabs(): readonly LoadedLab[] {
     if (this.#customFolder === undefined) return []
     return listMisnamedLabs(this.#customFolder, (id) => this.shipped(id) !== null)
@@ -104,7 +110,7 @@ export class LabRepository {
 
   #listCustomLabs(): readonly LoadedLab[] {
     try {
-      // A folder with the ID of a shipped lab can never be opened, so it is listed as misnamed.
+      // A folder with the ID of a shipped lab can never be opened, so it is not listed.
       return (this.#customLabs?.readAll() ?? []).filter(({ id }) => this.shipped(id) === null)
     } catch {
       // The folder does not exist until the first custom lab is created.

@@ -36,6 +36,7 @@ export class LabService {
   readonly #describing = new Set<string>()
   /** A counter for each lab that identifies its latest refresh. */
   readonly #refreshCounts = new Map<string, number>()
+  readonly #shownNotices = new Set<string>()
   #orderById: ReadonlyMap<string, number> = new Map()
   #queueTail: Promise<unknown> = Promise.resolve()
 
@@ -80,6 +81,10 @@ export class LabService {
   async catalogue(): Promise<ApiResult<'catalogue'>> {
     const { chapters, labs } = await this.#catalogue.listLabs()
     this.#orderById = new Map(labs.map((lab, i) => [lab.id, i]))
+    for (const message of this.#catalogue.describeHiddenLabs()) {
+      if (!this.#shownNotices.has(message)) this.#broadcast('notice', { message, detail: '' })
+      this.#shownNotices.add(message)
+    }
     const unknown = labs.filter((lab) => this.#catalogue.getCachedDescription(lab) === null)
     void this.#describeAll(unknown)
     return {

@@ -18,17 +18,29 @@ export function listMisnamedLabs(folder: string, isShipped: (id: string) => bool
       if (!entries.some((entry) => /\.ts$|^note\.md$|^services$/i.test(entry))) return []
       const nameProblem = findNameProblem(name, isShipped)
       if (nameProblem !== null) return createLab(`misnamed-${hashText(name)}`, name, nameProblem)
-      if (entries.includes('lab.ts')) return []
+      if (entries.includes('lab.ts') || isShipped(name)) return []
       const files = Object.fromEntries(entries.map((entry) => [entry, '']))
       return createLab(name, name, describeMissingLabFile(files, 'lab.ts'))
     })
 }
 
+/** Explains each folder that a shipped lab hides. Its ID is taken, so it cannot be listed. */
+export function describeHiddenLabs(folder: string, isShipped: (id: string) => boolean): string[] {
+  return listNames(folder)
+    .filter((name) => labIdSchema.safeParse(name).success && isShipped(name))
+    .map((name) =>
+      describeFolder(
+        name,
+        `A built-in lab has the same name. Rename the folder, for example to my-${name}.`,
+      ),
+    )
+}
+
+const describeFolder = (name: string, problem: string): string =>
+  `labs/${name} in your data folder cannot be opened. ${problem}`
+
 function findNameProblem(name: string, isShipped: (id: string) => boolean): string | null {
-  if (labIdSchema.safeParse(name).success) {
-    if (!isShipped(name)) return null
-    return `A built-in lab has the same name. Rename the folder, for example to my-${name}.`
-  }
+  if (labIdSchema.safeParse(name).success) return null
   const words = name.toLowerCase().match(/[a-z0-9]+/g) ?? ['my', 'lab']
   const id = words.join('-').slice(0, 60).replace(/-$/, '')
   return (
@@ -38,7 +50,7 @@ function findNameProblem(name: string, isShipped: (id: string) => boolean): stri
 }
 
 function createLab(id: string, name: string, problem: string): LoadedLab {
-  const message = `labs/${name} in your data folder cannot be opened. ${problem}`
+  const message = describeFolder(name, problem)
   const note = { ...blankNote, title: name, summary: message }
   const files = { id, files: {} }
   const folderProblem = { code: 'lab', message } as const

@@ -2,12 +2,7 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { NumberField } from '../controls/NumberField.tsx'
 import { t } from '../i18n/translate.ts'
-import {
-  randomizeSeed,
-  runSettingsStore,
-  type ScenarioDescription,
-  setSeed,
-} from '../store/run-settings.ts'
+import { randomizeSeed, type ScenarioDescription, setSeed } from '../store/run-settings.ts'
 
 /**
  * Edits the seed of the next run, with buttons to randomize it and to restore the scenario's seed.

@@ -11,7 +11,7 @@ const serviceText = `import { handle, log } from 'orrery'
 import { greet } from './lib/greeting.ts'
 handle('reserve', () => log(greet('a module')))`
 
-test('a new module runs, survives a restart, and can be deleted', async ({ orrery }) => {
+test('a new module runs, is restored after a restart, and can be deleted', async ({ orrery }) => {
   orrery.preferTourDone()
   let page = await orrery.open('#retry')
   let panes = new AppPageObject(page)
@@ -75,12 +75,21 @@ test('a new module runs, survives a restart, and can be deleted', async ({ orrer
     await expect(problems.getByText('not assignable')).toHaveCount(0)
   })
 
-  await test.step('the module is still there after a restart', async () => {
+  await test.step('after a reset and a restart, a backup restores the module', async () => {
+    await page.getByRole('button', { name: 'More code actions' }).click()
+    await page.getByRole('menuitem', { name: 'Reset all files' }).click()
+    await expect.poll(() => existsSync(stored)).toBe(false)
     await orrery.quit()
     page = await orrery.open('#retry')
     panes = new AppPageObject(page)
     await panes.waitForLab()
-    await panes.variant('mine')
+    await page.getByRole('button', { name: 'More code actions' }).click()
+    await page.getByRole('menuitem', { name: 'Restore a backup…' }).click()
+    const dialog = page.getByRole('dialog', { name: 'Restore a backup' })
+    await expect(dialog.getByRole('radio', { name: /^Before resetting all files/ })).toBeChecked()
+    await expect(dialog.getByRole('region', { name: 'lib/greeting.ts' })).toContainText(moduleText)
+    await dialog.getByRole('button', { name: 'Restore', exact: true }).click()
+    await expect(page.getByText('The backup was restored.')).toBeVisible()
     await expectRunToUseModule()
     await showFile('lib/greeting.ts')
     await panes.expectCode(moduleText)

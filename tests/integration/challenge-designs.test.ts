@@ -91,7 +91,7 @@ test('a design is stored as plain files and opens even if it is invalid', async 
 
 test('a design reports the files whose names have capital letters', async () => {
   const { client, dataFolder, save } = openApp()
-  await save({ 'System.ts': design['system.ts']!, 'api.TS': design['api.ts'] })
+  await save({ 'System.ts': reference['system.ts']!, 'api.TS': design['api.ts'] })
   const problems = [/^System.ts .* Rename it to system.ts/, /^api.TS .* Rename it to api.ts/]
   const expected = problems.map((pattern) => expect.stringMatching(pattern))
   expect((await client.openLab({ lab })).faults).toEqual(expected)
