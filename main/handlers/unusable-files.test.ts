@@ -55,7 +55,7 @@ test('a lab that a shipped lab hides is reported once', async () => {
   client.on('notice', ({ message }) => notices.push(message))
   await client.catalogue()
   await client.catalogue()
-  expect(notices).toEqual([expect.stringMatching(/^labs\/queue .* to my-queue\.$/)])
+  expect(notices).toEqual([expect.stringMatching(/^“labs\/queue” .* to my-queue\.$/)])
 })
 
 test.each(['Order.ts', 'order.TS'])(

@@ -6,6 +6,9 @@ import { labIdSchema } from '../../app/protocol/input-schemas.ts'
 import { listNames } from '../storage/list-folder.ts'
 import { blankNote, type LoadedLab } from './lab-folders.ts'
 
+const placeholder =
+  '// This lab cannot be opened yet. Its files in your data folder are unchanged.\n'
+
 /**
  * Returns an empty lab for each such folder, which states the required change. It contains none of
  * the folder's code. `isShipped` identifies the IDs that a custom lab cannot use.
@@ -37,7 +40,7 @@ export function describeHiddenLabs(folder: string, isShipped: (id: string) => bo
 }
 
 const describeFolder = (name: string, problem: string): string =>
-  `labs/${name} in your data folder cannot be opened. ${problem}`
+  `“labs/${name}” in your data folder cannot be opened. ${problem}`
 
 function findNameProblem(name: string, isShipped: (id: string) => boolean): string | null {
   if (labIdSchema.safeParse(name).success) return null
@@ -52,7 +55,7 @@ function findNameProblem(name: string, isShipped: (id: string) => boolean): stri
 function createLab(id: string, name: string, problem: string): LoadedLab {
   const message = describeFolder(name, problem)
   const note = { ...blankNote, title: name, summary: message }
-  const files = { id, files: {} }
+  const files = { id, files: { 'lab.ts': placeholder } }
   const folderProblem = { code: 'lab', message } as const
   return { id, files, note, cards: [], faults: [message], own: false, folderProblem }
 }

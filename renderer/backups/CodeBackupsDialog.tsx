@@ -82,7 +82,7 @@ function BackupPreview(props: { lab: string; backup: CodeBackup; onClose: () => 
   const { files = [], problems = [] } = preview ?? {}
   const restore = () => {
     onClose()
-    restoreCodeBackup(lab, backup, files[0]?.file).catch(showError)
+    restoreCodeBackup(lab, backup, findFirstChange(files)).catch(showError)
   }
   return (
     <div className="backup-preview">
@@ -109,6 +109,14 @@ function BackupPreview(props: { lab: string; backup: CodeBackup; onClose: () => 
   )
 }
 
+function findFirstChange([first]: ApiResult<'previewCodeBackup'>['files']):
+  | { file: string; line: number }
+  | undefined {
+  const hunk = first?.changes[0]
+  if (first === undefined || hunk === undefined) return undefined
+  return { file: first.file, line: hunk.line + hunk.lines.findIndex(({ sign }) => sign !== ' ') }
+}
+
 function describeReason({ reason, stage = 1, target, files: [file = ''] }: CodeBackup): string {
   switch (reason) {
     case 'passed':
@@ -128,7 +136,7 @@ function describeTarget(
   backup: CodeBackup,
   { summary, revisions, challenge }: LabContents,
 ): string {
-  const { target, revision, exercise, files } = backup
+  const { target, revision, exercise } = backup
   const isDisplayed = revision === (revisions?.revision ?? 1)
   const found = isDisplayed
     ? summary.description?.exercises.find(({ id }) => id === exercise)
@@ -138,6 +146,5 @@ function describeTarget(
     workspace: challenge ? t('backups.design') : t('backups.labCode'),
     lab: t('backups.labFiles'),
   }[target]
-  const parts = [place, t('backups.fileCount', { count: files.length })]
-  return [...parts, ...(isDisplayed ? [] : [t('backups.revision', { revision })])].join(' · ')
+  return isDisplayed ? place : `${place} · ${t('backups.revision', { revision })}`
 }

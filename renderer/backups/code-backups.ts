@@ -4,7 +4,8 @@ import { createStore } from '../create-store.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
 import { switchLabRevision } from '../revisions/switch-revision.ts'
-import { showLabFile, updateLabFiles } from '../store/displayed-code.ts'
+import { updateLabFiles } from '../store/displayed-code.ts'
+import { revealSourceLocation } from '../store/editor-position.ts'
 import { reloadLabFiles } from '../store/file-sync.ts'
 import { labNoticeTopic, labStore } from '../store/lab.ts'
 import { isRevisionDisplayed } from '../store/lab-revision.ts'
@@ -29,11 +30,11 @@ export async function saveTypedCode(): Promise<boolean> {
   return !codeDrafts.hasUnsent()
 }
 
-/** Restores a backup and shows the restored code. `file` is the file to display. */
+/** Restores a backup and shows the restored code. `location` is the first change. */
 export async function restoreCodeBackup(
   lab: string,
   backup: CodeBackup,
-  file: string | undefined,
+  location: { file: string; line: number } | undefined,
 ): Promise<void> {
   // The main process can back up only the text that it has received.
   if (!(await saveTypedCode())) return showNotice(t('backups.hasUnsavedChanges'))
@@ -46,11 +47,13 @@ export async function restoreCodeBackup(
     exitLessonFollowMode()
     switchWorkspace(backup.exercise ?? null)
     updateLabFiles({ variant: userVariant, comparedVariant: null, removed: null })
-    if (file !== undefined && file in labStore.get().edits) showLabFile(file)
+    if (location !== undefined && location.file in labStore.get().edits)
+      revealSourceLocation({ variant: userVariant, ...location }, true)
     showWindowView('code')
   }
   if (replaced === null) return showNotice(t('backups.restored'), { topic: labNoticeTopic })
-  const run = () => void restoreCodeBackup(lab, { ...backup, id: replaced }, file).catch(showError)
+  const run = () =>
+    void restoreCodeBackup(lab, { ...backup, id: replaced }, location).catch(showError)
   const action = { label: t('store.undo'), run }
   showNotice(t('backups.restoredAndKept'), { topic: labNoticeTopic, action })
 }

@@ -61,7 +61,7 @@ export function StageResult(props: {
           {result ? <Summary result={result} files={files} /> : <p>{t('challenge.submitHelp')}</p>}
           {lastPass && lastPass.designHash !== hashDesign(files) && (
             <p>
-              <Button icon="clock" onClick={() => showCodeBackups(stage)}>
+              <Button icon="undo" onClick={() => showCodeBackups(stage)}>
                 {t('backups.openPassed', { stage })}
               </Button>
             </p>

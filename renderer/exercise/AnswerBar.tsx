@@ -1,5 +1,5 @@
 import { showCodeBackups } from '../backups/code-backups.ts'
-import { Button, IconButton } from '../controls/Button.tsx'
+import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -42,7 +42,9 @@ export function AnswerBar() {
           {t('exercise.showAnswer')}
         </Button>
       )}
-      <IconButton icon="clock" label={t('backups.open')} onClick={() => showCodeBackups()} />
+      <Button weight="quiet" onClick={() => showCodeBackups()}>
+        {t('backups.button')}
+      </Button>
       <Button onClick={leaveExerciseAnswer}>{t('exercise.backToLabCode')}</Button>
     </section>
   )

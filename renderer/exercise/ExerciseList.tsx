@@ -82,7 +82,7 @@ function ExerciseCard(props: {
       <h3>
         {exercise.title}
         {isSolved && (
-          <span className="solved">
+          <span className={isSolvedHere ? 'solved' : 'solved-elsewhere'}>
             {isSolvedHere && <Icon name="check" size={13} />}
             {revision === undefined ? t('exercise.solved') : t('revisions.solvedIn', { revision })}
           </span>

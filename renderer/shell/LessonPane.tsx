@@ -204,7 +204,7 @@ function Lesson(props: {
             problems={[...faults, ...(summary.problem ? [summary.problem.message] : [])]}
           />
           <LessonText blocks={blocks} lab={summary.description} context={{ ...context, moments }} />
-          <LessonEnd lab={summary.id} />
+          {(summary.problem === null || blocks.length > 0) && <LessonEnd lab={summary.id} />}
         </div>
       </article>
     </div>

@@ -58,7 +58,7 @@ export async function resetUserEdits(file?: string): Promise<void> {
   const message =
     file === undefined ? describeReset(deleted.length) : describeFileReset(file, deleted.length > 0)
   const action = { label: t('store.undo'), run: undoUserEditsReset }
-  showNotice(message, { topic: labNoticeTopic, action })
+  showNotice(message, { topic: labNoticeTopic, action, detail: t('backups.kept') })
 }
 
 function describeFileReset(file: string, isDeleted: boolean): string {
