@@ -76,7 +76,7 @@ export const getWorkspacePath = (name: string): string =>
 const timestamp = String.raw`\d{4}-\d\d-\d\dT[\d-]+Z(?:-\d+)?`
 const backupSuffix = new RegExp(String.raw`(?:\.as-it-was-${timestamp})+(?=(?:\.json)?$)`)
 /** Matches the start of the name of a folder that holds a backup of code. */
-export const codeBackupKindPattern = String.raw`reset|reset-file|delete|restore|passed-stage-[1-9]\d?`
+export const codeBackupKindPattern = 'reset|reset-file|delete|restore|passed-stage-[1-9][0-9]?'
 const backupFolders = new RegExp(`^(?:backups/(?:import|${codeBackupKindPattern})-${timestamp}/)+`)
 
 /** Windows reserves these names for devices, with any extension. */

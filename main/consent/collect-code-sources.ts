@@ -48,7 +48,7 @@ function extractQueries(markdown: string): string {
 
 /** Returns the code in one file, which is identified by its path in the data folder. */
 export function extractCodeSources(file: string, text: string): ConsentCodeSource[] {
-  // The user can restore a backup or move it into place, and its hash is then all that identifies it.
+  // A backup can be restored or moved into place, and its hash is then all that identifies it.
   const original = file.replace(/^(?:backups\/[^/]+\/)+/, '')
   if (original !== file) {
     return extractCodeSources(original, text).map((source) => ({ ...source, location: null }))

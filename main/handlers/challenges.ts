@@ -64,7 +64,7 @@ export function createChallengeHandlers(
     const source = getWorkspacePath(getChallengeLabId(challenge))
     backups.add(source, files, { reason: 'passed', stage }, 'The passed design was not kept')
   }
-  /** Earlier releases stored only the hash of a passed design, which may still be the current one. */
+  /** Earlier releases stored only the hash of a passed design, which may be the current one. */
   const keepEarlierPasses = async (challenge: Challenge): Promise<void> => {
     const passes = records.read(challenge.id).results.filter(({ passed }) => passed)
     const findMissing = () => {

@@ -64,7 +64,7 @@ export function createCodeBackupHandlers(
   }
 }
 
-/** A backup of a whole workspace replaces all edits. Any other backup replaces only its own files. */
+/** A backup of a whole workspace replaces all edits. Any other replaces only its own files. */
 function planRestore(backup: CodeBackup, stored: LabFileMap, target: RestoreTarget): RestorePlan {
   const files = backup.target === 'lab' ? stored : expandSharedServiceFiles(stored)
   const changes = new Map<string, string | null>()

@@ -16,7 +16,7 @@ export interface RestoreTarget {
   readonly base: LabFileMap
   /** Throws if the target does not accept a file. */
   check(file: string, text: string): void
-  /** Starts to write files, or to delete those that are null. `saved` resolves when they are on disk. */
+  /** Writes files, and deletes those that are null. `saved` resolves when they are on disk. */
   write(changes: ReadonlyMap<string, string | null>): Promise<{ saved: Promise<unknown> }>
 }
 

@@ -18,10 +18,10 @@ export class SolvedExercises {
     this.#files = files
   }
 
-  /** Marks an exercise as solved in this revision, or as unsolved in all. Returns whether it changed. */
+  /** Marks an exercise as solved in this revision or unsolved in all. Returns true on a change. */
   async mark(lab: ResolvedLab, exercise: string, isSolved: boolean): Promise<boolean> {
     const { progress } = this.#files
-    // Nothing is awaited for a first solution, so it is recorded before the window gets the verdict.
+    // Nothing is awaited for a first solution, so it is recorded before the verdict is sent.
     if (isSolved && progress.solved(lab.id).includes(exercise))
       await this.recordInferred(lab, exercise)
     const hasChanged = progress.markExercise(lab.id, exercise, isSolved)
@@ -29,7 +29,7 @@ export class SolvedExercises {
     return progress.addSolvedRevision(lab.id, exercise, lab.revisions.revision) || hasChanged
   }
 
-  /** Must be called before an answer changes, because the inference depends on the saved answers. */
+  /** Must be called before an answer changes, because the inference reads the answers. */
   async recordInferred({ id, revisions }: ResolvedLab, exercise: string): Promise<void> {
     const { progress } = this.#files
     if (revisions === undefined || !progress.solved(id).includes(exercise)) return

@@ -101,7 +101,7 @@ export class UserDataImportJob {
     await this.#context.beforeImport(files)
   }
 
-  /** A batch never ends inside a lab or a backup, so stopping an import does not leave half of one. */
+  /** A batch never ends inside a lab or a backup, so a stopped import leaves neither in part. */
   #takeBatch(): string[] {
     const queue = this.#queue
     const getLab = (file = '') => /^(?:labs|bin|workspace|answers|backups)\/[^/]+/.exec(file)?.[0]

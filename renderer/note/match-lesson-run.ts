@@ -100,8 +100,8 @@ export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRunRefe
 }
 
 /**
- * In a variation, the learner may have changed the seed, the code, the faults, and any knob that the
- * lesson does not specify.
+ * In a variation, the learner may have changed the seed, the code, the faults, and any knob that
+ * the lesson does not specify.
  */
 function isVariationOf(
   { spec, result, origin }: QueryableRun,
