@@ -5,18 +5,13 @@ import { missingDesktopReason } from './tests/e2e/electron.ts'
 // `npm run shots` takes screenshots with the same app and fixtures, but makes no assertions.
 const isScreenshotRun = process.env.ORRERY_LOOKS !== undefined
 
-// Each worker loads this file again, so only the runner prints the message.
-if (missingDesktopReason !== null && !isScreenshotRun && !process.env.TEST_WORKER_INDEX)
-  process.stderr.write(
-    `${missingDesktopReason}\nThe tests use Chromium, and those that need the desktop app are skipped.\n`,
-  )
-
 // Two windows on one display would take the focus and the clipboard from each other.
 const sharesDisplay = missingDesktopReason === null && hasSharedDisplay
 
 export default defineConfig({
   testDir: 'tests/e2e',
   testMatch: isScreenshotRun ? `${process.env.ORRERY_LOOKS}.look.ts` : '*.spec.ts',
+  globalSetup: isScreenshotRun ? [] : ['./tests/e2e/report-missing-desktop.ts'],
   outputDir: 'test-results',
   workers: isScreenshotRun || sharesDisplay ? 1 : 2,
   forbidOnly: true,
