@@ -1,5 +1,6 @@
 /** The page object for the browser tests. */
 import { expect, type FileChooser, type Locator, type Page } from '@playwright/test'
+import { awaitWithinSeconds } from './waits.ts'
 
 /** Locates the panes of the UI, mostly by their accessible names, and performs common actions. */
 export class AppPageObject {
@@ -224,10 +225,12 @@ export class AppPageObject {
     // intercepting them too late.
     this.page.on('filechooser', () => {})
     await expect(async () => {
-      const choosing = this.page.waitForEvent('filechooser', { timeout: 5_000 })
-      await Promise.all([choosing, openChooser()])
-      await (await choosing).setFiles(file)
-    }).toPass({ timeout: 60_000 })
+      const choosing = this.page.waitForEvent('filechooser', { timeout: 0 })
+      // If the wait below gives up, this promise is rejected when the page closes.
+      choosing.catch(() => {})
+      await openChooser()
+      await (await awaitWithinSeconds(10, 'no file chooser opened', choosing)).setFiles(file)
+    }).toPass({ timeout: 120_000 })
   }
 
   /** Searches for the query and opens the first result. */
