@@ -39,8 +39,8 @@ export abstract class OrreryTestApp {
   readonly #outgoingFile = path.join(this.folder, 'outgoing.txt')
 
   /**
-   * Loads the UI at an address such as `#retry?variant=naive`, and starts the app first if it is not
-   * running. A running app loads the UI again in the same page.
+   * Loads the UI at an address such as `#retry?variant=naive`, and starts the app first if it is
+   * not running. A running app loads the UI again in the same page.
    */
   abstract open(address?: string, options?: StartOptions & PageOptions): Promise<Page>
 

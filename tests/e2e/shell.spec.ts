@@ -11,8 +11,10 @@ import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
+const hasSignals = process.platform !== 'win32'
+
 test('saves the latest edit when the app receives SIGTERM', async ({ orrery }) => {
-  test.skip(process.platform === 'win32', 'Windows has no signals.')
+  test.skip(!hasSignals, 'Windows has no signals.')
   orrery.preferTourDone()
   const panes = new AppPageObject(await orrery.open('#retry?variant=pattern'))
   await panes.waitForLab()

@@ -8,7 +8,9 @@ import { packagedApp } from './electron.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 
-test.skip(packagedApp !== undefined, 'A packaged app cannot run another program.')
+const hasSignals = process.platform !== 'win32'
+const isUnpackaged = packagedApp === undefined
+test.skip(!isUnpackaged, 'A packaged app cannot run another program.')
 
 /** Runs `program` as the lab process of an Electron app that only prints how the process ended. */
 async function runToExit(orrery: DesktopTestApp, program: string): Promise<LabProcessExit> {
@@ -33,7 +35,7 @@ async function runToExit(orrery: DesktopTestApp, program: string): Promise<LabPr
 test('reports the signal and the last stderr output of a process that aborts', async ({
   orrery,
 }) => {
-  test.skip(process.platform === 'win32', 'Windows has no signals.')
+  test.skip(!hasSignals, 'Windows has no signals.')
   const output = 'x'.repeat(3_000)
   const program = `process.stderr.write('${output} last', () => process.kill(process.pid, 'SIGABRT'))`
   const exit = await runToExit(orrery, program)
