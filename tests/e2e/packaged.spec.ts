@@ -12,6 +12,7 @@ import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 import { TestProcess } from './test-process.ts'
 
+const hasProcessGroups = process.platform !== 'win32'
 const withoutPrograms = { PATH: '', ORRERY_POSTGRES: '', ORRERY_SYSTEM_POSTGRES: '0' }
 
 const readLabFile = (file: string): string =>
@@ -138,7 +139,7 @@ function defineCommandTests(): void {
   })
 
   test('stops a command on Ctrl+C and leaves nothing behind', async ({ orrery: { folder } }) => {
-    test.skip(process.platform === 'win32', 'Windows has no process groups.')
+    test.skip(!hasProcessGroups, 'Windows has no process groups.')
     const temporary = path.join(folder, 'temporary')
     mkdirSync(temporary)
     const command = startCommand(folder, 'sweep retry --seeds 10000', { TMPDIR: temporary })
@@ -158,7 +159,7 @@ function defineCommandTests(): void {
 
 if (process.env.ORRERY_SUITE === 'full' || packagedApp !== undefined)
   test.describe('the packaged app', { tag: '@packaged' }, () => {
-    test.skip(packagedApp === undefined, 'There is no packaged app. Set ORRERY_PACKAGED_APP.')
+    test.skip(!packagedApp, 'There is no packaged app. Set ORRERY_PACKAGED_APP.')
     test.slow()
     defineWindowTest()
     defineCommandTests()
