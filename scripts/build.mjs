@@ -113,7 +113,7 @@ const bundleInputs = [
   'electron.vite.config.ts',
 ]
 
-/** The folders are included because a new translation, image, or manual page is in no record yet. */
+/** The folders are included because a new translation, image, or page is in no record yet. */
 function hashRendererInputs() {
   const licences = path.join('out', 'libraries', 'licences.md')
   const sources = ['renderer', 'resources', 'docs'].flatMap(listSources)

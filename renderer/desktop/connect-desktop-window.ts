@@ -1,4 +1,4 @@
-/** Keeps the desktop window's menus and theme up to date, and runs the items that the user picks. */
+/** Keeps the desktop window's menus and theme up to date, and runs the chosen menu items. */
 import type { DesktopLabels } from '../../app/contract/desktop.ts'
 import { commandHandlersStore, runCommand } from '../commands/command-registry.ts'
 import type { CommandId } from '../commands/command-table.ts'

@@ -21,7 +21,7 @@ export async function printLesson(contents: LabContents): Promise<void> {
   await LazyDiagram.fetch()
   if (document.querySelector('.printed-lesson')) return
   const element = document.createElement('article')
-  element.className = 'printable printed-lesson'
+  element.classList.add('printable', 'printed-lesson')
   element.lang = 'en'
   document.body.append(element)
   const root = createRoot(element)
