@@ -3,10 +3,10 @@
  * below. A file that no row covers fails the test, so every new folder needs a decision.
  */
 import path from 'node:path'
+import { parseSync } from 'vite'
 import { expect, test } from 'vitest'
 import { bundledPackages, simulatedPackages } from '../../app/sdk/libraries.ts'
 import {
-  parseRepositoryFile,
   readRepositoryFile,
   repositorySourceFiles,
 } from '../support/source-files.ts'
@@ -173,10 +173,18 @@ function findViolation(file: string, imported: string): string | undefined {
   return `${file} imports ${imported}, but ${layer.files} may import ${known}.`
 }
 
+const parseModule = (file: string, text: string) => ({ text, module: parseSync(file, text).module })
+const modules = new Map<string, ReturnType<typeof parseModule>>()
+
+/** Reads each file once, and does not build its syntax tree, which these tests do not need. */
+function readModule(file: string) {
+  if (!modules.has(file)) modules.set(file, parseModule(file, readRepositoryFile(file)))
+  return modules.get(file)!
+}
+
 /** Returns a file's import specifiers. If `valuesOnly` is set, type-only imports are omitted. */
 function listImports(file: string, valuesOnly = false): readonly string[] {
-  const text = readRepositoryFile(file)
-  const { module } = parseRepositoryFile(file, text)
+  const { text, module } = readModule(file)
   const found = module.staticImports
     .filter(
       ({ entries }) =>
