@@ -43,6 +43,7 @@ export default defineConfig({
     ],
     // A test that ends without an assertion fails, such as one that loops over an empty list.
     expect: { requireAssertions: true },
+    tags: [{ name: 'slow', description: 'Only `npm run test:full` has time for this test.' }],
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
     // Runs use separate processes, so more test workers than cores would only slow each other down.

@@ -75,15 +75,19 @@ async function runWithReport(run, countTests) {
 }
 
 /** @param {VitestReport} report */
-function countVitestResults({ numPassedTests, numFailedTests, numTotalTests, testResults }) {
+function countVitestResults({ numPassedTests, numFailedTests, testResults }) {
   // A file that fails to load reports no tests, so it counts as one failure.
   const unloaded = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && assertionResults.length === 0,
   )
+  // A slow test that the command leaves to `test:full` is not counted.
+  const skipped = testResults
+    .flatMap(({ assertionResults }) => assertionResults)
+    .filter(({ status, tags }) => !['passed', 'failed'].includes(status) && !tags.includes('slow'))
   return {
     passed: numPassedTests,
     failed: numFailedTests + unloaded.length,
-    skipped: numTotalTests - numPassedTests - numFailedTests,
+    skipped: skipped.length,
   }
 }
 

@@ -26,7 +26,11 @@ await runSteps(
   [
     createVitestStep('labs', ['--project=labs', ...bail], suite),
     ...listStaticSteps(),
-    createVitestStep('unit and integration tests', ['--project=!labs', ...bail], suite),
+    createVitestStep(
+      'unit and integration tests',
+      ['--project=!labs', '--tagsFilter=!slow', ...bail],
+      suite,
+    ),
     createBrowserStep(values['all-browser-tests'] ? [] : ['--grep=@smoke']),
   ],
   values.bail,

@@ -73,7 +73,9 @@ describe('list', () => {
 })
 
 describe('run', () => {
-  test('prints the same JSON object for the same run, except for its duration', async () => {
+  test('prints the same JSON object for the same run, except for its duration', {
+    tags: 'slow',
+  }, async () => {
     const args = ['run', 'transactional-outbox', '--seed', '7', '--json']
     const [first, second] = await Promise.all([runOrreryCli(...args), runOrreryCli(...args)])
     expect([first.code, second.code, first.error]).toEqual([0, 0, ''])
@@ -201,7 +203,9 @@ describe('run --code', () => {
 })
 
 describe('note', () => {
-  test('prints the event of each link and the run of each number, and tries other seeds', async () => {
+  test('prints the event of each link and the run of each number, and tries other seeds', {
+    tags: 'slow',
+  }, async () => {
     const { code, out } = await runOrreryCli('note', 'circuit-breaker', '--seeds', '1')
     expect(code).toBe(0)
     expect(out).toMatch(
@@ -296,48 +300,64 @@ describe('sweep', () => {
   // `npm run test:deep` sweeps all crash points of this lab.
   const sample = ['--crashes', 'calls', '--max', '40']
 
-  test('finds both dual-write failures with --crash-points, and none in the pattern', async () => {
-    const sweep = async (variant: string) => {
-      const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
-      const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order', '--json')
-      expect(code).toBe(0)
-      return JSON.parse(out)
-    }
-    const [pattern, naive, first] = [
-      await sweep('pattern'),
-      await sweep('naive'),
-      await sweep('publish-first'),
-    ]
-    expect(pattern).toMatchObject({ variant: 'pattern', violations: 0, first: null })
-    for (const result of [naive, first]) {
-      expect(result.schedules).toBe(result.schedules | 0)
-      expect(result.violations).toBeGreaterThan(0)
-      expect(result.first).toMatchObject({
-        seed: 1,
-        faults: expect.arrayContaining([expect.objectContaining({ kind: 'crash' })]),
-        check: expect.any(String),
-        fingerprint: expect.stringMatching(/^[0-9a-f]{64}$/),
-      })
-    }
-    // One variant stores a row without an event, and the other publishes an event without a row.
-    expect(Object.keys(naive.byCheck)).not.toEqual(Object.keys(first.byCheck))
-  }, 600_000)
+  test(
+    'finds both dual-write failures with --crash-points, and none in the pattern',
+    { tags: 'slow' },
+    async () => {
+      const sweep = async (variant: string) => {
+        const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
+        const { code, out } = await runOrreryCli(
+          ...args,
+          ...sample,
+          '--services',
+          'order',
+          '--json',
+        )
+        expect(code).toBe(0)
+        return JSON.parse(out)
+      }
+      const [pattern, naive, first] = [
+        await sweep('pattern'),
+        await sweep('naive'),
+        await sweep('publish-first'),
+      ]
+      expect(pattern).toMatchObject({ variant: 'pattern', violations: 0, first: null })
+      for (const result of [naive, first]) {
+        expect(result.schedules).toBe(result.schedules | 0)
+        expect(result.violations).toBeGreaterThan(0)
+        expect(result.first).toMatchObject({
+          seed: 1,
+          faults: expect.arrayContaining([expect.objectContaining({ kind: 'crash' })]),
+          check: expect.any(String),
+          fingerprint: expect.stringMatching(/^[0-9a-f]{64}$/),
+        })
+      }
+      // One variant stores a row without an event, and the other publishes an event without a row.
+      expect(Object.keys(naive.byCheck)).not.toEqual(Object.keys(first.byCheck))
+    },
+    600_000,
+  )
 
-  test('prints the seed, fault, event, and a command that reproduces the failure', async () => {
-    const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
-    const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
-    expect(code).toBe(0)
-    expect(out).toMatch(/ failed a check$/m)
-    expect(out).toMatch(/^ {2}seed {9}1$/m)
-    expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)
-    expect(out).toMatch(/^ {2}event {8}[\d,]+$/m)
-    const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
-    const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
-    const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
-    const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
-    expect(repeated.fingerprint).toBe(fingerprint)
-    expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
-  }, 300_000)
+  test(
+    'prints the seed, fault, event, and a command that reproduces the failure',
+    { tags: 'slow' },
+    async () => {
+      const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
+      const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
+      expect(code).toBe(0)
+      expect(out).toMatch(/ failed a check$/m)
+      expect(out).toMatch(/^ {2}seed {9}1$/m)
+      expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)
+      expect(out).toMatch(/^ {2}event {8}[\d,]+$/m)
+      const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
+      const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
+      const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
+      const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
+      expect(repeated.fingerprint).toBe(fingerprint)
+      expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
+    },
+    300_000,
+  )
 
   test('reports the number and rate of runs with --seeds', async () => {
     const { code, out } = await runOrreryCli('sweep', 'circuit-breaker', '--seeds', '20', '--json')
@@ -354,7 +374,7 @@ describe('sweep', () => {
 })
 
 describe('files', () => {
-  test('writes valid trace files and reports when one is replaced', async () => {
+  test('writes valid trace files and reports when one is replaced', { tags: 'slow' }, async () => {
     const traced = async (format: string) => {
       const file = path.join(folder, `trace.${format}`)
       if (format === 'chrome') writeFileSync(file, 'old contents')
@@ -448,7 +468,9 @@ describe('sql', () => {
     expect(at).toBeGreaterThan(500)
   })
 
-  test('queries one service at a given time as CSV with --service and --at', async () => {
+  test('queries one service at a given time as CSV with --service and --at', {
+    tags: 'slow',
+  }, async () => {
     const args = ['sql', 'transactional-outbox', 'select id, quantity from orders order by id']
     const at = await runOrreryCli(...args, '--service', 'order', '--at', '700ms', '--csv')
     expect(at).toMatchObject({ code: 0, out: 'id,quantity\no-501,3\no-502,1\n' })

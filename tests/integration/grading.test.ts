@@ -116,7 +116,9 @@ test('reports a submission that hangs or is stopped', async () => {
   expect((await work.done).verdict.error?.code).toBe('stopped')
 })
 
-test('grades a submission and shows the hint and solution on the command line', async () => {
+test('grades a submission and shows the hint and solution on the command line', {
+  tags: 'slow',
+}, async () => {
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   writeFileSync(path.join(answer, 'order.ts'), code['order.ts']!)
   const args = ['exercise', lab.id, exercise, '--revision', `${revision}`]
@@ -136,7 +138,9 @@ test('grades a submission and shows the hint and solution on the command line', 
   expect(solution.out).toMatch(/It would hear that an order is held/)
 })
 
-test('labels the measurements of a failed answer on the command line', async () => {
+test('labels the measurements of a failed answer on the command line', {
+  tags: 'slow',
+}, async () => {
   const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
   const args = ['exercise', 'bounded-contexts', 'three-targets']
   await runOrreryCli(...args, '--start', answer)

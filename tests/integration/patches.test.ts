@@ -107,7 +107,9 @@ test('exports and imports patches as code, and shared.json as data', () => {
   expect(plans.map((plan) => plan?.change.hasCode)).toEqual([true, false])
 })
 
-test('an author writes the first patch of an exercise from edited files and applies it', async () => {
+test('an author writes the first patch of an exercise from edited files and applies it', {
+  tags: 'slow',
+}, async () => {
   const shared = { 'shared.json': '{ "backend.ts": ["api", "mirror"] }' }
   write('shop', { ...files, ...shared, 'services/backend.ts': service(1) })
   expect((await orrery('patch', './shop', 'two', '--to', 'draft')).code).toBe(0)

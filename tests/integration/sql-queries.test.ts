@@ -76,7 +76,7 @@ describe('querying a database at an event', () => {
     ['transactional-outbox', 'pattern', 'crash-between'],
     ['saga-orchestrated', 'pattern', 'orchestrator-dies'],
     ['transactional-outbox', 'plain-consumer', 'crash-after-publish'],
-  ])('matches the row history (%s, %s, %s)', async (id, variant, scenario) => {
+  ])('matches the row history (%s, %s, %s)', { tags: 'slow' }, async (id, variant, scenario) => {
     const { done, runQuery } = await finishRun({ lab: lab(id), variant, scenario, seed: 3 })
     expect(done.result.events).toBeGreaterThan(300)
     expect(done.changes.length).toBeGreaterThan(10)
@@ -89,7 +89,9 @@ describe('querying a database at an event', () => {
     for (const near of [event - 1, event, event + 1]) await compare(done, runQuery, near)
   })
 
-  test('is correct in a long run for which only some snapshots are retained', async () => {
+  test('is correct in a long run for which only some snapshots are retained', {
+    tags: 'slow',
+  }, async () => {
     const files = { ...lab('transactional-outbox').files }
     files['lab.ts'] = files['lab.ts']!.replace('count: 20', 'count: 500').replace(
       'max(3_000',
@@ -179,7 +181,7 @@ describe('query isolation', () => {
     expect({ problem: after.problem, rows: after.rows }).toEqual({ problem: null, rows: [['18']] })
   })
 
-  test('applies the query time limit to the trace tables too', async () => {
+  test('applies the query time limit to the trace tables too', { tags: 'slow' }, async () => {
     const { runQuery } = await getOutboxRun()
     const sql = 'select count(*) from events a, events b, events c, events d, events e'
     const { problem } = await runQuery({ service: null, sql })

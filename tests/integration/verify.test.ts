@@ -336,7 +336,9 @@ describe('command line', () => {
     }
   }
 
-  test('exits with 3 and prints a command that reproduces the finding', async () => {
+  test('exits with 3 and prints a command that reproduces the finding', {
+    tags: 'slow',
+  }, async () => {
     write('counter', createCounterLab())
     const { code, out } = await orrery('./counter')
     expect(code).toBe(3)

@@ -93,7 +93,9 @@ test.for(interviewTerms)('"%s" finds "%s" first', ([query, entry, lab]) => {
   expect(rows).toEqual([...new Set(rows)])
 })
 
-test('every heading and synonym finds its entry first, in any case and with any separator', () => {
+test('every heading and synonym finds its entry first, in any case and with any separator', {
+  tags: 'slow',
+}, () => {
   const listNames = ({ term, synonyms = [] }: (typeof glossary)[number]) =>
     [term, removeQualifier(term), ...synonyms].map((name) => name.toLowerCase())
   const owners = new Map<string, Set<string>>()

@@ -8,10 +8,17 @@ const labFilesBySuite: Readonly<Record<string, readonly string[]>> = {
   full: [...everyLab, 'records', 'runs', 'verify', 'sweep-parity'],
 }
 
-/** Only `npm run test:full` has time for these files. */
+/** Only `npm run test:full` has time for these files, and for single tests with the tag `slow`. */
 const slowFiles = [
   'tests/challenges/{bank,online-shop,ride-sharing,ticket-sale,url-shortener,video-processing}',
-  'tests/determinism/stress',
+  'tests/challenges/command-line',
+  'tests/compatibility/rebuilt-labs',
+  'tests/determinism/{environments,stress}',
+  'tests/integration/{challenge-designs,compare,crash-sweep,durability,lab-folder,long-runs}',
+  'tests/integration/{postgres-install,postgres-server,queueing-theory,replay,shards,warm-up}',
+  'tests/isolation/{simulation,sql-privileges,threads}',
+  'tests/libraries/sql-sweeps',
+  'tests/repository/package',
   'tests/labs/{*-regressions,*-sweeps,alternative-solutions,mapreduce,startup-migrations}',
   'tests/servers/*',
 ].map((name) => `${name}.test.ts`)
