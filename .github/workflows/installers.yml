@@ -40,7 +40,7 @@ jobs:
           export ORRERY_SYSTEM_POSTGRES=0
           if [ "$RUNNER_OS" = Linux ]; then
             sudo apt-get update
-            sudo apt-get install -y ./dist/orrery_*.deb
+            sudo apt-get install -y ./dist/orrery_*.deb xdotool
             export ORRERY_PACKAGED_APP=/usr/bin/orrery
           else
             ORRERY_PACKAGED_APP="$(node -e "import('./scripts/unpacked-app.mjs').then((app) => console.log(app.getUnpackedProgram()))")"

@@ -1,6 +1,7 @@
 /** The calls between the page and the desktop shell. In a browser, they fail as `invalid`. */
 import { z } from 'zod'
 import { createTitledObjectSchema } from '../protocol/input-schemas.ts'
+import { bytesSchema } from './import-export.ts'
 
 const noParams = z.strictObject({})
 const emptyResult = z.object({})
@@ -67,6 +68,9 @@ export type DesktopLabels = z.infer<typeof labelsSchema>
 const licensesSchema = z.array(z.object({ name: z.string(), text: z.string() }))
 export type LicenseText = z.infer<typeof licensesSchema>[number]
 
+const chosenFileSchema = z.object({ id: z.int(), name: z.string(), sizeBytes: z.int() })
+export type ChosenFileInfo = z.infer<typeof chosenFileSchema>
+
 export const desktopMethods = {
   updateWindow: {
     params: z.strictObject({
@@ -86,6 +90,16 @@ export const desktopMethods = {
     params: z.strictObject({ name: z.string().regex(/^[\w.-]+\.pdf$/) }),
     result: z.object({ file: z.string().nullable() }),
     says: 'Asks for a location and saves the page there as a PDF, with its print styles. `file` is null if the user cancels.',
+  },
+  chooseFile: {
+    params: z.strictObject({ title: z.string().max(200), extension: z.enum(['json', 'orrery']) }),
+    result: z.object({ file: chosenFileSchema.nullable() }),
+    says: 'Asks for an export or a replay in the system’s open dialog. `file` is null if the user cancels.',
+  },
+  readChosenFile: {
+    params: z.strictObject({ id: z.int(), offset: z.int().nonnegative() }),
+    result: z.object({ bytes: bytesSchema }),
+    says: 'Returns up to 2 MiB of the file that the user chose last, from a byte offset. The last chunk or a reload ends the access.',
   },
   openLocation: {
     params: z.strictObject({ location: z.enum(['data-folder', 'log']) }),

@@ -51,7 +51,9 @@ export type ImportedFileChange = z.infer<typeof importedFile>
 const importSummary = { files: z.array(importedFile), rejected: z.array(skippedFile) }
 export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
 
-const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array).meta({ title: 'Bytes' })
+export const bytesSchema = z
+  .custom<Uint8Array>((value) => value instanceof Uint8Array)
+  .meta({ title: 'Bytes' })
 const offset = z.int().nonnegative()
 
 /** A window has at most one export and one import in progress. */
@@ -83,11 +85,11 @@ export const importExportMethods = {
   },
   readExport: {
     params: z.strictObject({ offset }),
-    result: z.object({ bytes }),
+    result: z.object({ bytes: bytesSchema }),
     says: 'Returns the chunk of the export that starts at a byte offset. The last chunk ends the export.',
   },
   uploadImport: {
-    params: z.strictObject({ offset, bytes }),
+    params: z.strictObject({ offset, bytes: bytesSchema }),
     result: z.object({}),
     says: 'Receives the next chunk of an export file, of at most 2 MiB. Offset 0 starts a new import.',
   },

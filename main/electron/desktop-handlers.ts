@@ -6,6 +6,7 @@ import { createOrreryError } from '../../app/contract/errors.ts'
 import type { DesktopHandlers } from '../handlers/desktop.ts'
 import { setNativeTheme, zoomPage } from './appearance.ts'
 import { createMenuBar, showContextMenus } from './menus.ts'
+import { OpenDialog } from './open-dialog.ts'
 import { readElectronLicenses, readPostgresLicenses } from './runtime-licenses.ts'
 import { SaveDialogs } from './save-dialogs.ts'
 import { saveBeforeClosing } from './shutdown.ts'
@@ -21,6 +22,7 @@ export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths
   let labels: DesktopLabels | null = null
   const setMenus = createMenuBar(window)
   const saveDialogs = new SaveDialogs(window, () => labels)
+  const openDialog = new OpenDialog(window, () => labels)
   const confirmSaved = saveBeforeClosing(window)
   showContextMenus(window, () => labels)
   // This event reports Ctrl and the mouse wheel, unless a chart has handled them.
@@ -37,6 +39,8 @@ export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths
       return {}
     },
     savePdf: async ({ name }) => ({ file: await saveDialogs.savePdf(name) }),
+    chooseFile: async (params) => ({ file: await openDialog.choose(params) }),
+    readChosenFile: async ({ id, offset }) => ({ bytes: await openDialog.read(id, offset) }),
     openLocation: async ({ location }) => {
       const target = location === 'log' ? paths.log : paths.dataFolder
       const problem = await shell.openPath(target)

@@ -6,6 +6,7 @@ import type { DesktopLabels } from '../../app/contract/desktop.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
 import { createEventSender } from './api-bridge.ts'
+import { createFileFilters } from './file-filters.ts'
 
 const letterPaperCountries = ['CA', 'MX', 'US']
 const advice = 'Choose another folder, or free some disk space.'
@@ -59,10 +60,7 @@ export class SaveDialogs {
     return {
       title: labels?.[title] ?? name,
       defaultPath: path.join(this.#folder ?? app.getPath('downloads'), name),
-      filters: [
-        { name: labels?.fileTypes[extension] ?? `*.${extension}`, extensions: [extension] },
-        { name: labels?.allFiles ?? '*', extensions: ['*'] },
-      ],
+      filters: createFileFilters(extension, labels),
       properties: ['createDirectory', 'showOverwriteConfirmation'],
     }
   }

@@ -3,8 +3,10 @@
 import { toApiFailure } from '../../app/contract/errors.ts'
 import type { ImportSummary, SkippedFile } from '../../app/contract/import-export.ts'
 import { chooseFile } from '../controls/choose-file.ts'
+import type { ChosenFile } from '../controls/chosen-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { createStore } from '../create-store.ts'
+import { t } from '../i18n/translate.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { flushPendingSaves } from '../store/save-on-page-leave.ts'
@@ -34,9 +36,6 @@ export const importExportStore = createStore<{
   fileName: '',
   transfer: null,
 })
-
-/** A message to the main process can have at most 4 MiB. */
-const chunkBytes = 2 << 20
 
 /** Cancels the upload or the writes that are in progress. */
 let cancellation = new AbortController()
@@ -74,33 +73,32 @@ export async function exportUserData(): Promise<void> {
 
 /** Asks for an export file and shows its preview. Nothing is written until the user confirms. */
 export function startUserDataImport(): void {
-  chooseFile('.json,application/json', (file) => void previewImport(file))
+  const title = t('actions.restore-data')
+  chooseFile({ title, extension: 'json' }, (file) => void previewImport(file))
 }
 
-async function previewImport(file: File): Promise<void> {
+async function previewImport(file: ChosenFile): Promise<void> {
   cancellation.abort()
   cancellation = new AbortController()
   const { signal } = cancellation
-  openDialog(file.name, { step: 'reading', done: 0, total: file.size })
+  openDialog(file.name, { step: 'reading', done: 0, total: file.sizeBytes })
   try {
     await saveTypedText()
     let offset = 0
     do {
-      const bytes = new Uint8Array(await file.slice(offset, offset + chunkBytes).arrayBuffer())
+      const bytes = await file.readChunk(offset)
       signal.throwIfAborted()
       await getRpcClient().uploadImport({ offset, bytes })
       signal.throwIfAborted()
-      offset = Math.min(offset + chunkBytes, file.size)
-      show({ step: 'reading', done: offset, total: file.size })
-    } while (offset < file.size)
+      offset += bytes.length
+      show({ step: 'reading', done: offset, total: file.sizeBytes })
+    } while (offset < file.sizeBytes)
     const preview = await getRpcClient().previewImport({})
     signal.throwIfAborted()
     show({ step: 'preview', ...preview })
   } catch (error) {
     if (signal.aborted) return
-    // The browser throws this if the file was moved or changed after the user chose it.
-    const { message } = error instanceof DOMException ? error : toApiFailure(error)
-    show({ step: 'invalid', message })
+    show({ step: 'invalid', message: toApiFailure(error).message })
   }
 }
 

@@ -1,3 +1,4 @@
+import { wrapBrowserFile } from '../controls/chosen-file.ts'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { openReplayFile } from './replay-verification-store.ts'
@@ -27,7 +28,7 @@ export function listenForReplayDrops(): () => void {
     const files = event.dataTransfer!.files
     if (files.length > 1) showNotice(t('replay.onlyFirstOpened'))
     const [file] = files
-    if (file) void openReplayFile(file)
+    if (file) void openReplayFile(wrapBrowserFile(file))
   }
   const options = { capture: true }
   window.addEventListener('dragover', onDragOver, options)

@@ -13,6 +13,7 @@ import { computeReplayVerdict, type ReplayVerdict } from '../../app/replay/verif
 import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import type { TraceReader } from '../../app/trace/reader.ts'
 import { showConsentRequest, withdrawConsentRequest } from '../consent/consent.ts'
+import { type ChosenFile, readWholeFile } from '../controls/chosen-file.ts'
 import { createStore } from '../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -66,13 +67,16 @@ const topic = 'replay'
 const maxFileBytes = 3_500_000
 
 /** Opens a replay file that the user chose or dropped. */
-export async function openReplayFile(file: File): Promise<void> {
-  if (file.size > maxFileBytes) {
+export async function openReplayFile(file: ChosenFile): Promise<void> {
+  if (file.sizeBytes > maxFileBytes) {
     showNotice(t('replay.fileTooLarge', { file: file.name }), { topic })
     return
   }
-  const text = decodeTextFile(new Uint8Array(await file.arrayBuffer())) ?? ''
-  await openReplay({ text }, file.name)
+  try {
+    await openReplay({ text: decodeTextFile(await readWholeFile(file)) ?? '' }, file.name)
+  } catch (error) {
+    showError(error, topic)
+  }
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Saves the current run as a replay, either to a file or in the data folder. */
 import { encodeReplayRows } from '../../app/replay/rows-codec.ts'
 import { chooseFile } from '../controls/choose-file.ts'
+import type { ChosenFile } from '../controls/chosen-file.ts'
 import { downloadFile } from '../controls/download.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
@@ -41,6 +42,6 @@ export async function saveReplayToDataFolder(): Promise<void> {
 }
 
 /** Opens a file picker for replay files. */
-export function chooseReplayFile(open: (file: File) => void): void {
-  chooseFile('.orrery,application/json', open)
+export function chooseReplayFile(open: (file: ChosenFile) => void): void {
+  chooseFile({ title: t('actions.open-replay'), extension: 'orrery' }, open)
 }

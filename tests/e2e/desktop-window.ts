@@ -5,6 +5,8 @@ import type { TestProcess } from './test-process.ts'
 type DialogMethod = 'showSaveDialog' | 'showOpenDialog' | 'showMessageBox'
 type DialogAnswer<Method extends DialogMethod> = Partial<Awaited<ReturnType<Dialog[Method]>>>
 
+const windowsByPage = new WeakMap<Page, DesktopWindow>()
+
 /** The window of a running desktop app, and the process that owns it. */
 export class DesktopWindow {
   readonly page: Page
@@ -15,6 +17,12 @@ export class DesktopWindow {
     this.page = page
     this.process = process
     this.#main = main
+    windowsByPage.set(page, this)
+  }
+
+  /** Returns undefined for a page in a browser. */
+  static findByPage(page: Page): DesktopWindow | undefined {
+    return windowsByPage.get(page)
   }
 
   /** Evaluates code in the main process, as in `main.evaluate(({ app }) => app.getName())`. */
@@ -26,12 +34,12 @@ export class DesktopWindow {
 
   /**
    * Calls `action`, answers the native dialog that it opens through Electron's `dialog` module, and
-   * returns that dialog's options.
+   * returns that dialog's options. `action` receives a promise that resolves when it opens.
    */
   async answerDialog<Method extends DialogMethod>(
     method: Method,
     answer: DialogAnswer<Method>,
-    action: () => Promise<unknown>,
+    action: (opened: Promise<unknown>) => Promise<unknown>,
   ): Promise<Parameters<Dialog[Method]>[0]> {
     const request = await this.main.evaluateHandle(
       ({ dialog }, { name, result }) => {
@@ -47,7 +55,8 @@ export class DesktopWindow {
       },
       { name: method as DialogMethod, result: answer as object },
     )
-    const [options] = await Promise.all([request.evaluate(({ opened }) => opened), action()])
+    const opening = request.evaluate(({ opened }) => opened)
+    const [options] = await Promise.all([opening, action(opening)])
     return options as Parameters<Dialog[Method]>[0]
   }
 

@@ -174,7 +174,16 @@ test('survives an import, a busy page, a restart, and crashes', async ({ orrery 
     const file = path.join(orrery.folder, 'export.json')
     const files = { 'notes/saga.md': 'Imported' }
     writeFileSync(file, JSON.stringify({ orrery: 'data', format: 1, files }))
-    await panes.chooseFile(file, () => chooseMenuItem(first, 'restore-data'))
+    const options = await first.answerDialog('showOpenDialog', { filePaths: [file] }, () =>
+      chooseMenuItem(first, 'restore-data'),
+    )
+    expect(options).toMatchObject({
+      title: 'Import data',
+      filters: [
+        { name: 'JSON files', extensions: ['json'] },
+        { name: 'All files', extensions: ['*'] },
+      ],
+    })
     await page.getByRole('button', { name: 'Import 1 file' }).click()
     await Promise.all([
       page.waitForEvent('load'),

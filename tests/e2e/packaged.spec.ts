@@ -10,6 +10,7 @@ import { ExercisePageObject } from './exercise-page.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
+import { canOperateSystemDialogs, chooseInSystemDialog } from './system-dialog.ts'
 import { TestProcess } from './test-process.ts'
 
 const hasProcessGroups = process.platform !== 'win32'
@@ -44,7 +45,7 @@ async function openAbout(page: Page): Promise<void> {
 }
 
 function defineWindowTest(): void {
-  test('supports a study session', async ({ orrery }) => {
+  test('supports a study session', async ({ orrery, getDisplay }) => {
     const orderService = readLabFile('transactional-outbox/services/order.ts')
     const exportFile = path.join(orrery.folder, 'export.json')
     orrery.preferTourDone()
@@ -106,14 +107,14 @@ function defineWindowTest(): void {
       expect(await first.close(), first.process.output).toBe(0)
     })
 
-    await test.step('import the data into an empty data folder', async () => {
+    await test.step('import the data into an empty data folder', async (step) => {
+      step.skip(!canOperateSystemDialogs(), 'Operating the open dialog needs X11 and xdotool.')
       const dataFolder = path.join(orrery.folder, 'other')
       const { page: empty } = await orrery.launch({ env: withoutPrograms, dataFolder })
       const other = new AppPageObject(empty)
       await openAbout(empty)
-      await other.chooseFile(exportFile, () =>
-        empty.getByRole('button', { name: 'Import data' }).click(),
-      )
+      await empty.getByRole('button', { name: 'Import data' }).click()
+      await chooseInSystemDialog((await getDisplay()).environment, 'Import data', exportFile)
       await empty.getByRole('button', { name: /^Import \d+ files$/ }).click()
       const reload = empty.getByRole('button', { name: 'Close and reload' })
       await Promise.all([empty.waitForEvent('load'), reload.click()])

@@ -1,6 +1,6 @@
 /** The page object for the browser tests. */
-import { expect, type FileChooser, type Locator, type Page } from '@playwright/test'
-import { awaitWithinSeconds } from './waits.ts'
+import { expect, type Locator, type Page } from '@playwright/test'
+import { answerFileChooser, type FileChoice } from './choose-file.ts'
 
 /** Locates the panes of the UI, mostly by their accessible names, and performs common actions. */
 export class AppPageObject {
@@ -220,17 +220,8 @@ export class AppPageObject {
   }
 
   /** Calls `openChooser` and selects the file in the file chooser that opens. */
-  async chooseFile(file: Parameters<FileChooser['setFiles']>[0], openChooser: () => Promise<void>) {
-    // Without a listener, Playwright leaves file choosers to the browser, and it sometimes starts
-    // intercepting them too late.
-    this.page.on('filechooser', () => {})
-    await expect(async () => {
-      const choosing = this.page.waitForEvent('filechooser', { timeout: 0 })
-      // If the wait below gives up, this promise is rejected when the page closes.
-      choosing.catch(() => {})
-      await openChooser()
-      await (await awaitWithinSeconds(10, 'no file chooser opened', choosing)).setFiles(file)
-    }).toPass({ timeout: 120_000 })
+  chooseFile(file: FileChoice, openChooser: () => Promise<void>): Promise<void> {
+    return answerFileChooser(this.page, file, openChooser)
   }
 
   /** Searches for the query and opens the first result. */
