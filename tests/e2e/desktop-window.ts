@@ -25,7 +25,11 @@ export class DesktopWindow {
     return windowsByPage.get(page)
   }
 
-  /** Evaluates code in the main process, as in `main.evaluate(({ app }) => app.getName())`. */
+  /**
+   * Evaluates code in the main process, as in `main.evaluate(async ({ app }) => app.getName())`.
+   * The function must be async. Otherwise, the inspector holds its result only weakly, and the call
+   * fails if a garbage collection occurs before Electron runs the next microtask.
+   */
   get main(): ElectronApplication {
     if (this.#main === null)
       throw new Error('The main process of a packaged app cannot be inspected. Skip this test.')
@@ -42,7 +46,7 @@ export class DesktopWindow {
     action: (opened: Promise<unknown>) => Promise<unknown>,
   ): Promise<Parameters<Dialog[Method]>[0]> {
     const request = await this.main.evaluateHandle(
-      ({ dialog }, { name, result }) => {
+      async ({ dialog }, { name, result }) => {
         const original = dialog[name]
         const opened = new Promise<unknown>((resolve) => {
           Reflect.set(dialog, name, async (...args: unknown[]) => {
@@ -55,7 +59,7 @@ export class DesktopWindow {
       },
       { name: method as DialogMethod, result: answer as object },
     )
-    const opening = request.evaluate(({ opened }) => opened)
+    const opening = request.evaluate(async ({ opened }) => opened)
     const [options] = await Promise.all([opening, action(opening)])
     return options as Parameters<Dialog[Method]>[0]
   }

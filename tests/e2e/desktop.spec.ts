@@ -14,17 +14,17 @@ const canInspect = packagedApp === undefined
 test.skip(!canInspect, 'The main process of a packaged app cannot be inspected.')
 
 const isEnabled = ({ main }: DesktopWindow, id: string): Promise<boolean | undefined> =>
-  main.evaluate(({ Menu }, id) => Menu.getApplicationMenu()?.getMenuItemById(id)?.enabled, id)
+  main.evaluate(async ({ Menu }, id) => Menu.getApplicationMenu()?.getMenuItemById(id)?.enabled, id)
 
 async function chooseMenuItem(desktop: DesktopWindow, id: string): Promise<void> {
   await expect.poll(() => isEnabled(desktop, id)).toBe(true)
-  await desktop.main.evaluate(({ Menu }, id) => {
+  await desktop.main.evaluate(async ({ Menu }, id) => {
     Menu.getApplicationMenu()?.getMenuItemById(id)?.click()
   }, id)
 }
 
 const readMenuTitles = ({ main }: DesktopWindow): Promise<string[] | undefined> =>
-  main.evaluate(({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label))
+  main.evaluate(async ({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label))
 
 test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
   orrery.preferTourDone({ theme: 'dark' })
@@ -51,7 +51,7 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
   })
 
   await test.step('a save dialog has a title and a filter', async () => {
-    const download = await main.evaluateHandle(({ session }) => ({
+    const download = await main.evaluateHandle(async ({ session }) => ({
       options: new Promise<SaveDialogOptions>((resolve) =>
         session.defaultSession.once('will-download', (_, item) =>
           resolve(item.getSaveDialogOptions()),
@@ -59,14 +59,14 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
       ),
     }))
     await chooseMenuItem(desktop, 'save-run')
-    expect(await download.evaluate(({ options }) => options)).toMatchObject({
+    expect(await download.evaluate(async ({ options }) => options)).toMatchObject({
       title: 'Save file',
       filters: [{ name: 'Orrery replays', extensions: ['orrery'] }, { name: 'All files' }],
     })
   })
 
   await test.step("the editor's menu is opaque and pastes, and the Edit menu undoes", async () => {
-    await main.evaluate(({ clipboard }) => clipboard.writeText('/*pasted*/'))
+    await main.evaluate(async ({ clipboard }) => clipboard.writeText('/*pasted*/'))
     await panes.show('Code')
     await panes.focusEditor()
     await page.keyboard.press('ControlOrMeta+End')
@@ -137,7 +137,7 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
     await expect(page.getByRole('dialog')).toContainText('Electron')
     await page.getByRole('button', { name: 'Copy details' }).click()
     await expect
-      .poll(() => main.evaluate(({ clipboard }) => clipboard.readText()))
+      .poll(() => main.evaluate(async ({ clipboard }) => clipboard.readText()))
       .toMatch(/^Version: .*\nElectron: \d+/s)
     await page.getByRole('button', { name: 'Licenses' }).click()
     await expect(page.getByRole('article')).toContainText('The Orrery authors')
@@ -147,7 +147,7 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
 
   await test.step('the window follows the theme, and the menus follow the language', async () => {
     const readTheme = () =>
-      main.evaluate(({ BrowserWindow, nativeTheme }) => [
+      main.evaluate(async ({ BrowserWindow, nativeTheme }) => [
         nativeTheme.themeSource,
         BrowserWindow.getAllWindows()[0]?.getBackgroundColor(),
       ])
@@ -193,7 +193,7 @@ test('survives an import, a busy page, a restart, and crashes', async ({ orrery 
   })
 
   await test.step('closing waits for the last edit of a busy page', async () => {
-    await first.main.evaluate(({ BrowserWindow }, bounds) => {
+    await first.main.evaluate(async ({ BrowserWindow }, bounds) => {
       BrowserWindow.getAllWindows()[0]?.setBounds(bounds)
     }, bounds)
     await page.evaluate(() => location.assign('#retry'))
@@ -207,21 +207,25 @@ test('survives an import, a busy page, a restart, and crashes', async ({ orrery 
       addEventListener('input', () => setTimeout(block, 50), { once: true })
     })
     await page.keyboard.insertText('The last word')
-    await first.main.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.close())
+    await first.main.evaluate(async ({ BrowserWindow }) =>
+      BrowserWindow.getAllWindows()[0]?.close(),
+    )
     expect(await first.process.ended).toBe(0)
     const note = path.join(orrery.dataFolder, 'notes', 'retry.md')
     expect(readFileSync(note, 'utf8')).toContain('The last word')
   })
 
   const second = await orrery.launch()
-  const window = await second.main.browserWindow(second.page)
-  expect(await window.evaluate((it) => it.getBounds())).toEqual(bounds)
+  const restored = second.main.evaluate(async ({ BrowserWindow }) =>
+    BrowserWindow.getAllWindows()[0]?.getBounds(),
+  )
+  expect(await restored).toEqual(bounds)
 
   await test.step('a crashed page reloads, and the third crash asks the user', async () => {
     await second.page.getByRole('main').waitFor()
     // Playwright cannot use a page again after it has crashed.
     const crashAndWaitForReload = () =>
-      second.main.evaluate(({ webContents }) => {
+      second.main.evaluate(async ({ webContents }) => {
         const page = webContents.getAllWebContents()[0]!
         process.kill(page.getOSProcessId(), 'SIGKILL')
         return new Promise<void>((resolve) => page.once('did-finish-load', () => resolve()))

@@ -300,64 +300,54 @@ describe('sweep', () => {
   // `npm run test:deep` sweeps all crash points of this lab.
   const sample = ['--crashes', 'calls', '--max', '40']
 
-  test(
-    'finds both dual-write failures with --crash-points, and none in the pattern',
-    { tags: 'slow' },
-    async () => {
-      const sweep = async (variant: string) => {
-        const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
-        const { code, out } = await runOrreryCli(
-          ...args,
-          ...sample,
-          '--services',
-          'order',
-          '--json',
-        )
-        expect(code).toBe(0)
-        return JSON.parse(out)
-      }
-      const [pattern, naive, first] = [
-        await sweep('pattern'),
-        await sweep('naive'),
-        await sweep('publish-first'),
-      ]
-      expect(pattern).toMatchObject({ variant: 'pattern', violations: 0, first: null })
-      for (const result of [naive, first]) {
-        expect(result.schedules).toBe(result.schedules | 0)
-        expect(result.violations).toBeGreaterThan(0)
-        expect(result.first).toMatchObject({
-          seed: 1,
-          faults: expect.arrayContaining([expect.objectContaining({ kind: 'crash' })]),
-          check: expect.any(String),
-          fingerprint: expect.stringMatching(/^[0-9a-f]{64}$/),
-        })
-      }
-      // One variant stores a row without an event, and the other publishes an event without a row.
-      expect(Object.keys(naive.byCheck)).not.toEqual(Object.keys(first.byCheck))
-    },
-    600_000,
-  )
-
-  test(
-    'prints the seed, fault, event, and a command that reproduces the failure',
-    { tags: 'slow' },
-    async () => {
-      const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
-      const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
+  test('finds both dual-write failures with --crash-points, and none in the pattern', {
+    tags: 'slow',
+    timeout: 600_000,
+  }, async () => {
+    const sweep = async (variant: string) => {
+      const args = ['sweep', 'transactional-outbox', '--variant', variant, '--crash-points']
+      const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order', '--json')
       expect(code).toBe(0)
-      expect(out).toMatch(/ failed a check$/m)
-      expect(out).toMatch(/^ {2}seed {9}1$/m)
-      expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)
-      expect(out).toMatch(/^ {2}event {8}[\d,]+$/m)
-      const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
-      const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
-      const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
-      const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
-      expect(repeated.fingerprint).toBe(fingerprint)
-      expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
-    },
-    300_000,
-  )
+      return JSON.parse(out)
+    }
+    const [pattern, naive, first] = [
+      await sweep('pattern'),
+      await sweep('naive'),
+      await sweep('publish-first'),
+    ]
+    expect(pattern).toMatchObject({ variant: 'pattern', violations: 0, first: null })
+    for (const result of [naive, first]) {
+      expect(result.schedules).toBe(result.schedules | 0)
+      expect(result.violations).toBeGreaterThan(0)
+      expect(result.first).toMatchObject({
+        seed: 1,
+        faults: expect.arrayContaining([expect.objectContaining({ kind: 'crash' })]),
+        check: expect.any(String),
+        fingerprint: expect.stringMatching(/^[0-9a-f]{64}$/),
+      })
+    }
+    // One variant stores a row without an event, and the other publishes an event without a row.
+    expect(Object.keys(naive.byCheck)).not.toEqual(Object.keys(first.byCheck))
+  })
+
+  test('prints the seed, fault, event, and a command that reproduces the failure', {
+    tags: 'slow',
+    timeout: 300_000,
+  }, async () => {
+    const args = ['sweep', 'transactional-outbox', '--variant', 'naive', '--crash-points']
+    const { code, out } = await runOrreryCli(...args, ...sample, '--services', 'order')
+    expect(code).toBe(0)
+    expect(out).toMatch(/ failed a check$/m)
+    expect(out).toMatch(/^ {2}seed {9}1$/m)
+    expect(out).toMatch(/^ {2}fault {8}\w+ crashes (before|after|at|right after) /m)
+    expect(out).toMatch(/^ {2}event {8}[\d,]+$/m)
+    const fingerprint = /^ {2}fingerprint {2}([0-9a-f]{64})$/m.exec(out)![1]
+    const again = /^ {2}fingerprint.*\n {2}reproduce {4}npm run orrery -- (.*)$/m.exec(out)![1]!
+    const parts = again.match(/'[^']*'|\S+/g)!.map((part) => part.replace(/^'|'$/g, ''))
+    const repeated = JSON.parse((await runOrreryCli(...parts, '--json')).out)
+    expect(repeated.fingerprint).toBe(fingerprint)
+    expect(repeated.checks.some((check: { held: boolean }) => !check.held)).toBe(true)
+  })
 
   test('reports the number and rate of runs with --seeds', async () => {
     const { code, out } = await runOrreryCli('sweep', 'circuit-breaker', '--seeds', '20', '--json')

@@ -2,7 +2,7 @@
  * Runs every lab, because the records cannot show that the engine has changed. A run is a pure
  * function of its inputs, so every machine must produce the recorded fingerprints.
  */
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, describe, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { describeFingerprintChanges, goldenSeeds } from '../determinism/runs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
@@ -20,13 +20,17 @@ const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id))
 afterAll(closeLabSessions)
 
 for (const lab of labs) {
-  test.runIf(canRunLabOnThisMachine(lab))(`${lab.id}: has its recorded fingerprints`, async () => {
-    const { fingerprints, problems } = await withLabSession(lab, (session) =>
-      executeGoldenRuns(session, ({ seed }) => isFullTestRun || seed === goldenSeeds[0]),
-    )
-    const changes = describeFingerprintChanges(records, { [lab.id]: fingerprints })
-    expect([...changes, ...problems].join('\n')).toBe('')
-  })
+  test.runIf(canRunLabOnThisMachine(lab))(
+    `${lab.id}: has its recorded fingerprints`,
+    { concurrent: true },
+    async ({ expect }) => {
+      const { fingerprints, problems } = await withLabSession(lab, (session) =>
+        executeGoldenRuns(session, ({ seed }) => isFullTestRun || seed === goldenSeeds[0]),
+      )
+      const changes = describeFingerprintChanges(records, { [lab.id]: fingerprints })
+      expect([...changes, ...problems].join('\n')).toBe('')
+    },
+  )
 }
 
 // The longer suites verify every lab instead of a sample.
@@ -35,14 +39,18 @@ if (!isFullTestRun) {
   const stride = Math.ceil(labs.length / sampledLabCount)
   const sample = labs.filter((_, index) => index % stride === seed % stride)
 
-  describe.each(sample)(`$id, sampled with ORRERY_SAMPLE_SEED=${seed}`, (lab) => {
-    test.runIf(canRunLabOnThisMachine(lab))('passes its lesson and one exercise', async () => {
-      const problems = await withLabSession(lab, async (session) => {
-        const { exercises } = session.description
-        const { id } = exercises[Math.floor(seed / stride) % exercises.length]!
-        return [...(await checkLesson(session)), ...(await checkExercises(session, id))]
-      })
-      expect(problems.join('\n')).toBe('')
-    })
+  describe.concurrent.each(sample)(`$id, sampled with ORRERY_SAMPLE_SEED=${seed}`, (lab) => {
+    test.runIf(canRunLabOnThisMachine(lab))(
+      'passes its lesson and one exercise',
+      { timeout: 900_000 },
+      async ({ expect }) => {
+        const problems = await withLabSession(lab, async (session) => {
+          const { exercises } = session.description
+          const { id } = exercises[Math.floor(seed / stride) % exercises.length]!
+          return [...(await checkLesson(session)), ...(await checkExercises(session, id))]
+        })
+        expect(problems.join('\n')).toBe('')
+      },
+    )
   })
 }

@@ -6,10 +6,7 @@ import path from 'node:path'
 import { parseSync } from 'vite'
 import { expect, test } from 'vitest'
 import { bundledPackages, simulatedPackages } from '../../app/sdk/libraries.ts'
-import {
-  readRepositoryFile,
-  repositorySourceFiles,
-} from '../support/source-files.ts'
+import { readRepositoryFile, repositorySourceFiles } from '../support/source-files.ts'
 
 interface Layer {
   /** The path prefix of the files in this layer. The longest matching prefix applies. */
