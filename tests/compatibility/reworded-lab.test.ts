@@ -168,7 +168,9 @@ test('rewording an item without its ID, or editing the released text, is reporte
   const retired = { cards: [{ ...first, retired: 'The lab no longer covers it.' }, ...others] }
   expect(findProblems({}, {})).toEqual([])
   expect(findProblems({}, forgotten)).toEqual([expect.stringContaining(`Add {#${first!.id}}`)])
-  expect(findProblems({}, { predictions: [], checks: current.checks.slice(1) })).toHaveLength(2)
+  expect(findProblems({}, { predictions: [], checks: current.checks.slice(1) })).toHaveLength(
+    retryIds.predictions.length + 1,
+  )
   expect(findProblems(retired, forgotten)).toEqual([])
   expect(findProblems(retired, {})).toEqual([expect.stringContaining('still uses')])
   expect(findProblems({ cards: others }, forgotten)).toEqual([
