@@ -58,9 +58,9 @@ test('grants the lock to one of ten concurrent instances', async () => {
 
 test('can be taken again after release and is separate for each folder', async () => {
   const first = await take()
-  await take(path.join(folder, 'another'))
+  expect((await take(path.join(folder, 'another'))).held).toBe(true)
   first.release()
-  await take()
+  expect((await take()).held).toBe(true)
 })
 
 test('treats two paths to the same folder as one lock', async () => {

@@ -31,5 +31,7 @@ test.each(['', '{', 'null', '{"port":0,"key":"ab"}', '{"port":80}'])(
 
 test('does not throw if the folder is unwritable', () => {
   writeFileSync(path.join(folder, 'file'), '')
-  saveLastServerAddress(path.join(folder, 'file', 'below'), { port: 1, key: '' })
+  const unwritable = path.join(folder, 'file', 'below')
+  saveLastServerAddress(unwritable, { port: 1, key: '' })
+  expect(readLastServerAddress(unwritable).port).toBe(0)
 })
