@@ -21,7 +21,7 @@ const readLabFile = (file: string): string =>
 
 /** Starts a command in `folder`, without a display and in its own process group. */
 function startCommand(folder: string, args: string, environment = {}): TestProcess {
-  const { DISPLAY: _x11, WAYLAND_DISPLAY: _wayland, ...inherited } = process.env
+  const { DISPLAY: _x11, WAYLAND_DISPLAY: _wayland, FORCE_COLOR: _, ...inherited } = process.env
   const env = { ...inherited, ...withoutPrograms, ...environment }
   return new TestProcess(spawn(packagedApp!, args.split(' '), { cwd: folder, env, detached: true }))
 }
@@ -146,7 +146,7 @@ function defineCommandTests(): void {
     const command = startCommand(folder, 'sweep retry --seeds 10000', { TMPDIR: temporary })
     const group = command.child.pid!
     try {
-      await command.waitForOutput(/sweep|seeds/)
+      await command.waitForOutput(/sweep|schedules/)
       process.kill(-group, 'SIGINT')
       expect(await command.ended, command.output).toBe(1)
       expect(command.output).toMatch(/stopped/i)
