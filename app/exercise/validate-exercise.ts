@@ -39,6 +39,7 @@ export function findExerciseFieldProblem(
 const exerciseFields: Record<keyof Exercise, true> = {
   id: true,
   title: true,
+  level: true,
   task: true,
   scenario: true,
   variant: true,

@@ -3,6 +3,7 @@ import type {
   Check,
   CheckIdentity,
   Edit,
+  Exercise,
   Fault,
   UntoleratedFault,
 } from '../sdk/orrery.d.ts'
@@ -56,6 +57,7 @@ export interface LabDescription {
   readonly exercises: readonly {
     readonly id: string
     readonly title: string
+    readonly level?: NonNullable<Exercise['level']>
     readonly task: string
     readonly hint: string
     readonly scenario: string

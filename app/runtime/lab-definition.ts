@@ -459,6 +459,7 @@ export function createLabDescription(
     exercises: exercises.map((exercise) => ({
       id: exercise.id,
       title: exercise.title,
+      ...(exercise.level === undefined ? {} : { level: exercise.level }),
       task: exercise.task,
       hint: exercise.hint ?? '',
       scenario: exercise.scenario,

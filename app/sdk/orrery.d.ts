@@ -1842,6 +1842,11 @@ export interface Exercise {
   id: string
   /** The display name of the exercise. */
   title: string
+  /**
+   * A `warm-up` needs only the lesson's core and is graded on fewer runs. A `rebuild` reconstructs
+   * code that the lab contains. An `extension` solves a case that the lab's code does not.
+   */
+  level?: 'warm-up' | 'rebuild' | 'extension'
   /** A few sentences of Markdown that describe what to change and what to explain. */
   task: string
   /** The scenario in which the exercise runs. */
