@@ -55,6 +55,13 @@ const corrections: readonly Correction[] = [
       'the database reused parsed statements, ignored some timeouts, shared session state between instances, and charged different costs for some writes',
     now: 'it follows PostgreSQL more closely, which can change the result, duration, or error message of a statement',
   },
+  {
+    since: 4,
+    kinds: [EventKind.unpause],
+    divergesAt: [EventKind.reject],
+    before: 'an instance that crashed as it resumed from a pause refused the calls that had waited',
+    now: 'their connections break, because the operating system had already accepted them',
+  },
 ]
 
 /** What each version corrected, for a difference that no single correction accounts for. */
@@ -63,6 +70,15 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
   [
     3,
     'timers, SDK errors, SQL results and costs, and consumer groups. It also reworded the error messages for programming mistakes and exceeded limits',
+  ],
+  [
+    4,
+    [
+      'HTTP errors, headers, and cancellation',
+      'the origin of performance.now()',
+      'the timing of Web Crypto',
+      'the context of AsyncLocalStorage',
+    ].join('; '),
   ],
 ])
 
