@@ -1,5 +1,6 @@
 /** The request and result types of exercise grading. */
 import type { AlternativeSolution, Edit, Fault, WrongAnswer } from '../sdk/orrery.d.ts'
+import type { RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
 
@@ -76,6 +77,8 @@ export interface ExerciseVerdict {
    * solution does not pass them either. Absent if there are none.
    */
   readonly waived?: readonly FailedExerciseRun[]
+  /** An exercise counts as solved even if `races.untested` is set, but the user must be told. */
+  readonly races?: RaceTestSummary
   /**
    * The reason why grading did not finish: the code changes a read-only file, does not compile, or
    * hangs, or the user stopped it.
