@@ -60,7 +60,10 @@ function getChildren(part: Part): readonly Part[] {
     case 'quote':
       return part.blocks
     case 'question':
-      return [...part.prompt, ...part.answers.flatMap(({ children }) => children)]
+      return [
+        ...part.prompt,
+        ...part.answers.flatMap(({ children, feedback = [] }) => [...children, ...feedback]),
+      ]
     case 'table':
       return [part.head, ...part.rows].flat(2)
     default:
@@ -69,7 +72,7 @@ function getChildren(part: Part): readonly Part[] {
 }
 
 /** Replaces code with spaces, which preserves all offsets. */
-function blankOutCode(file: string): string {
+export function blankOutCode(file: string): string {
   const lines = file.split('\n').map((line) => ' '.repeat(line.length))
   for (const [line, index] of iterateProseLines(file)) {
     lines[index] = line.replace(/`[^`]*`/g, (code) => ' '.repeat(code.length))

@@ -15,6 +15,8 @@ export type MarkdownInline =
       readonly text: string
       readonly source: string
       readonly run: RunReference | null
+      /** The link's title. The title `slider` turns a parameter into a slider. */
+      readonly title?: string
     }
   /** A link to an event of a run, such as `[killed](@crash:order)`. */
   | {

@@ -82,7 +82,12 @@ test('formats a value with the precision and unit of the original text', () => {
 const lab = {
   variants: ['pattern', 'naive'],
   scenarios: [{ id: 'outage', variant: 'pattern', seed: 7 }],
-  charts: [],
+  charts: [{ title: 'Waits' }],
+  views: [
+    { title: 'Seats', scenarios: null, parts: ['sold', 'free'] },
+    { title: 'Queue', scenarios: ['rush'], parts: [] },
+    { title: 'Waits', scenarios: ['rush'], parts: [] },
+  ],
   knobs: [{ id: 'openMs', unit: 'ms', default: 1_000, options: null }],
   checks: [
     { name: 'A seat is sold once', kind: 'always' },
@@ -176,6 +181,41 @@ test('reports each number that cannot be resolved', async () => {
       "23: Unknown parameter "opnMs": the only valid value is openMs. Did you mean openMs?",
     ]
   `)
+})
+
+test('verifies the view, the part, and the scenario of a figure cue', async () => {
+  const titles = ['Seats', 'Seats: sold', 'Waits', 'Seats: sould', 'Queue', 'Seets: sold']
+  const text = titles.map((title) => `[a](@end "${title}")`).join('\n')
+  expect(await verify(text)).toEqual([
+    '9: true',
+    '10: true',
+    '11: true',
+    '12: The view "Seats" has no part "sould": the valid values are sold and free. Did you mean sold?',
+    '13: The view "Queue" is not drawn in the scenario outage, only in rush.',
+    expect.stringMatching(/^14: Unknown pane "Seets: sold": .* Did you mean Seats\?$/),
+  ])
+})
+
+test('accepts only a numeric parameter as a slider', async () => {
+  const text = '[1 s](=openMs "slider") [1 s](=openMs "slidr") [4](=check:a-sale "slider")'
+  expect(await verify(text)).toEqual([
+    '9: true',
+    '9: Unknown title "slidr". Write "slider".',
+    '9: A slider needs a numeric parameter, not "check:a-sale": the only valid value is openMs.',
+  ])
+})
+
+test('verifies the numbers in the feedback of a prediction', async () => {
+  const text = `> **What happens?**
+> 1. Nothing
+>    - The wait is [9 s](=openMs).
+> 2. [It crashes](@crash:order)
+>    - It waits [1 s](=openMs).`
+  expect(await verify(text)).toEqual([
+    expect.stringMatching(/^11: The lesson has 9 s, but the run produced 1 s/),
+    '12: true',
+    '13: true',
+  ])
 })
 
 test('updates a lesson with the numbers from its runs', async () => {

@@ -5,6 +5,7 @@
 import { lexer, type Token, type Tokens } from 'marked'
 import { idMarkerPattern } from '../lab/id-marker.ts'
 import { slugify } from '../lab/slugify.ts'
+import { type CodeExcerptSettings, parseCodeExcerptSettings } from './code-excerpts.ts'
 import { GlossaryTermFinder } from './glossary-terms.ts'
 import { LessonRunTracker, type LiveMarkdownBlock } from './lesson-run-tracker.ts'
 import type { MarkdownInline } from './markdown-inline-types.ts'
@@ -18,7 +19,13 @@ import type { EventLink } from './resolve-event-link.ts'
 export type MarkdownBlock =
   | ({ readonly kind: 'heading'; readonly level: number; readonly id: string } & InlineContainer)
   | ({ readonly kind: 'paragraph' } & InlineContainer)
-  | { readonly kind: 'code'; readonly language: string; readonly text: string }
+  | {
+      readonly kind: 'code'
+      readonly language: string
+      readonly text: string
+      /** Present if the block quotes the lab's code. */
+      readonly excerpt?: CodeExcerptSettings
+    }
   | {
       readonly kind: 'list'
       readonly ordered: boolean
@@ -48,6 +55,8 @@ export interface ParsedPredictionQuestion {
 export interface ParsedPredictionAnswer {
   readonly children: readonly MarkdownInline[]
   readonly at: EventLink | null
+  /** Explains why the answer is correct or wrong. It is the list item nested below the answer. */
+  readonly feedback?: readonly MarkdownInline[]
 }
 interface InlineContainer {
   readonly children: readonly MarkdownInline[]
@@ -132,8 +141,11 @@ function convertBlock(token: Token, context: MarkdownParseContext): MarkdownBloc
     case 'text':
       return convertParagraph(token as Tokens.Paragraph, context)
     case 'code': {
-      const { lang, text } = token as Tokens.Code
-      return [{ kind: 'code', language: lang ?? '', text }]
+      const { lang = '', text, raw } = token as Tokens.Code
+      // `lang` has lost its backslashes, which the settings can contain.
+      const excerpt = lang === '' ? null : parseCodeExcerptSettings(raw.split('\n')[0]!)
+      if (excerpt === null) return [{ kind: 'code', language: lang, text }]
+      return [{ kind: 'code', language: lang.split(/\s/)[0]!, text, excerpt }]
     }
     case 'list': {
       const { ordered, start, items } = token as Tokens.List
@@ -191,18 +203,33 @@ function extractMarkers(tokens: readonly Token[]): PromptMarkers {
   return markers
 }
 
-/** A question has two to four answers, each of which is one line of text. */
+/** A question has two to four answers. */
 function isAnswerList(items: readonly Tokens.ListItem[]): boolean {
-  const isLine = ({ tokens }: Tokens.ListItem) => tokens.length === 1 && tokens[0]!.type === 'text'
-  return items.length >= 2 && items.length <= 4 && items.every(isLine)
+  return items.length >= 2 && items.length <= 4 && items.every((item) => splitAnswer(item) !== null)
+}
+
+/** Returns null unless the item is one line of text with at most one such item nested below it. */
+function splitAnswer({ tokens }: Tokens.ListItem): { text: Token; feedback?: Token } | null {
+  const [text, nested, ...others] = tokens
+  if (text?.type !== 'text' || others.length > 0) return null
+  if (nested === undefined) return { text }
+  const items = nested.type === 'list' ? (nested as Tokens.List).items : []
+  const feedback = items.length === 1 ? splitAnswer(items[0]!) : null
+  return feedback === null || feedback.feedback ? null : { text, feedback: feedback.text }
 }
 
 function convertAnswer(
-  { tokens }: Tokens.ListItem,
+  item: Tokens.ListItem,
   context: MarkdownParseContext,
 ): ParsedPredictionAnswer {
-  const inlines = convertInlineTokens(tokens, withoutGlossaryTerms(context))
-  return { children: inlines, at: findFirstEventLink(inlines) }
+  const { text, feedback } = splitAnswer(item)!
+  const convert = (token: Token) => convertInlineTokens([token], withoutGlossaryTerms(context))
+  const children = convert(text)
+  return {
+    children,
+    at: findFirstEventLink(children),
+    ...(feedback && { feedback: convert(feedback) }),
+  }
 }
 
 function findFirstEventLink(inlines: readonly MarkdownInline[]): EventLink | null {

@@ -70,6 +70,7 @@ function convertLink(
         text: collapseWhitespace(text),
         source: href.slice(1),
         run: runTracker.run,
+        ...(title && { title }),
       },
     ]
   }

@@ -1,6 +1,6 @@
 /** Verifies a lesson's live numbers and event links against its runs. */
 
-import { suggestAlternatives } from '../lab/name-suggestions.ts'
+import { findClosestName, suggestAlternatives } from '../lab/name-suggestions.ts'
 import { parseFlashcards } from '../lab/parse-flashcards.ts'
 import { parseNote } from '../lab/parse-note.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
@@ -23,6 +23,7 @@ import {
 } from './parse-markdown-blocks.ts'
 import { inlinesToPlainText } from './parse-markdown-inline.ts'
 import { type EventLink, resolveEventLink } from './resolve-event-link.ts'
+import { resolveFigureCue } from './resolve-figure-cue.ts'
 import { type LiveNumberSqlQueries, resolveLiveNumber } from './resolve-live-number.ts'
 import {
   formatResolvedRunReference,
@@ -170,7 +171,7 @@ export function updateLiveNumbers(file: string, assertions: readonly NoteAsserti
 }
 
 async function verifyNumber(
-  { text, source, run: name }: MarkdownInline & { kind: 'number' },
+  { text, source, run: name, title }: MarkdownInline & { kind: 'number' },
   lab: LabDescription,
   figures: LiveNumberSqlQueries,
   runner: LessonRunner,
@@ -178,6 +179,8 @@ async function verifyNumber(
   if (name === null) return createFailure(missingRunMessage)
   const run = resolveRunReference(name, lab)
   if (typeof run === 'string') return createFailure(run)
+  const sliderProblem = title === undefined ? null : findSliderProblem(title, source, lab, figures)
+  if (sliderProblem !== null) return createFailure(sliderProblem, run)
   const reading = await resolveLiveNumber(source, figures, lab, await runner(run))
   if ('problem' in reading) return createFailure(reading.problem, run)
   const found = formatLiveNumber(text, reading)
@@ -186,6 +189,22 @@ async function verifyNumber(
     ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${formatResolvedRunReference(run)}).`
     : `"${text}" is not a number. Write ${found}, and move any words outside the brackets.`
   return { run, found, event: null, problem }
+}
+
+/** Any title that does not resemble `slider` is an ordinary Markdown title. */
+function findSliderProblem(
+  title: string,
+  source: string,
+  { knobs }: LabDescription,
+  figures: LiveNumberSqlQueries,
+): string | null {
+  if (title !== 'slider')
+    return findClosestName(title, ['slider']) ? `Unknown title "${title}". Write "slider".` : null
+  if (Object.hasOwn(figures, source))
+    return `A slider needs a parameter, but \`${source}\` is a query under "figures".`
+  const ids = knobs.filter(({ options }) => options === null).map(({ id }) => id)
+  if (ids.includes(source)) return null
+  return `A slider needs a numeric parameter, not "${source}": ${suggestAlternatives(source, ids)}`
 }
 
 const missingRunMessage =
@@ -200,13 +219,8 @@ async function verifyEventLink(
     return createFailure('The first event link must name a run, as in `@scenario/variant/…`.')
   const run = resolveRunReference(link.run, lab)
   if (typeof run === 'string') return createFailure(run)
-  const panes = [...paneNames, ...lab.charts.map(({ title }) => title)]
-  if (link.pane !== null && !panes.includes(link.pane)) {
-    return createFailure(
-      `Unknown pane "${link.pane}": ${suggestAlternatives(link.pane, panes)}`,
-      run,
-    )
-  }
+  const cue = link.pane === null ? null : resolveFigureCue(link.pane, run.scenario, lab)
+  if (typeof cue === 'string') return createFailure(cue, run)
   const finishedRun = await runner(run)
   const event = resolveEventLink(link, lab, finishedRun)
   if (typeof event === 'string')
@@ -215,9 +229,6 @@ async function verifyEventLink(
   const displayText = formatTraceRow(finishedRun.trace, event, 0).trim()
   return { run, found, displayText, event, problem: null }
 }
-
-/** The pane names that an event link's title can use, in addition to chart titles. */
-const paneNames = ['latency', 'errors', 'throughput', 'sequence', 'tables', 'checks']
 
 /**
  * A question is valid if exactly one answer's event occurs. Errors in its other answers are

@@ -5,7 +5,8 @@ import type { AuthoredFlashcard } from '../lab/parse-flashcards.ts'
 import type { ParsedNote } from '../lab/parse-note.ts'
 import { parseCardMarkdown, parseMarkdownBlocks } from '../note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
-import { blocksToPlainText, listLessonPassages, type PassageLocation } from './lesson-passages.ts'
+import { blocksToPlainText } from '../note/plain-text.ts'
+import { listLessonPassages, type PassageLocation } from './lesson-passages.ts'
 import type { SearchDocument } from './search-index.ts'
 
 /** A glossary entry in plain text, with the IDs of the related labs. */

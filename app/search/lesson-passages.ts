@@ -1,5 +1,6 @@
 /** Splits a lesson into the passages that a search result can open. */
 import type { ParsedNote } from '../lab/parse-note.ts'
+import { listHidingQuestions } from '../note/lesson-outline.ts'
 import type { MarkdownInline } from '../note/markdown-inline-types.ts'
 import {
   extractMarkdownSection,
@@ -7,6 +8,7 @@ import {
   parseMarkdownBlocks,
 } from '../note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../note/parse-markdown-inline.ts'
+import { listTextLines } from '../note/plain-text.ts'
 import { getQuestionText } from '../note/prediction-questions.ts'
 
 /** A passage of the lesson or of its Exercises section, identified by its text. */
@@ -48,15 +50,17 @@ function splitIntoPassages(
   part: PassageLocation['part'],
 ): readonly LessonPassage[] {
   let heading = title
-  // As in the lesson pane, a question hides the text between it and the next heading.
-  let hiddenBy: readonly string[] = []
-  return blocks.flatMap((block) => {
-    if (block.kind === 'heading') {
-      heading = inlinesToPlainText(block.children)
-      hiddenBy = []
-    }
-    const passages = extractLines(block).map((inlines): LessonPassage => {
+  const hidingQuestions = listHidingQuestions(blocks, ({ answers }) =>
+    answers.some(({ at }) => at !== null),
+  )
+  return blocks.flatMap((block, index) => {
+    if (block.kind === 'heading') heading = inlinesToPlainText(block.children)
+    return listTextLines(block).map((inlines): LessonPassage => {
       const text = toLine(inlines)
+      const isFeedback =
+        block.kind === 'question' && block.answers.some(({ feedback }) => feedback === inlines)
+      const questions = [...hidingQuestions[index]!, ...(isFeedback ? [block] : [])]
+      const hiddenBy = questions.map(getQuestionText)
       return {
         heading,
         isProse: block.kind === 'paragraph' || block.kind === 'list',
@@ -66,34 +70,7 @@ function splitIntoPassages(
         location: { kind: 'text', part, text, ...(hiddenBy.length > 0 && { hiddenBy }) },
       }
     })
-    if (block.kind === 'question' && block.answers.some(({ at }) => at !== null))
-      hiddenBy = [...hiddenBy, getQuestionText(block)]
-    return passages
   })
 }
 
-export const blocksToPlainText = (blocks: readonly MarkdownBlock[]): string =>
-  blocks.flatMap(extractLines).map(toLine).join('\n')
-
 const toLine = (inlines: readonly MarkdownInline[]) => inlinesToPlainText(inlines).trim()
-
-function extractLines(block: MarkdownBlock): readonly (readonly MarkdownInline[])[] {
-  switch (block.kind) {
-    case 'heading':
-    case 'paragraph':
-      return [block.children]
-    case 'list':
-      return block.items.flat().flatMap(extractLines)
-    case 'quote':
-      return block.blocks.flatMap(extractLines)
-    case 'question':
-      return [
-        ...block.prompt.flatMap(extractLines),
-        ...block.answers.map(({ children }) => children),
-      ]
-    case 'table':
-      return block.rows.flat()
-    default:
-      return []
-  }
-}

@@ -1,8 +1,6 @@
-/**
- * Finds the text that would reveal an answer, which is everything between a question and the next
- * heading.
- */
+/** Finds the text that would reveal the answer to a question. */
 
+import { listHidingQuestions, type QuestionBlock } from '../../app/note/lesson-outline.ts'
 import type {
   MarkdownBlock,
   ParsedPredictionQuestion,
@@ -18,7 +16,6 @@ export interface GatedLessonPart {
   readonly blocks: readonly MarkdownBlock[]
   readonly after: readonly QuestionBlock[]
 }
-type QuestionBlock = MarkdownBlock & { readonly kind: 'question' }
 
 /** Returns the run that decides a question, or null if there is none. */
 export function findRunForQuestion(
@@ -30,21 +27,17 @@ export function findRunForQuestion(
   return typeof run === 'object' ? run : null
 }
 
-/** Splits a lesson after each question that a run decides, and again at the next heading. */
+/** Splits a lesson after each question that a run decides, and where the text that it hides ends. */
 export function splitLessonAtQuestions(
   blocks: readonly MarkdownBlock[],
   lab: LabDescription | null,
 ): readonly GatedLessonPart[] {
-  const parts: { blocks: MarkdownBlock[]; after: readonly QuestionBlock[] }[] = [
-    { blocks: [], after: [] },
-  ]
-  for (const block of blocks) {
-    const part = parts.at(-1)!
-    if (block.kind === 'heading' && part.after.length > 0) parts.push({ blocks: [], after: [] })
+  const hiding = listHidingQuestions(blocks, (block) => findRunForQuestion(block, lab) !== null)
+  const parts: { blocks: MarkdownBlock[]; after: readonly QuestionBlock[] }[] = []
+  for (const [index, block] of blocks.entries()) {
+    const after = hiding[index]!
+    if (parts.at(-1)?.after.length !== after.length) parts.push({ blocks: [], after })
     parts.at(-1)!.blocks.push(block)
-    if (block.kind === 'question' && findRunForQuestion(block, lab) !== null) {
-      parts.push({ blocks: [], after: [...parts.at(-1)!.after, block] })
-    }
   }
-  return parts.filter((part) => part.blocks.length > 0)
+  return parts
 }

@@ -6,8 +6,11 @@ import {
   resolveVariantFiles,
 } from '../../app/lab/lab-files.ts'
 import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
+import { findLessonCore } from '../../app/note/lesson-outline.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
+import { verifyNoteReferences } from '../../app/note/verify-note-references.ts'
 import { findUndefinedTerms } from '../../app/verify/content/lesson-terms.ts'
-import { readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
+import { listLabIds, readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
 import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { closeLabSessions, glossary, withLabSession } from './verification/lab-session.ts'
 
@@ -40,6 +43,8 @@ test.each(selectedLabIds)('%s: the code and the lesson have a readable length', 
   // A lab with terms must survive every single fault, which takes more code.
   expect(total).toBeLessThanOrEqual(parseLabNote(files).terms ? 400 : 250)
   const { markdown, terms, words } = parseLabNote(files)
+  // The content part of `verify` limits the length of a core.
+  if (findLessonCore(parseMarkdownBlocks(markdown)) !== null) return
   // A lesson with terms follows the longer outline, which verify.test.ts checks.
   const [length, min, max] = terms ? [words, 1_000, 2_000] : [countLines(markdown), 40, 120]
   expect(length).toBeGreaterThanOrEqual(min)
@@ -59,6 +64,10 @@ test.each(selectedLabIds)('%s: the definition, the code, and the lesson agree', 
     const code = Object.entries(lab.files).filter(([name]) => /^[\w-]+\/.*\.ts$/.test(name))
     const footnotesInCode = new Set(code.flatMap(([, text]) => findCodeFootnotes(text)))
     expect([...footnotesInCode].sort((a, b) => a - b)).toEqual(footnotes)
+
+    // A record ignores the comments in the code, but an excerpt quotes them.
+    const references = verifyNoteReferences(lab.files, description, listLabIds(labsFolder))
+    expect(references.flatMap(({ problem }) => problem ?? [])).toEqual([])
 
     const scenarios = description.scenarios.map((scenario) => scenario.id)
     for (const { settings } of blocks) {

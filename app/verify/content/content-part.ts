@@ -3,6 +3,8 @@ import { patternVariantId } from '../../lab/lab-files.ts'
 import { findClosestName, formatList } from '../../lab/name-suggestions.ts'
 import { parseFlashcards } from '../../lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../lab/parse-note.ts'
+import { findLessonCore } from '../../note/lesson-outline.ts'
+import { parseMarkdownBlocks } from '../../note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { ComparisonResult, ComparisonRun } from '../../protocol/sweep-types.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
@@ -13,6 +15,7 @@ import {
   type VerificationContext,
   type VerificationPart,
 } from '../verification-part.ts'
+import { countWords, findCoreProblems } from './lesson-core.ts'
 import { findOutlineProblems, splitLessonSections } from './lesson-sections.ts'
 import { findUndefinedTerms, findUnexplainedTerms, listKeyTermLabels } from './lesson-terms.ts'
 
@@ -71,7 +74,7 @@ export const contentPart: VerificationPart = {
         ...(note.ok ? [] : ['The terms, the claims, and the outline need a valid note.md.']),
         'Only a reviewer can tell whether an explanation is correct, whether a check tests its ' +
           'claim, and whether a comparison is fair.',
-        'The links and numbers in the lesson are verified by the note command.',
+        'The links, numbers, and code excerpts in the lesson are verified by the note command.',
       ],
       skipped: false,
       error,
@@ -79,8 +82,11 @@ export const contentPart: VerificationPart = {
   },
 }
 
-const describeLesson = ({ terms = [], claims = [] }: ParsedNote) =>
-  `The outline, ${pluralize(terms.length, 'term')}, and ${pluralize(claims.length, 'claim')} were checked.`
+function describeLesson({ markdown, terms = [], claims = [] }: ParsedNote): string {
+  const core = findLessonCore(parseMarkdownBlocks(markdown))
+  const checked = `The outline, ${pluralize(terms.length, 'term')}, and ${pluralize(claims.length, 'claim')} were checked.`
+  return core === null ? checked : `${checked} The core has ${countWords(core)} words.`
+}
 
 function verifyLesson(
   { markdown, terms = [] }: ParsedNote,
@@ -104,6 +110,7 @@ function verifyLesson(
       createFindings('term-not-defined', `Define "${term}" ${place}`),
     ),
     ...createFindings('outline', ...findOutlineProblems(sections)),
+    ...createFindings('outline', ...findCoreProblems(parseMarkdownBlocks(markdown))),
   ]
 }
 

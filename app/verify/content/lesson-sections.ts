@@ -8,7 +8,7 @@ export interface LessonSection {
   readonly prose: string
 }
 
-const outline = [
+const topicOutline = [
   'How it works',
   'Trade-offs',
   'In production',
@@ -17,6 +17,8 @@ const outline = [
   'Exercises',
   'Sources',
 ]
+/** In a lesson with a core, these sections replace the topic sections. */
+const coreOutline = topicOutline.toSpliced(1, 0, 'Summary', 'Go deeper')
 const maxTopicSections = 2
 
 export function splitLessonSections(markdown: string): LessonSection[] {
@@ -38,6 +40,7 @@ export function splitLessonSections(markdown: string): LessonSection[] {
 export function findOutlineProblems([opening, ...sections]: readonly LessonSection[]): string[] {
   const problems: string[] = []
   const headings = sections.map(({ heading }) => heading)
+  const outline = headings.includes('Go deeper') ? coreOutline : topicOutline
   if (opening?.prose === '') problems.push('The lesson has no opening before its first heading.')
   for (const heading of outline) {
     const count = headings.filter((other) => other === heading).length
@@ -50,8 +53,12 @@ export function findOutlineProblems([opening, ...sections]: readonly LessonSecti
   const expected = outline.filter((heading) => actual.includes(heading))
   if (actual.join() !== expected.join())
     problems.push(`The sections are out of order. The order must be: ${outline.join(', ')}.`)
-  const [first, last] = [headings.indexOf('How it works'), headings.indexOf('Trade-offs')]
   const topics = [...headings.entries()].filter(([, heading]) => !outline.includes(heading))
+  if (outline === coreOutline) {
+    const advice = 'is not in the outline. Make it a "###" section of the core or of "Go deeper".'
+    return [...problems, ...topics.map(([, heading]) => `The section "## ${heading}" ${advice}`)]
+  }
+  const [first, last] = [headings.indexOf('How it works'), headings.indexOf('Trade-offs')]
   for (const [index, heading] of topics) {
     if (index > first && (last < 0 || index < last)) continue
     problems.push(`The section "## ${heading}" must be between "How it works" and "Trade-offs".`)

@@ -92,7 +92,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     'fail-on-violation': failOnViolationFlag,
   },
   note: {
-    write: { help: 'Replace outdated numbers with the values from the runs.' },
+    write: { help: 'Update outdated numbers and code excerpts.' },
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,
   },

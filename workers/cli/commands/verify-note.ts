@@ -1,6 +1,4 @@
-/**
- * The `note` command verifies the links and numbers in a lab's lesson and cards against its runs.
- */
+/** The `note` command verifies the links, numbers, and code in a lab's lesson and cards. */
 import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
@@ -16,9 +14,15 @@ import {
   verifyCardLinks,
   verifyNoteLinks,
 } from '../../../app/note/verify-note.ts'
+import {
+  excerptAddressPrefix,
+  updateCodeExcerpts,
+  verifyNoteReferences,
+} from '../../../app/note/verify-note-references.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
+import { listLabIds } from '../../read-labs.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { joinFolderPath } from '../lab-folder/paths.ts'
@@ -36,7 +40,7 @@ interface LinkedFile {
   verify(makeRun: LessonRunner, what?: 'instants'): Promise<readonly NoteAssertion[]>
 }
 
-/** Returns the exit code, which is 1 if any link or number is wrong. */
+/** Returns the exit code, which is 1 if any link, number, or excerpt is wrong. */
 export async function executeVerifyNoteCommand(
   context: CliCommandContext,
   request: NoteRequest,
@@ -59,13 +63,17 @@ export async function executeVerifyNoteCommand(
   const others = Array.from({ length: seeds }, (_, index) => index + 1)
   const results: AssertionResult[] = []
   for (const { file, text, verify } of listLinkedFiles(lab, described.lab)) {
-    const assertions = await verify(makeRun)
+    const references =
+      file === 'note.md' ? verifyNoteReferences(lab.files, described.lab, listLabIds(folder)) : []
+    const assertions = [...(await verify(makeRun)), ...references].sort((a, b) => a.at - b.at)
     const missing = await findLinksMissingOnSeeds(
       others,
       (runner) => verify(runner, 'instants'),
       makeRuns,
     )
-    const corrected = write ? updateLiveNumbers(text, assertions) : text
+    const corrected = write
+      ? updateCodeExcerpts(updateLiveNumbers(text, assertions), lab.files)
+      : text
     if (corrected !== text) writeFileSync(joinFolderPath(labFolder, file), corrected)
     results.push(
       ...assertions.map((assertion) => ({
@@ -126,9 +134,9 @@ type AssertionResult = NoteAssertion & {
   readonly missingOn: readonly number[]
 }
 
-/** Returns whether `--write` replaced the number with the run's value. */
+/** Returns whether `--write` replaced a number or an excerpt with the actual one. */
 const isWritten = ({ address, found }: NoteAssertion, write: boolean) =>
-  write && address.startsWith('=') && found !== null
+  write && (address.startsWith('=') || address.startsWith(excerptAddressPrefix)) && found !== null
 
 function formatAssertion(
   terminal: Terminal,
@@ -141,7 +149,8 @@ function formatAssertion(
   const add = (style: 'dim' | 'green' | 'red' | 'yellow', message: string) =>
     lines.push(terminal.style(style, `      ${message}`))
   if (problem !== null) {
-    if (isWritten(assertion, write)) add('green', `updated to ${found}`)
+    if (isWritten(assertion, write))
+      add('green', address.startsWith('=') ? `updated to ${found}` : 'updated')
     else add('red', problem)
   } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${assertion.displayText}`)
   if (missing.length > 0) {
