@@ -13,27 +13,57 @@ export const commandHandlersStore = createStore<{ handlers: ReadonlyMap<CommandI
   handlers: new Map(),
 })
 
+type Registration = ReadonlyMap<CommandId, () => void>
+
+/** The registrations of the mounted components, in order of increasing priority. */
+let registrations: readonly Registration[] = []
+
+function setRegistrations(next: readonly Registration[]): void {
+  registrations = next
+  commandHandlersStore.set({ handlers: new Map(next.flatMap((handlers) => [...handlers])) })
+}
+
+function useRegistration(handlers: CommandHandlers, isFallback: boolean): void {
+  const latest = useRef(handlers)
+  latest.current = handlers
+  const ids = Object.keys(handlers).join(' ')
+  useEffect(() => {
+    const added = new Map<CommandId, () => void>()
+    for (const id of (ids === '' ? [] : ids.split(' ')) as CommandId[])
+      added.set(id, () => latest.current[id]?.())
+    setRegistrations(isFallback ? [added, ...registrations] : [...registrations, added])
+    return () => setRegistrations(registrations.filter((other) => other !== added))
+  }, [ids, isFallback])
+}
+
 /**
  * Registers handlers while the component is mounted. The most recent registration for a command
  * wins.
  */
 export function useCommandHandlers(handlers: CommandHandlers): void {
-  const latest = useRef(handlers)
-  latest.current = handlers
-  const ids = Object.keys(handlers).join(' ')
-  useEffect(() => {
-    const registered = new Map<CommandId, () => void>()
-    for (const id of (ids === '' ? [] : ids.split(' ')) as CommandId[])
-      registered.set(id, () => latest.current[id]?.())
-    commandHandlersStore.set(({ handlers }) => ({
-      handlers: new Map([...handlers, ...registered]),
-    }))
-    return () => {
-      commandHandlersStore.set(({ handlers }) => ({
-        handlers: new Map([...handlers].filter(([id, run]) => registered.get(id) !== run)),
-      }))
-    }
-  }, [ids])
+  useRegistration(handlers, false)
+}
+
+/** Registers handlers that apply only while no pane has a handler for their command. */
+export function useFallbackCommandHandlers(handlers: CommandHandlers): void {
+  useRegistration(handlers, true)
+}
+
+/** A pane that takes longer than this to load no longer runs the command that opened it. */
+const maxPaneLoadMs = 5_000
+
+/** Calls `showPane`, and runs a command as soon as that pane has registered its handler. */
+export function runCommandAfter(id: CommandId, showPane: () => void): void {
+  const getHandler = () => commandHandlersStore.get().handlers.get(id)
+  const fallback = getHandler()
+  const unsubscribe = commandHandlersStore.subscribe(() => {
+    if (getHandler() === undefined || getHandler() === fallback) return
+    unsubscribe()
+    // A menu is positioned at an element of the pane, which must be laid out first.
+    requestAnimationFrame(() => runCommand(id))
+  })
+  setTimeout(unsubscribe, maxPaneLoadMs)
+  showPane()
 }
 
 /** Runs a command, and returns false if it has no handler. */

@@ -216,6 +216,10 @@ export const commandTable = [
   ...exportCommands,
   ...studyCommands,
 
+  { id: 'layout-read', group: 'Window', keys: ['Mod+1'], scope: 'anywhere' },
+  { id: 'layout-solve', group: 'Window', keys: ['Mod+2'], scope: 'anywhere' },
+  { id: 'layout-explore', group: 'Window', keys: ['Mod+3'], scope: 'anywhere' },
+  { id: 'layout-cards', group: 'Window', keys: ['Mod+4'], scope: 'anywhere' },
   {
     id: 'whole',
     group: 'Window',
@@ -263,7 +267,6 @@ export const commandTable = [
     keys: [],
     scope: 'window',
   },
-  { id: 'tour', group: 'Help', keys: [], scope: 'window' },
   { id: 'about', group: 'Help', keys: [], scope: 'window' },
 ] as const satisfies readonly CommandDefinition[]
 

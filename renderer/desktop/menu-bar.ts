@@ -2,6 +2,7 @@
 import type { MenuBarMenu, MenuCommand } from '../../app/contract/desktop.ts'
 import { type CommandId, getCommandDefinition } from '../commands/command-table.ts'
 import { t } from '../i18n/translate.ts'
+import { labLayoutIds } from '../store/lab-layout.ts'
 import type { ColorTheme } from '../store/preferences.ts'
 
 /** The facts that determine which items are enabled. */
@@ -134,6 +135,8 @@ function buildViewMenu(state: MenuBarState): MenuBarMenu {
     items: [
       dialog('palette'),
       '-',
+      ...labLayoutIds.map((id) => command(`layout-${id}`)),
+      '-',
       command('whole', state.hasLab),
       command('maximize-code', state.hasLab),
       command('runs'),
@@ -210,7 +213,6 @@ function buildHelpMenu(state: MenuBarState): MenuBarMenu {
       command('sdk-reference', state.hasLab),
       command('simulation-page'),
       command('keys'),
-      command('tour', state.hasLab),
       '-',
       command('open-data-folder'),
       command('open-log'),

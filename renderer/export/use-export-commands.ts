@@ -1,5 +1,7 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
+import { runStore } from '../current-run/run-store.ts'
 import { useRunStore } from '../current-run/use-run.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { getActiveRunView, panesStore, runViewIds } from '../store/visible-panes.ts'
 import { exportMenuStore, showErrorOnFailure } from './ExportMenu.tsx'
 import { saveMetricsZip, saveTablesAsCsv, saveTraceFile } from './export-data.ts'
@@ -9,13 +11,16 @@ import { exportViewImage } from './export-image.ts'
 export function useExportCommands(): void {
   const store = useRunStore()
   const exportableViews = runViewIds.filter((view) => view !== 'code')
-  const view = () => getActiveRunView(panesStore.get().recent, exportableViews)
+  const view = () => {
+    const { layout, instrument } = labLayoutStore.get()
+    if (layout !== 'explore') return instrument ?? 'lab-view'
+    return getActiveRunView(panesStore.get().recent, exportableViews)
+  }
   useCommandHandlers({
     'save-view': () => exportMenuStore.set({ open: view() }),
     'save-svg': () => showErrorOnFailure(exportViewImage(view(), store, 'svg')),
     'save-png': () => showErrorOnFailure(exportViewImage(view(), store, 'png')),
     'copy-picture': () => showErrorOnFailure(exportViewImage(view(), store, 'copy')),
-    'save-time-bar': () => showErrorOnFailure(exportViewImage('time-bar', store, 'svg')),
     'save-otlp': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp')),
     'save-otlp-metrics': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-metrics')),
     'save-otlp-logs': () => showErrorOnFailure(saveTraceFile(store.state, 'otlp-logs')),
@@ -25,4 +30,8 @@ export function useExportCommands(): void {
     'save-metrics': () => showErrorOnFailure(saveMetricsZip(store.state)),
     'save-tables': () => showErrorOnFailure(saveTablesAsCsv(store.state, null)),
   })
+}
+
+export function saveTimelineImage(): void {
+  showErrorOnFailure(exportViewImage('time-bar', runStore, 'svg'))
 }

@@ -10,6 +10,7 @@ import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { startAfterFlashcardConsent, withdrawConsentRequest } from '../consent/consent.ts'
+import { createStore } from '../create-store.ts'
 import { lessonFollowModeStore, reclaimRestoredView } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { getRevisionParam, isRevisionDisplayed } from '../store/lab-revision.ts'
@@ -38,7 +39,9 @@ interface CardController {
 }
 
 /** The card that is displayed instead of the lesson. */
-let activeCard: { readonly stage: CardController; isRevealed: boolean } | null = null
+export const activeCardStore = createStore<{
+  card: { readonly stage: CardController; isRevealed: boolean } | null
+}>({ card: null })
 
 /** Opens a card. If it refers to a run, it controls the simulation view. */
 export function openFlashcard(
@@ -55,7 +58,7 @@ export function openFlashcard(
       ? createLinkedCardController(text, lab)
       : createFailedRunController(run, lab))
   if (controller === null) return
-  activeCard = { stage: controller, isRevealed: false }
+  activeCardStore.set({ card: { stage: controller, isRevealed: false } })
   // A restored run could show the answer.
   reclaimRestoredView()
   if (lessonFollowModeStore.get().isLeading) seekToFlashcard()
@@ -63,8 +66,8 @@ export function openFlashcard(
 
 /** Closes the card and reveals its whole run. Returns true if a card was open. */
 export function closeFlashcard(): boolean {
-  const wasOpen = activeCard !== null
-  activeCard = null
+  const wasOpen = isFlashcardOpen()
+  activeCardStore.set({ card: null })
   withdrawConsentRequest('card')
   if (wasOpen) runStore.uncover()
   return wasOpen
@@ -72,6 +75,7 @@ export function closeFlashcard(): boolean {
 
 /** Turns the card over and reveals the answer in the run. */
 export function revealFlashcardAnswer(): void {
+  const { card: activeCard } = activeCardStore.get()
   if (activeCard === null || activeCard.isRevealed) return
   activeCard.isRevealed = true
   if (lessonFollowModeStore.get().isLeading) activeCard.stage.showAnswer()
@@ -80,13 +84,14 @@ export function revealFlashcardAnswer(): void {
 
 /** Seeks to the card's question or to `chosen`. Returns false if no card controls the view. */
 export function seekToFlashcard(chosen?: EventLink): boolean {
+  const { card: activeCard } = activeCardStore.get()
   if (activeCard === null) return false
   activeCard.stage.showQuestion(!activeCard.isRevealed, chosen)
   return true
 }
 
 /** Returns true if a card controls the view instead of the lesson. */
-export const isFlashcardOpen = (): boolean => activeCard !== null
+export const isFlashcardOpen = (): boolean => activeCardStore.get().card !== null
 
 /** Creates the controller for a lab's card, or returns null if its question has no event links. */
 function createLinkedCardController(

@@ -1,11 +1,13 @@
 /** Tracks the open tab of the lesson pane and the element to scroll to. */
 import { createStore } from '../create-store.ts'
+import { labStore } from '../store/lab.ts'
+import { labLayoutStore, showLabLayout } from '../store/lab-layout.ts'
 import { sdkReferenceStore } from '../store/sdk-reference.ts'
+import { panesStore } from '../store/visible-panes.ts'
 import { showWindowView } from '../store/window-view.ts'
 
-/** The tabs in display order. */
-export const lessonTabIds = ['lesson', 'exercises', 'cards', 'own', 'sources'] as const
-export type LessonTabId = (typeof lessonTabIds)[number]
+/** The parts of a lab that contain text. */
+type LessonTabId = 'lesson' | 'exercises' | 'cards' | 'own' | 'sources'
 
 /**
  * Identifies the element to reveal, by selector or as the innermost element that contains some
@@ -24,8 +26,14 @@ export const lessonNavigationStore = createStore<{
   scrollTarget: null,
 })
 
-/** Opens a tab and optionally scrolls to a target in it. */
+/** Opens a part in the layout that shows it, and optionally scrolls to a target in it. */
 export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | null = null): void {
+  const { showsAllPanes } = panesStore.get()
+  const isBesidePanes = labLayoutStore.get().layout === 'explore' && !showsAllPanes
+  if (labStore.get().contents?.challenge) panesStore.set({ showsAllPanes: false })
+  else if (part === 'exercises') showLabLayout('solve')
+  else if (part === 'cards') showLabLayout('cards')
+  else if (!isBesidePanes) showLabLayout('read')
   showWindowView('note')
   sdkReferenceStore.set({ request: null })
   lessonNavigationStore.set({ part, scrollTarget: target })

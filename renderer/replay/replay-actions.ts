@@ -1,12 +1,11 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { windowViewStore } from '../store/window-view.ts'
-import { openReplayFile, verifyRunIsRepeatable } from './replay-verification-store.ts'
+import { openReplayFile } from './replay-verification-store.ts'
 import { chooseReplayFile, downloadReplay, saveReplayToDataFolder } from './save-replay.ts'
 
-/** Registers the commands that verify and save the displayed run. */
-export function useReplayCommands(): void {
+/** Registers the commands that save the displayed run. */
+export function useSaveReplayCommands(): void {
   useCommandHandlers({
-    'replay-twice': () => void verifyRunIsRepeatable(),
     'keep-run': () => void saveReplayToDataFolder(),
     'save-run': () => void downloadReplay(),
   })

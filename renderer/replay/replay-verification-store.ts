@@ -19,6 +19,7 @@ import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
 import { getRunNotReproducibleMessage } from '../run-settings/not-reproducible-notice.ts'
 import { labStore } from '../store/lab.ts'
+import { showLabLayout } from '../store/lab-layout.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { lockedVariantStore } from '../store/locked-variant.ts'
 import { openLabRevision } from '../store/open-lab.ts'
@@ -116,6 +117,7 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     showReplayCode(replay, { isApproved: files.length === 0 })
     const { scenario, seed, knobs, faults, withoutScenarioFaults } = replay
     runSettingsStore.set({ scenario, seed, knobs, faults, withoutScenarioFaults })
+    showLabLayout('explore')
     showWindowView('run')
     const rows = typeof expected === 'string' ? null : expected
     const info = { source, labChanged, expected: rows }

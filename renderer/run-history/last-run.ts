@@ -16,6 +16,7 @@ import { clearFaultUndoHistory } from '../run-settings/fault-plan.ts'
 import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { type LabState, labStore } from '../store/lab.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 import { getRpcClient, showError } from '../store/rpc-client-and-notices.ts'
@@ -111,8 +112,9 @@ function applySettings({ variant, ...settings }: SavedRunSettings): boolean {
 /** Returns whether a saved state belongs to the open revision and agrees with the URL. */
 function matchesAddress({ revision, exercise, next }: LastLabState, address: LabUrlState): boolean {
   const { variant = next.variant, scenario = next.scenario, seed = next.seed } = address
-  // An address that names a variant also determines the workspace.
-  const workspace = address.exercise ?? (address.variant ? null : exercise)
+  // An address that names a variant also determines the workspace, and Read shows no answers.
+  const isInRead = labLayoutStore.get().layout === 'read'
+  const workspace = address.exercise ?? (address.variant || isInRead ? null : exercise)
   return (
     revision === (labStore.get().contents?.revisions?.revision ?? null) &&
     workspace === exercise &&

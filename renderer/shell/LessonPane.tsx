@@ -6,7 +6,6 @@ import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
-import { Tabs } from '../controls/Tabs.tsx'
 import { useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { ExerciseList } from '../exercise/ExerciseList.tsx'
@@ -18,12 +17,7 @@ import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
 import { extractLessonRunAnchors } from '../note/lesson-run-anchors.ts'
 import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
-import {
-  findScrollTarget,
-  type LessonTabId,
-  lessonNavigationStore,
-  lessonTabIds,
-} from '../note/note-navigation.ts'
+import { findScrollTarget, lessonNavigationStore, showLessonTab } from '../note/note-navigation.ts'
 import {
   resumeLessonFollowMode,
   skipQuestionsHidingElement,
@@ -33,8 +27,8 @@ import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
 import { EarlierWorkLinks } from '../revisions/EarlierWorkLinks.tsx'
 import { catalogueStore } from '../store/catalogue.ts'
 import { labStore } from '../store/lab.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
-import { FlashcardPanel } from '../study/FlashcardPanel.tsx'
 import '../note/note.css'
 import '../note/lesson-run-anchors.css'
 
@@ -45,14 +39,14 @@ const ChallengePane = createLazyComponent(
   async () => (await import('../challenge/ChallengePane.tsx')).ChallengePane,
 )
 
-/** The tabs for the open lab's lesson, exercises, cards, user note, and sources. */
+/** The open lab's lesson, which the user's note or the sources can cover. */
 export function LessonPane() {
   const { contents, problem } = useStore(labStore, (state) => state)
   if (contents?.challenge) {
     const { challenge } = contents
     return <ChallengePane key={challenge.id} contents={contents} challenge={challenge} />
   }
-  if (contents) return <LabTabs key={contents.summary.id} contents={contents} />
+  if (contents) return <LabText key={contents.summary.id} contents={contents} />
   return (
     <section className="note" aria-label={t('note.note')} data-pane="note">
       <EmptyState>
@@ -67,59 +61,48 @@ export function LessonPane() {
   )
 }
 
-function LabTabs({ contents }: { contents: LabContents }) {
+function LabText({ contents }: { contents: LabContents }) {
   const part = useStore(lessonNavigationStore, (state) => state.part)
+  const context = useLessonContext(contents)
+  const [blocks] = useLessonBlocks(contents)
   const box = useRef<HTMLElement>(null)
   useScrollToTarget(box)
-  // The next lab opens on its lesson tab unless another tab is requested.
-  useEffect(() => () => lessonNavigationStore.set({ part: 'lesson', scrollTarget: null }), [])
-  const exercises = contents.summary.description?.exercises.length ?? 0
-  const counts = { lesson: 0, exercises, cards: contents.cards.length, own: 0, sources: 0 }
-  const items = lessonTabIds
-    .filter((id) => (id !== 'exercises' && id !== 'cards') || counts[id] > 0)
-    .map((id) => ({
-      id,
-      label: (
-        <>
-          {getTabTitles()[id]}
-          {counts[id] > 0 && <small className="num">{counts[id]}</small>}
-        </>
-      ),
-      // The lesson stays mounted to preserve its scroll position.
-      keep: id === 'lesson',
-    }))
+  const isCovered = part === 'own' || part === 'sources'
   return (
-    <section ref={box} className="note" aria-label={t('note.note')} data-pane="note">
-      <Tabs
-        label={t('note.sections')}
-        items={items}
-        value={items.some(({ id }) => id === part) ? part : 'lesson'}
-        onChange={(id) =>
-          lessonNavigationStore.set({ part: id as LessonTabId, scrollTarget: null })
-        }
-        tools={<FollowButton />}
-      >
-        {(id) => <TabContent part={id as LessonTabId} contents={contents} />}
-      </Tabs>
+    <section ref={box} className="note note-place" aria-label={t('note.note')} data-pane="note">
+      {/* The lesson stays mounted to preserve its scroll position. */}
+      <div className="col" inert={isCovered}>
+        <Lesson blocks={blocks} contents={contents} context={context} />
+        <FollowButton />
+      </div>
+      {isCovered && (
+        <div className="note-cover col">
+          <div className="note-cover-head">
+            <Button weight="quiet" icon="left" onClick={() => showLessonTab('lesson')}>
+              {t('note.lesson')}
+            </Button>
+          </div>
+          <ProsePage>
+            {part === 'own' ? (
+              <UserNoteEditor lab={contents.summary.id} text={contents.ownNote} />
+            ) : (
+              <LabScopeAndSources contents={contents} />
+            )}
+          </ProsePage>
+        </div>
+      )}
     </section>
   )
 }
 
-const getTabTitles = (): Readonly<Record<LessonTabId, string>> => ({
-  lesson: t('note.lesson'),
-  exercises: t('note.exercises'),
-  cards: t('note.cards'),
-  own: t('note.myNote'),
-  sources: t('note.sources'),
-})
-
-/** Appears outside follow mode and turns it back on. */
+/** Appears in Explore outside follow mode and turns it back on. */
 function FollowButton() {
   const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
-  if (isLeading) return null
+  const isInExplore = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
+  if (isLeading || !isInExplore) return null
   return (
     <Button
-      weight="quiet"
+      className="note-action"
       icon="jump"
       tooltip={t('note.followTooltip')}
       keys={formatShortcut('follow-text')}
@@ -130,46 +113,28 @@ function FollowButton() {
   )
 }
 
-function TabContent({ part, contents }: { part: LessonTabId; contents: LabContents }) {
-  const { summary } = contents
-  const context = useLessonContext(contents)
-  const [lesson, tasks] = useLessonBlocks(contents)
-  const cards = useMemo(
-    () => contents.cards.map((card) => ({ lab: summary.id, ...card })),
-    [contents.cards, summary.id],
-  )
-  switch (part) {
-    case 'lesson':
-      return <Lesson blocks={lesson} contents={contents} context={context} />
-    case 'exercises':
-      return (
-        <Page>
-          <MarkdownBlocks blocks={tasks} context={context} />
-          <ExerciseList contents={contents} context={context} />
-        </Page>
-      )
-    case 'cards':
-      return (
-        <Page>
-          <FlashcardPanel cards={cards} context={context} lab={summary.description} />
-        </Page>
-      )
-    case 'own':
-      return (
-        <Page>
-          <UserNoteEditor lab={summary.id} text={contents.ownNote} />
-        </Page>
-      )
-    case 'sources':
-      return (
-        <Page>
-          <LabScopeAndSources contents={contents} />
-        </Page>
-      )
-  }
+/** Lists the open lab's exercises. */
+export function ExercisesPane() {
+  const contents = useStore(labStore, (state) => state.contents)
+  return contents ? <Exercises contents={contents} /> : <LessonPane />
 }
 
-function Page({ children }: { children: ReactNode }) {
+function Exercises({ contents }: { contents: LabContents }) {
+  const context = useLessonContext(contents)
+  const [, tasks] = useLessonBlocks(contents)
+  const box = useRef<HTMLElement>(null)
+  useScrollToTarget(box)
+  return (
+    <section ref={box} className="note" aria-label={t('note.exercises')} data-pane="note">
+      <ProsePage>
+        <MarkdownBlocks blocks={tasks} context={context} />
+        <ExerciseList contents={contents} context={context} />
+      </ProsePage>
+    </section>
+  )
+}
+
+export function ProsePage({ children }: { children: ReactNode }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll area must be reachable by keyboard
     <div className="scroll" tabIndex={0}>
@@ -236,11 +201,13 @@ function flash(element: HTMLElement): void {
 }
 
 /** Scrolls to the requested element and focuses or highlights it. */
-function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
+export function useScrollToTarget(box: React.RefObject<HTMLElement | null>): void {
   const target = useStore(lessonNavigationStore, (state) => state.scrollTarget)
   useEffect(() => {
     const element = target && box.current && findScrollTarget(box.current, target)
     if (!element) return
+    // The request must not be repeated when the user returns from another layout.
+    lessonNavigationStore.set({ scrollTarget: null })
     if (element.closest('[hidden]')) skipQuestionsHidingElement(element)
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()

@@ -2,7 +2,6 @@ import { useEffect } from 'react'
 import { findChapterTitle, getLabTitle } from '../catalogue/chapters.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button, IconButton } from '../controls/Button.tsx'
-import { Icon } from '../controls/Icon.tsx'
 import {
   Menu,
   MenuCheckboxItem,
@@ -12,40 +11,44 @@ import {
   MenuSeparator,
 } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { CustomizeLabButton } from '../custom-labs/CustomLabButtons.tsx'
 import { availableLanguages, getLanguageName } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
 import { catalogueStore } from '../store/catalogue.ts'
 import { labStore } from '../store/lab.ts'
 import { type ColorTheme, updatePreferences, usePreference } from '../store/preferences.ts'
 import { connectionStore } from './connection-status.ts'
+import { LabMenu } from './LabMenu.tsx'
+import { LayoutTabs } from './LayoutTabs.tsx'
 
-/** Contains the home link, the breadcrumb, search, and the appearance and help menu. */
+/** Contains the home link, the breadcrumb, the layouts, search, and the appearance and help menu. */
 export function TopBar() {
   return (
     <header className="top">
-      <h1 className="mark">
-        <a href="#/" title={t('app.homeTooltip')}>
-          <Logo />
-          Orrery
-        </a>
-      </h1>
-      <Breadcrumb />
-      <CustomizeLabButton />
-      <span className="grow" />
-      <ConnectionStatus />
-      <button type="button" className="find" onClick={() => runCommand('palette')} data-tour="find">
-        <Icon name="search" size={14} />
-        <span className="cut">{t('app.openPalette')}</span>
-        <kbd>{formatShortcut('palette')}</kbd>
-      </button>
-      <IconButton
-        icon="keys"
-        label={t('app.keys')}
-        keys={formatShortcut('keys')}
-        onClick={() => runCommand('keys')}
-      />
-      <AppearanceMenu />
+      <div className="top-side">
+        <h1 className="mark">
+          <a href="#/" title={t('app.homeTooltip')}>
+            <Logo />
+            <span>Orrery</span>
+          </a>
+        </h1>
+        <Breadcrumb />
+      </div>
+      <LayoutTabs />
+      <div className="top-side top-end">
+        <ConnectionStatus />
+        <Button
+          weight="quiet"
+          icon="search"
+          className="find"
+          tooltip={t('app.openPalette')}
+          aria-label={t('app.search')}
+          onClick={() => runCommand('palette')}
+        >
+          <span>{t('app.search')}</span>
+          <kbd>{formatShortcut('palette')}</kbd>
+        </Button>
+        <AppearanceMenu />
+      </div>
     </header>
   )
 }
@@ -70,7 +73,7 @@ function Logo() {
   )
 }
 
-/** Shows the chapter and the lab. Clicking the lab opens the catalogue. */
+/** Shows the chapter and the lab. Clicking the lab opens its menu. */
 function Breadcrumb() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => state.id)
@@ -90,15 +93,7 @@ function Breadcrumb() {
         </>
       )}
       <i aria-hidden="true">/</i>
-      <Button
-        weight="quiet"
-        tooltip={t('app.allLabs')}
-        keys={formatShortcut('catalogue')}
-        onClick={() => runCommand('catalogue')}
-      >
-        <b className="cut">{title}</b>
-        <Icon name="down" size={12} />
-      </Button>
+      <LabMenu title={title ?? id} />
     </nav>
   )
 }
@@ -121,6 +116,7 @@ function AppearanceMenu() {
   const language = usePreference('language')
   const density = usePreference('density')
   const singleKeys = usePreference('singleKeys')
+  const opensInExplore = usePreference('opensInExplore')
   return (
     <Menu align="end" trigger={<IconButton icon="sun" label={t('app.appearanceAndHelp')} />}>
       <MenuRadioGroup
@@ -149,6 +145,12 @@ function AppearanceMenu() {
       >
         {t('app.singleKeyShortcuts')}
       </MenuCheckboxItem>
+      <MenuCheckboxItem
+        checked={opensInExplore}
+        onChange={(on) => updatePreferences({ opensInExplore: on })}
+      >
+        {t('app.opensInExplore')}
+      </MenuCheckboxItem>
       <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetLayout')}</MenuItem>
       <MenuSeparator />
       <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
@@ -157,7 +159,6 @@ function AppearanceMenu() {
       <MenuItem keys={formatShortcut('manual')} onSelect={() => runCommand('manual')}>
         {t('actions.manual')}
       </MenuItem>
-      <MenuItem onSelect={() => runCommand('tour')}>{t('app.tour')}</MenuItem>
       <MenuItem onSelect={() => runCommand('about')}>{t('app.aboutOrrery')}</MenuItem>
     </Menu>
   )

@@ -11,6 +11,10 @@ export interface WindowLayout {
   readonly noteWidth: number
   /** The panes below the map: one, one with a side pane, or a separate pane for each view. */
   readonly panes: 'one' | 'two' | 'all'
+  /** The panes of Explore while it hides the lesson. */
+  readonly panesWithoutLesson: 'one' | 'grid' | 'all'
+  /** Read has fewer panes, so its lesson stays beside the figure in narrower windows. */
+  readonly read: Pick<WindowLayout, 'columns' | 'noteWidth'>
 }
 
 /** Below this width, the simulation view is placed above the lesson. */
@@ -27,19 +31,34 @@ const breakpoints = [
   { fromPx: minSideBySideWidthPx, notePx: 488, panes: 'one' },
 ] as const
 
+/** The width of the lesson in Read for each minimum window width. */
+const readBreakpoints = [
+  { fromPx: 2_200, notePx: 760 },
+  { fromPx: 1_800, notePx: 640 },
+  { fromPx: 1_400, notePx: 530 },
+  { fromPx: minSideBySideWidthPx, notePx: 450 },
+  { fromPx: 1_000, notePx: 400 },
+] as const
+
 /** Takes the window size in CSS pixels. */
 export function computeWindowLayout(widthPx: number, heightPx: number): WindowLayout {
   if (widthPx < minMultiPaneWidthPx || heightPx < minMultiPaneHeightPx) {
-    return { columns: 'one', noteWidth: widthPx, panes: 'one' }
+    const single = { columns: 'one', noteWidth: widthPx } as const
+    return { ...single, panes: 'one', panesWithoutLesson: 'one', read: single }
   }
+  const stacked = { columns: 'above', noteWidth: widthPx } as const
+  const readPx = readBreakpoints.find(({ fromPx }) => widthPx >= fromPx)?.notePx
+  const read = readPx === undefined ? stacked : ({ columns: 'beside', noteWidth: readPx } as const)
   const size = breakpoints.find(({ fromPx }) => widthPx >= fromPx)
-  if (size === undefined) return { columns: 'above', noteWidth: widthPx, panes: 'one' }
-  return { columns: 'beside', noteWidth: size.notePx, panes: size.panes }
+  if (size === undefined) return { ...stacked, panes: 'one', panesWithoutLesson: 'one', read }
+  const { notePx, panes } = size
+  const panesWithoutLesson = panes === 'all' ? 'all' : 'grid'
+  return { columns: 'beside', noteWidth: notePx, panes, panesWithoutLesson, read }
 }
 
 /** Returns the layout with a maximized editor, which is always next to the lesson. */
 export function maximizeCodeLayout(layout: WindowLayout): WindowLayout {
   if (layout.columns === 'one') return layout
   const noteWidth = layout.columns === 'above' ? 360 : layout.noteWidth
-  return { columns: 'beside', noteWidth, panes: 'one' }
+  return { ...layout, columns: 'beside', noteWidth, panes: 'one' }
 }

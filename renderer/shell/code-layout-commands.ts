@@ -6,6 +6,7 @@ import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { lessonNavigationStore } from '../note/note-navigation.ts'
 import { editorPositionStore, focusCodeEditor } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
+import { labLayoutStore, showLabLayout } from '../store/lab-layout.ts'
 import { sdkReferenceStore, showSdkReference } from '../store/sdk-reference.ts'
 import { panesStore, type RunView } from '../store/visible-panes.ts'
 import { showWindowView } from '../store/window-view.ts'
@@ -17,15 +18,10 @@ function maximizeCode(): void {
   // The lesson would otherwise replace the editor with the view of its next paragraph.
   exitLessonFollowMode()
   viewsToRestore = panesStore.get().recent
+  showLabLayout('explore')
   showWindowView('code')
   panesStore.set({ isCodeMaximized: true })
-  const { exercise } = labStore.get()
-  if (exercise !== null) {
-    const selector = `[data-exercise=${JSON.stringify(exercise)}]`
-    lessonNavigationStore.set({ part: 'exercises', scrollTarget: { selector } })
-  } else if (lessonNavigationStore.get().part !== 'exercises') {
-    lessonNavigationStore.set({ part: 'lesson', scrollTarget: null })
-  }
+  lessonNavigationStore.set({ part: 'lesson', scrollTarget: null })
   focusCodeEditor()
 }
 
@@ -44,6 +40,7 @@ export function useCodeLayoutCommands(): void {
     return () => {
       panesStore.set({ isCodeMaximized: false })
       sdkReferenceStore.set({ request: null })
+      lessonNavigationStore.set({ part: 'lesson', scrollTarget: null })
     }
   }, [lab])
   useCommandHandlers(
@@ -51,7 +48,9 @@ export function useCodeLayoutCommands(): void {
       ? {}
       : {
           'maximize-code': () =>
-            panesStore.get().isCodeMaximized ? restoreLayout() : maximizeCode(),
+            panesStore.get().isCodeMaximized && labLayoutStore.get().layout === 'explore'
+              ? restoreLayout()
+              : maximizeCode(),
           'sdk-reference': () => showSdkReference(),
         },
   )

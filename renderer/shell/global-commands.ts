@@ -1,5 +1,5 @@
 import { printCommandId } from '../commands/application-commands.ts'
-import { useCommandHandlers } from '../commands/command-registry.ts'
+import { useCommandHandlers, useFallbackCommandHandlers } from '../commands/command-registry.ts'
 import { useStore } from '../create-store.ts'
 import { stepPlaybackSpeed } from '../current-run/playback.ts'
 import { runStore } from '../current-run/run-store.ts'
@@ -10,6 +10,7 @@ import { printLesson } from '../note/print-lesson.tsx'
 import { useOpenReplayCommands } from '../replay/replay-actions.ts'
 import { startNextRun, stopCurrentRun } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { preferencesStore, updatePreferences } from '../store/preferences.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { randomizeSeed } from '../store/run-settings.ts'
@@ -33,7 +34,6 @@ export function useGlobalCommands(layout: WindowLayout): void {
   useCommandHandlers({
     palette: open('palette'),
     keys: open('keys'),
-    tour: open('tour'),
     about: open('about'),
     'simulation-page': open('simulation-page'),
     search: open('search'),
@@ -57,7 +57,7 @@ export function useGlobalCommands(layout: WindowLayout): void {
       }),
     'reset-layout': resetLayout,
   })
-  useCommandHandlers({
+  useFallbackCommandHandlers({
     run: startNextRun,
     stop: stopCurrentRun,
     'new-seed': randomizeSeed,
@@ -100,7 +100,12 @@ function resetLayout(): void {
  * Moves the focus to the next or previous pane. In the single-view layout, switches views instead.
  */
 function focusAdjacentPane(by: 1 | -1, layout: WindowLayout): void {
-  if (layout.columns === 'one') {
+  const { layout: id } = labLayoutStore.get()
+  if (layout.columns === 'one' && id === 'read') {
+    showWindowView(windowViewStore.get().view === 'note' ? 'run' : 'note')
+    return
+  }
+  if (layout.columns === 'one' && id === 'explore') {
     const at = windowViewIds.indexOf(windowViewStore.get().view)
     showWindowView(
       windowViewIds[(at + by + windowViewIds.length) % windowViewIds.length] as WindowViewId,

@@ -31,19 +31,20 @@ import { notifyOfUntriggeredFaults } from '../run-settings/untriggered-faults.ts
 import { loadCatalogue } from '../store/catalogue.ts'
 import { watchExternalFileChanges } from '../store/file-sync.ts'
 import { labStore } from '../store/lab.ts'
-import { openLab } from '../store/open-lab.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
+import { openLab, showLayoutOf } from '../store/open-lab.ts'
 import { flushPreferences, loadPreferences, preferencesStore } from '../store/preferences.ts'
 import { getRpcClient, setRpcClient, showError } from '../store/rpc-client-and-notices.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
 import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { flushPendingSaves, registerSaveOnPageLeave } from '../store/save-on-page-leave.ts'
-import { type LabUrlState, parseLabUrlHash } from '../store/url-state.ts'
+import { type LabUrlState, parseLabUrlHash, resolveLabLayout } from '../store/url-state.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { windowViewStore } from '../store/window-view.ts'
 import { getRunWorkspace } from '../store/workspaces.ts'
 import { applyColorScheme } from '../theme/color-scheme.ts'
-import { AppWindow, preloadSimulationView } from './AppWindow.tsx'
+import { AppWindow } from './AppWindow.tsx'
 import { watchMainProcessConnection } from './connection-status.ts'
+import { preloadLabLayout } from './LabLayouts.tsx'
 import { createUrlWriter } from './url-sync.ts'
 import '../theme/fonts.css'
 import '../theme/tokens.css'
@@ -64,12 +65,20 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
   void loadCatalogue()
-  const { lab } = parseLabUrlHash(location.hash)
+  const address = parseLabUrlHash(location.hash)
+  const { lab } = address
   if (lab !== null) {
-    // The simulation view is large, so it starts loading before the lab does. The editor waits,
+    // The run's panes are large, so they start loading before the lab does. The editor waits,
     // because evaluating it blocks the page and would delay the lesson.
-    preloadSimulationView()
-    whenLabIsOpen(() => void import('../editor/CodeEditor.tsx').catch(() => {}))
+    showLayoutOf(address)
+    void preferences.then(() => {
+      showLayoutOf(address)
+      preloadLabLayout()
+    })
+    whenLabIsOpen(() => {
+      if (labLayoutStore.get().layout === 'read') return
+      void import('../editor/CodeEditor.tsx').catch(() => {})
+    })
   }
   const appearanceReady = preferences.then(applyAppearance)
   await Promise.race([
@@ -100,7 +109,6 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   registerSaveOnPageLeave(flushPendingCodeEdits)
   registerSaveOnPageLeave(flushPreferences)
   window.addEventListener('pagehide', () => void flushPendingSaves())
-  if (!preferencesStore.get().tourDone) offerTour()
 }
 
 /** Remounts the window when the language changes. */
@@ -125,32 +133,17 @@ function applyAppearance(): Promise<void> {
   return switchLanguage(language).catch(showError)
 }
 
-/** Shows the tour once a lab is open. The tour describes a lesson, which a challenge lacks. */
-function offerTour(): void {
-  whenLabIsOpen(() => requestAnimationFrame(() => windowViewStore.set({ dialog: 'tour' })), {
-    skipChallenges: true,
-  })
-}
-
-function whenLabIsOpen(callback: () => void, { skipChallenges = false } = {}): void {
-  const isOpen = () => {
-    const { contents } = labStore.get()
-    return contents && !(skipChallenges && contents.challenge)
-  }
-  if (isOpen()) {
-    callback()
-    return
-  }
+function whenLabIsOpen(callback: () => void): void {
   const unsubscribe = labStore.subscribe(() => {
-    if (!isOpen()) return
+    if (labStore.get().contents === null) return
     unsubscribe()
     callback()
   })
 }
 
 /**
- * Synchronizes the lab, variant, scenario, and event with the URL in both directions. Resolves when
- * the initial lab is open.
+ * Synchronizes the lab, layout, variant, scenario, and event with the URL in both directions.
+ * Resolves when the initial lab is open.
  */
 function syncWithUrl(): Promise<void> {
   let written = ''
@@ -160,15 +153,16 @@ function syncWithUrl(): Promise<void> {
     written = location.hash
     const address = parseLabUrlHash(location.hash)
     pendingReads++
-    await openLab(address).finally(() => pendingReads--)
+    const layout = resolveLabLayout(address, preferencesStore.get().opensInExplore)
+    await openLab({ ...address, layout }).finally(() => pendingReads--)
     if (address.lab !== labStore.get().id) return
     // Leaves follow mode if the URL specifies a run or the user has edited the code.
-    if (address.scenario || address.variant || labStore.get().variant === userVariant)
-      exitLessonFollowMode()
+    const showsEdits = layout !== 'read' && labStore.get().variant === userVariant
+    if (address.scenario || address.variant || showsEdits) exitLessonFollowMode()
     if (address.event) rerunAndSeek(address.event)
     else restoreLastRun(address)
   }
-  const write = createUrlWriter(getUrlState, (hash) => {
+  const write = createUrlWriter(getUrlStateWithLayout, (hash) => {
     // If the hash differs from `written`, a link was just followed and has not been read yet.
     if (hash === location.hash || location.hash !== written) return
     // A lab that opens without a link, such as from the palette, also gets a history entry.
@@ -178,10 +172,20 @@ function syncWithUrl(): Promise<void> {
     else history.replaceState(null, '', hash)
   })
   window.addEventListener('hashchange', () => void read())
-  for (const store of [labStore, runSettingsStore, lessonFollowModeStore]) store.subscribe(write)
+  for (const store of [labStore, labLayoutStore, runSettingsStore, lessonFollowModeStore])
+    store.subscribe(write)
   runStore.subscribe(write)
   written = 'nothing read yet'
   return read()
+}
+
+/** The layout is included only if the rest of the URL would open another one. */
+function getUrlStateWithLayout(): LabUrlState | null {
+  const address = getUrlState()
+  if (address === null || labStore.get().contents?.challenge) return address
+  const { layout } = labLayoutStore.get()
+  const implied = resolveLabLayout(address, preferencesStore.get().opensInExplore)
+  return layout === implied ? address : { ...address, layout }
 }
 
 /** Returns null if no lab has loaded. */

@@ -1,7 +1,6 @@
 import { useStore } from '../create-store.ts'
 import { CodePane } from '../editor/CodePane.tsx'
 import { CodeToolbar } from '../editor/CodeToolbar.tsx'
-import { useExportCommands } from '../export/use-export-commands.ts'
 import { t } from '../i18n/translate.ts'
 import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
@@ -62,7 +61,6 @@ export function TabbedSimulationView() {
   const tool = useStore(panesStore, (state) => state.tool)
   useSimulationViewCommands()
   useOpenSqlCommand(() => showRunView('tables'))
-  useExportCommands()
   return (
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />

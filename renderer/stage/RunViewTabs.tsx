@@ -68,7 +68,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
       after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
       tools={<Tools view={view} />}
     >
-      {(id) => <View id={id as RunView} />}
+      {(id) => <RunViewContent id={id as RunView} />}
     </Tabs>
   )
 }
@@ -122,13 +122,13 @@ export function RunViewWithHeading({ id, tools }: { id: RunView; tools?: ReactNo
         <ExportViewMenu view={id} />
       </div>
       <div className="rest">
-        <View id={id} />
+        <RunViewContent id={id} />
       </div>
     </div>
   )
 }
 
-function View({ id }: { id: RunView }) {
+export function RunViewContent({ id }: { id: RunView }) {
   const isCovered = useRun(({ cover }) => cover !== null)
   return (
     <div className="pictured" data-pictured={id}>

@@ -1,6 +1,6 @@
 import { findScenarioStage } from '../../app/challenge/design-workspace.ts'
 import { findChallenge } from '../catalogue/chapters.ts'
-import { formatShortcut, useCommandHandlers } from '../commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { ControlToolbar } from '../controls/ControlToolbar.tsx'
 import { Icon } from '../controls/Icon.tsx'
@@ -37,9 +37,6 @@ export function SimulationToolbar() {
   const tool = useStore(panesStore, (state) => state.tool)
   const showsAllPanes = useStore(panesStore, (all) => all.showsAllPanes && !all.isCodeMaximized)
   const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
-  const toggleAllPanes = () =>
-    panesStore.set({ showsAllPanes: !showsAllPanes, isCodeMaximized: false })
-  useCommandHandlers({ whole: toggleAllPanes })
   return (
     <ControlToolbar label={t('stage.run')} className="stage-head">
       <RunButton ready={scenario !== undefined} />
@@ -69,7 +66,7 @@ export function SimulationToolbar() {
         tooltip={showsAllPanes ? t('stage.showLessonTooltip') : t('stage.allPanesTooltip')}
         keys={formatShortcut('whole')}
         aria-pressed={showsAllPanes}
-        onClick={toggleAllPanes}
+        onClick={() => runCommand('whole')}
       >
         <span className="long">
           {showsAllPanes ? t('stage.backToLesson') : t('stage.allPanes')}
@@ -115,7 +112,6 @@ function RunButton({ ready }: { ready: boolean }) {
       data-keys={formatShortcut('run')}
       disabled={!ready}
       onClick={startNextRun}
-      data-tour="run"
     >
       {t('stage.run')}
     </Button>

@@ -1,15 +1,17 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect, useState } from 'react'
 import { useRunDiff } from '../compare/use-run-diff.ts'
 import { type SplitPaneConfig, SplitPanes } from '../controls/SplitPanes.tsx'
 import { useStore } from '../create-store.ts'
+import { exitLessonFollowMode, lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
 import { isFileCompared } from '../editor/variant-comparison.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
-import { useExportCommands } from '../export/use-export-commands.ts'
 import { t } from '../i18n/translate.ts'
 import { LessonCaptionBar } from '../note/LessonCaptionBar.tsx'
 import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
+import { startNextRun } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/visible-panes.ts'
 import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
@@ -26,16 +28,18 @@ import { SimulationToolbar } from './SimulationToolbar.tsx'
 import { useSimulationViewCommands } from './simulation-view-commands.ts'
 import './stage.css'
 
-/** The number of panes below the map. */
-export type SimulationPaneCount = 'one' | 'two' | 'all'
+/** One or two panes below the map, a grid of four panes, or a pane for most views. */
+export type SimulationPaneCount = 'one' | 'two' | 'grid' | 'all'
 
 /** From this width on, the map fits next to 100 columns of code. */
 const widePx = 2_500
 
+const gridCodeViews: readonly RunView[] = ['code', 'sequence', 'tables', 'trace']
 const sideViews: readonly RunView[] = ['tables', 'checks']
 const tabbedViews = {
   one: ['code', 'sequence', 'tables', 'charts', 'checks', 'trace', 'log', 'compare'],
   two: ['code', 'sequence', 'charts', 'trace', 'log', 'compare'],
+  grid: ['charts', 'log', 'compare'],
   all: ['sequence', 'charts', 'trace', 'log', 'compare'],
 } as const satisfies Record<SimulationPaneCount, readonly RunView[]>
 
@@ -52,7 +56,6 @@ export function SimulationView({
 }) {
   useOpenSqlCommand(() => showRunView('tables'))
   useSimulationViewCommands()
-  useExportCommands()
   const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const isCodeMaximized = useStore(panesStore, (state) => state.isCodeMaximized)
   // The map gets about half of the height that the toolbars and the timeline leave.
@@ -71,10 +74,12 @@ export function SimulationView({
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
-      {showsAllPanes && !isCodeMaximized && <LessonCaptionBar />}
+      {showsAllPanes && !isCodeMaximized && <HiddenLesson />}
       <div className="rest">
         {panes === 'all' ? (
           <AllPanes heightPx={heightPx} time={time} />
+        ) : panes === 'grid' ? (
+          <GridPanes heightPx={heightPx} />
         ) : (
           <SplitPanes
             id="stage"
@@ -99,6 +104,37 @@ export function SimulationView({
       <WhatIfMenu />
       <MapFaultMenu />
     </section>
+  )
+}
+
+/**
+ * Without the lesson, the user controls the run. The lesson's sentences appear above the panes once
+ * the user steps through them.
+ */
+function HiddenLesson() {
+  const lab = useStore(labStore, ({ contents }) => contents?.summary.id)
+  const [showsCaptions, setShowsCaptions] = useState(false)
+  useEffect(() => {
+    if (lab === undefined) return
+    // The run in the URL and the lab's last run take precedence, and they end follow mode first.
+    const timer = setTimeout(() => {
+      const needsRun = lessonFollowModeStore.get().isLeading && runStore.state.phase === 'idle'
+      exitLessonFollowMode()
+      if (needsRun && !labStore.get().contents?.needsConsent) startNextRun()
+    })
+    const unsubscribe = lessonFollowModeStore.subscribe(() => {
+      if (lessonFollowModeStore.get().isLeading && labStore.get().id === lab) setShowsCaptions(true)
+    })
+    return () => {
+      clearTimeout(timer)
+      unsubscribe()
+      setShowsCaptions(false)
+    }
+  }, [lab])
+  return (
+    <div hidden={!showsCaptions}>
+      <LessonCaptionBar />
+    </div>
   )
 }
 
@@ -174,6 +210,51 @@ function TwoPanes() {
           size: 390,
           min: 240,
           content: <RunViewTabs ids={sideViews} />,
+        },
+      ]}
+    />
+  )
+}
+
+/** The map and the code are on top, and the charts and the checks are below them. */
+function GridPanes({ heightPx }: { heightPx: number }) {
+  // The settings, the history, and a comparison need more height than a chart.
+  const needsRoom = useStore(
+    panesStore,
+    ({ tool, recent }) => tool !== null || getActiveRunView(recent, tabbedViews.grid) === 'compare',
+  )
+  const createRow = (id: string, left: ReactNode, right: ReactNode, label: string) => (
+    <SplitPanes
+      id={id}
+      orientation="horizontal"
+      panes={[
+        { id: 'left', label, min: 380, content: left },
+        { id: 'right', label, size: Math.round(innerWidth * 0.445), min: 320, content: right },
+      ]}
+    />
+  )
+  const charts = <RunViewTabs ids={tabbedViews.grid} />
+  const checks = <RunViewWithHeading id="checks" />
+  const code = <RunViewTabs ids={gridCodeViews} />
+  return (
+    <SplitPanes
+      id="grid-rows"
+      orientation="vertical"
+      panes={[
+        {
+          id: 'upper',
+          label: t('stage.mapAndCodeHeight'),
+          min: 160,
+          content: createRow('grid-upper', <MapPane />, code, t('stage.codeWidth')),
+        },
+        {
+          id: 'lower',
+          label: t('stage.paneHeight'),
+          size: Math.round(heightPx * (needsRoom ? 0.42 : 0.25)),
+          min: 100,
+          content: (
+            <LowerArea>{createRow('grid-lower', charts, checks, t('stage.checksWidth'))}</LowerArea>
+          ),
         },
       ]}
     />

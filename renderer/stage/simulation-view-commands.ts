@@ -1,15 +1,10 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { endComparison } from '../compare/end-comparison.ts'
-import {
-  goToAdjacentCaption,
-  resumeLessonFollowMode,
-  skipQuestion,
-} from '../note/reading-position.ts'
-import { useReplayCommands } from '../replay/replay-actions.ts'
-import { useRunNavigationCommands } from '../run-history/FinishedRunList.tsx'
+import { saveTimelineImage } from '../export/use-export-commands.ts'
+import { verifyRunIsRepeatable } from '../replay/replay-verification-store.ts'
 import { toggleExecutionHost } from '../run-settings/ExecutionHostMenu.tsx'
 import { panesStore, showRunView, toggleToolPanel } from '../store/visible-panes.ts'
-import { draftCardFromFailure } from '../study/custom-cards.ts'
+import { useDisplayedRunCommands } from './displayed-run-commands.ts'
 import { openExperimentPanel } from './ExperimentPanel.tsx'
 import { openFaultTargetMenu } from './InteractiveMap.tsx'
 import { redoFaultChange, undoFaultChange } from './inject-fault.ts'
@@ -23,10 +18,9 @@ function openComparison(): void {
   })
 }
 
-/** Registers the commands of the simulation view, for all of its layouts. */
+/** Registers the commands of Explore, for all window sizes. */
 export function useSimulationViewCommands(): void {
-  useReplayCommands()
-  useRunNavigationCommands()
+  useDisplayedRunCommands()
   useCommandHandlers({
     knobs: () => openExperimentPanel('knobs'),
     faults: () => openExperimentPanel('faults'),
@@ -37,11 +31,8 @@ export function useSimulationViewCommands(): void {
     runs: () => toggleToolPanel('history'),
     'compare-runs': openComparison,
     'end-comparison': endComparison,
-    uncover: skipQuestion,
-    'make-card': () => draftCardFromFailure(),
-    'read-on': () => goToAdjacentCaption(1),
-    'read-back': () => goToAdjacentCaption(-1),
-    'follow-text': resumeLessonFollowMode,
+    'replay-twice': () => void verifyRunIsRepeatable(),
+    'save-time-bar': saveTimelineImage,
     'close-panel': () => panesStore.set({ tool: null }),
   })
 }

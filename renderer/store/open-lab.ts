@@ -1,14 +1,16 @@
 /** Loads a lab, or one of its revisions, into the store. */
 import type { LabContents } from '../../app/contract/api.ts'
 import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
+import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 import { getLabRevisionKey, isRevisionDisplayed, labRevisionStore } from './lab-revision.ts'
-import { updatePreferences } from './preferences.ts'
+import { preferencesStore, updatePreferences } from './preferences.ts'
 import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore, resetSettingsForLab } from './run-settings.ts'
 import { codeDrafts, flushPendingCodeEdits, getFileDraftKey } from './save-code.ts'
-import type { LabUrlState } from './url-state.ts'
+import { type LabUrlState, resolveLabLayout } from './url-state.ts'
 import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
 import { listCodeFiles, listLabVariants, patternVariantName, userVariant } from './variant-files.ts'
+import { panesStore } from './visible-panes.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { selectWorkspace } from './workspaces.ts'
 
@@ -20,7 +22,7 @@ const lastWorkspaces = new Map<string, string | null>()
  * scenario.
  */
 export async function openLab(address: LabUrlState): Promise<void> {
-  const { lab, seed: _, event: __, exercise, ...selection } = address
+  const { lab, layout, seed: _, event: __, exercise, ...selection } = address
   const left = labStore.get()
   if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.exercise)
   if (lab === null) {
@@ -32,6 +34,8 @@ export async function openLab(address: LabUrlState): Promise<void> {
   await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
   if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
   labStore.set({ ...closedLabState, id: lab })
+  // A lab that is loaded again, such as in another revision, stays in its layout.
+  if (layout !== undefined || left.id !== lab) showLayoutOf(address)
   let contents: LabContents
   try {
     contents = await getRpcClient().openLab({
@@ -44,10 +48,17 @@ export async function openLab(address: LabUrlState): Promise<void> {
   }
   // Another lab may have been requested in the meantime.
   if (labStore.get().id !== lab) return
+  if (contents.challenge) {
+    showLabLayout('explore')
+    panesStore.set({ showsAllPanes: false })
+  }
   showRevision(lab, contents)
   acceptAsBase(lab, contents)
   // An address that names a variant describes the view completely.
-  const lastWorkspace = address.variant ? null : lastWorkspaces.get(getLabRevisionKey(lab))
+  // Read never shows the answer to an exercise.
+  const isInRead = labLayoutStore.get().layout === 'read'
+  const lastWorkspace =
+    address.variant || isInRead ? null : lastWorkspaces.get(getLabRevisionKey(lab))
   const workspace = selectWorkspace(contents, exercise ?? lastWorkspace)
   const scenario = resetSettingsForLab(contents.summary.description, {
     ...address,
@@ -67,6 +78,13 @@ export async function openLab(address: LabUrlState): Promise<void> {
   })
   updatePreferences({ lastLab: lab })
   getRpcClient().markProgress({ lab, progress: 'opened' }).catch(showError)
+}
+
+/** Shows the layout that an address opens. */
+export function showLayoutOf(address: LabUrlState): void {
+  const { opensInExplore, lessonInExplore } = preferencesStore.get()
+  showLabLayout(resolveLabLayout(address, opensInExplore))
+  panesStore.set({ showsAllPanes: !lessonInExplore })
 }
 
 /** Opens a revision of a lab, unless it is already displayed. */

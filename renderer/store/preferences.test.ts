@@ -8,7 +8,7 @@ test('round-trips preferences through the stored format', () => {
     density: 'compact' as const,
     sizes: { 'upper.note': 480 },
     lastLab: 'circuit-breaker',
-    tourDone: true,
+    opensInExplore: true,
     workedThrough: { retry: true },
   }
   expect(parseStoredPreferences(serializePreferences(custom))).toEqual(custom)

@@ -35,7 +35,10 @@ export interface Preferences {
   follow: boolean
   /** Pane sizes in pixels, keyed by `<split>.<pane>`. */
   sizes: Readonly<Record<string, number>>
-  tourDone: boolean
+  /** Opens labs in Explore instead of Read. */
+  opensInExplore: boolean
+  /** Shows the lesson beside the panes of Explore. */
+  lessonInExplore: boolean
   lastLab: string | null
   lastPlace: SavedReadingPosition | null
   /** The state in which the user left each lab, by lab ID. */
@@ -55,7 +58,8 @@ export const defaultPreferences: Preferences = {
   singleKeys: true,
   follow: true,
   sizes: {},
-  tourDone: false,
+  opensInExplore: false,
+  lessonInExplore: false,
   lastLab: null,
   lastPlace: null,
   lastRuns: {},
@@ -97,7 +101,8 @@ export function parseStoredPreferences(stored: ApiParams<'savePreferences'>): Pr
     singleKeys: stored.singleKeys !== false,
     follow: stored.follow !== false,
     sizes,
-    tourDone: stored.tourDone === true,
+    opensInExplore: stored.opensInExplore === true,
+    lessonInExplore: stored.lessonInExplore === true,
     lastLab: stored.lastLab ?? null,
     lastPlace: parseLastPosition(stored.lastPlace),
     // The main process omits this key unless it is valid.

@@ -1,5 +1,6 @@
 /** Tracks whether the SDK reference covers the lesson. */
 import { createStore } from '../create-store.ts'
+import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 import { panesStore } from './visible-panes.ts'
 import { showWindowView } from './window-view.ts'
 
@@ -10,6 +11,7 @@ export const sdkReferenceStore = createStore<{
 
 /** Opens the reference and, unless `query` is empty, searches it. */
 export function showSdkReference(query = ''): void {
+  if (labLayoutStore.get().layout === 'cards') showLabLayout('read')
   panesStore.set({ showsAllPanes: false })
   showWindowView('note')
   sdkReferenceStore.set({ request: { query } })

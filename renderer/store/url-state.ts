@@ -1,10 +1,12 @@
 /**
  * Parses and formats the state in the URL hash, such as `#circuit-breaker?variant=naive&event=318`.
  */
+import { type LabLayoutId, labLayoutIds } from './lab-layout.ts'
 
 /** Missing fields use the lab's defaults. */
 export interface LabUrlState {
   lab: string | null
+  layout?: LabLayoutId
   revision?: number | 'current'
   /** The exercise whose answer the user is editing. */
   exercise?: string
@@ -21,6 +23,8 @@ export function parseLabUrlHash(hash: string): LabUrlState {
   if (!/^[a-z0-9][a-z0-9-]*$/.test(path)) return { lab: null }
   const params = new URLSearchParams(query)
   const address: LabUrlState = { lab: path }
+  const layout = labLayoutIds.find((id) => id === params.get('layout'))
+  if (layout) address.layout = layout
   const revision = params.get('revision') ?? ''
   if (revision === 'current') address.revision = revision
   else if (/^[1-9]\d{0,3}$/.test(revision)) address.revision = Number(revision)
@@ -40,6 +44,7 @@ export function parseLabUrlHash(hash: string): LabUrlState {
 export function formatLabUrlHash(address: LabUrlState): string {
   if (address.lab === null) return ''
   const query = new URLSearchParams()
+  if (address.layout) query.set('layout', address.layout)
   if (address.revision) query.set('revision', String(address.revision))
   if (address.exercise) query.set('exercise', address.exercise)
   if (address.variant) query.set('variant', address.variant)
@@ -48,4 +53,16 @@ export function formatLabUrlHash(address: LabUrlState): string {
   if (address.event) query.set('event', String(address.event))
   const text = query.toString()
   return text ? `#${address.lab}?${text}` : `#${address.lab}`
+}
+
+/**
+ * Returns the layout that an address opens. Unless it names one, a link to an exercise opens Solve,
+ * and a link to a run opens Explore.
+ */
+export function resolveLabLayout(address: LabUrlState, opensInExplore: boolean): LabLayoutId {
+  const { layout, exercise, variant, scenario, seed, event } = address
+  if (layout !== undefined) return layout
+  if (exercise !== undefined) return 'solve'
+  const namesRun = (variant ?? scenario ?? seed ?? event) !== undefined
+  return namesRun || opensInExplore ? 'explore' : 'read'
 }

@@ -1,5 +1,6 @@
 /** Tracks which views and panels are shown below the map. */
 import { createStore } from '../create-store.ts'
+import { revealInstrument } from './lab-layout.ts'
 
 /** The views in tab order. */
 export const runViewIds = [
@@ -21,7 +22,7 @@ export const panesStore = createStore<{
   /** The selected views, most recent first. In each tab group, the most recent one is active. */
   recent: readonly RunView[]
   tool: ToolPanelId | null
-  /** True if all panes are open and replace the lesson. */
+  /** True if Explore hides the lesson and gives its space to the panes. */
   showsAllPanes: boolean
   /** True if the editor takes the space of the map and the timeline. */
   isCodeMaximized: boolean
@@ -38,8 +39,9 @@ export const panesStore = createStore<{
   chart: null,
 })
 
-/** Activates a view. */
+/** Activates a view, in another layout if the current one lacks it. */
 export function showRunView(view: RunView): void {
+  revealInstrument(view)
   panesStore.set(({ recent }) => ({
     recent: [view, ...recent.filter((other) => other !== view)],
     tool: null,

@@ -1,6 +1,7 @@
 /** Tracks the active view of the single-view layout and the open dialog. */
 
 import { createStore } from '../create-store.ts'
+import { labLayoutStore } from './lab-layout.ts'
 import { showRunView } from './visible-panes.ts'
 
 /** The views of a small window in tab order. */
@@ -11,7 +12,6 @@ export type DialogId =
   | 'labs'
   | 'palette'
   | 'keys'
-  | 'tour'
   | 'about'
   | 'simulation-page'
   | 'kept-replays'
@@ -29,5 +29,8 @@ export const windowViewStore = createStore<{
 /** Activates a view. In the single-view layout, it fills the window. */
 export function showWindowView(view: WindowViewId): void {
   if (view === 'code') showRunView('code')
-  windowViewStore.set({ view })
+  const { layout, editedExcerpt } = labLayoutStore.get()
+  // Read shows the code in the place of the figure or, for an excerpt, of the lesson.
+  const codeView = layout !== 'read' ? 'code' : editedExcerpt === null ? 'run' : 'note'
+  windowViewStore.set({ view: view === 'code' ? codeView : view })
 }

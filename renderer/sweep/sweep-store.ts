@@ -10,6 +10,7 @@ import type {
 } from '../../app/protocol/sweep-types.ts'
 import { createStore } from '../create-store.ts'
 import { getNextRunRequest, startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
+import { showLabLayout } from '../store/lab-layout.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
 import { flushPendingCodeEdits } from '../store/save-code.ts'
@@ -182,5 +183,6 @@ export function openSweepViolation(finding: SweepViolation): void {
     ...(exercise === undefined ? {} : { exercise }),
     ...(code === undefined ? {} : { code }),
   }
+  showLabLayout('explore')
   startRunAndSeek(spec, finding.event)
 }

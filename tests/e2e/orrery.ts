@@ -47,10 +47,13 @@ export abstract class OrreryTestApp {
   /** Closes the UI and waits for the app to exit. */
   abstract quit(): Promise<void>
 
-  /** Writes preferences that skip the tour, merged with `overrides`. Call this before `open`. */
+  /**
+   * Writes preferences that open labs in Explore with the lesson beside it, merged with
+   * `overrides`. Call this before `open`.
+   */
   preferTourDone(overrides: object = {}): void {
     mkdirSync(this.dataFolder, { recursive: true })
-    const preferences = { tourDone: true, ...overrides }
+    const preferences = { opensInExplore: true, lessonInExplore: true, ...overrides }
     writeFileSync(path.join(this.dataFolder, 'preferences.json'), JSON.stringify(preferences))
   }
 

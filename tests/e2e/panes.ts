@@ -58,6 +58,16 @@ export class AppPageObject {
     await expect(this.page.getByRole('tabpanel', { name }).last()).not.toBeEmpty()
   }
 
+  async showLayout(name: 'Read' | 'Solve' | 'Explore' | 'Cards'): Promise<void> {
+    await this.page.getByRole('tablist', { name: 'Layout' }).getByRole('tab', { name }).click()
+  }
+
+  /** Chooses an item, such as "My note", in the menu of the lab's title. */
+  async chooseInLabMenu(name: string): Promise<void> {
+    await this.page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('button').click()
+    await this.page.getByRole('menuitem', { name }).click()
+  }
+
   /** Waits for the current run to finish. */
   async waitForRunEnd(): Promise<void> {
     await expect(this.ended).toHaveCount(1, { timeout: 90_000 })

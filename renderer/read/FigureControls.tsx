@@ -1,0 +1,145 @@
+import { useEffect, useRef } from 'react'
+import type { LabContents } from '../../app/contract/api.ts'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { Button, IconButton } from '../controls/Button.tsx'
+import { Menu, MenuItem } from '../controls/Menu.tsx'
+import { SegmentedControl } from '../controls/SegmentedControl.tsx'
+import { Select } from '../controls/Select.tsx'
+import { Slider } from '../controls/Slider.tsx'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { showVariant } from '../store/displayed-code.ts'
+import { findOpenLabScenario, labStore } from '../store/lab.ts'
+import { labLayoutStore, readInstrumentIds } from '../store/lab-layout.ts'
+import {
+  type KnobDescription,
+  resolveKnobValue,
+  runSettingsStore,
+  setKnob,
+} from '../store/run-settings.ts'
+import { userVariant } from '../store/variant-files.ts'
+import { chooseKnob, chooseVariants } from './figure-choices.ts'
+import { showRunOfControls } from './rerun.ts'
+
+/** The bar below the figure: the variant switch, one parameter, and the instruments. */
+export function FigureControls() {
+  const contents = useStore(labStore, (state) => state.contents)
+  const isCovered = useRun(({ cover }) => cover !== null && !cover.isRevealing)
+  const knob = chooseKnob(contents?.summary.description?.knobs ?? [], undefined)
+  return (
+    <div className="figure-controls">
+      {isCovered && <p className="dim">{t('layouts.continuesAfterAnswer')}</p>}
+      {!isCovered && contents && <VariantSwitch contents={contents} labels={{}} />}
+      {!isCovered && knob && <Parameter key={knob.id} knob={knob} />}
+      <InstrumentButtons />
+    </div>
+  )
+}
+
+function VariantSwitch(props: { contents: LabContents; labels: Record<string, string> }) {
+  const { contents, labels } = props
+  const selected = useStore(labStore, (state) => state.variant)
+  const hasEdits = useStore(labStore, ({ edits }) => Object.keys(edits).length > 0)
+  const { shown, others } = chooseVariants(contents, Object.keys(labels), { selected, hasEdits })
+  const getLabel = (variant: string): string =>
+    variant === userVariant ? t('layouts.yourCode') : (labels[variant] ?? formatName(variant))
+  const select = (variant: string) => {
+    showVariant(variant)
+    void showRunOfControls()
+  }
+  useCommandHandlers({
+    'next-variant': () => select(shown[(shown.indexOf(selected) + 1) % shown.length]!),
+  })
+  if (shown.length + others.length < 2) return null
+  return (
+    <div className="variant-switch">
+      <SegmentedControl
+        label={t('layouts.variant')}
+        value={selected}
+        options={shown.map((value) => ({ value, label: getLabel(value) }))}
+        onChange={select}
+      />
+      {others.length > 0 && (
+        <Menu side="top" trigger={<IconButton icon="more" label={t('layouts.moreVariants')} />}>
+          {others.map((variant) => (
+            <MenuItem key={variant} onSelect={() => select(variant)}>
+              {getLabel(variant)}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
+    </div>
+  )
+}
+
+/** Turns a folder name such as `no-timeout` into a label. */
+const formatName = (name: string): string =>
+  name.charAt(0).toUpperCase() + name.slice(1).replaceAll('-', ' ')
+
+/** The run starts when the slider has rested for this long. */
+const debounceMs = 200
+
+function Parameter({ knob }: { knob: KnobDescription }) {
+  const value = useStore(runSettingsStore, ({ scenario, knobs }) =>
+    resolveKnobValue(knob, findOpenLabScenario(scenario), knobs),
+  )
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
+  useEffect(() => () => clearTimeout(timer.current), [])
+  const change = (next: number | string) => {
+    setKnob(knob.id, next)
+    clearTimeout(timer.current)
+    timer.current = setTimeout(() => void showRunOfControls(), debounceMs)
+  }
+  const text = `${value.toLocaleString('en')} ${knob.unit}`.trim()
+  return (
+    <div className="figure-parameter">
+      <span className="parameter-name" title={knob.about}>
+        {knob.about}
+      </span>
+      {knob.options ? (
+        <Select
+          label={knob.about}
+          value={String(value)}
+          options={knob.options.map((option) => ({ value: option, label: option }))}
+          onChange={change}
+        />
+      ) : (
+        <>
+          <Slider
+            label={knob.about}
+            value={Number(value)}
+            min={knob.min ?? 0}
+            max={knob.max ?? Math.max(100, Number(knob.default))}
+            step={knob.step ?? 1}
+            text={text}
+            onChange={change}
+          />
+          <b className="num">{text}</b>
+        </>
+      )}
+    </div>
+  )
+}
+
+function InstrumentButtons() {
+  const { instrument, editedExcerpt } = useStore(labLayoutStore, (state) => state)
+  const ids = readInstrumentIds.filter((id) => id !== 'code' || editedExcerpt === null)
+  return (
+    // Looking at an instrument does not end follow mode.
+    <div className="instrument-buttons" data-text>
+      {ids.map((id) => (
+        <Button
+          key={id}
+          weight="quiet"
+          icon={id}
+          aria-label={t(`views.${id}`)}
+          aria-pressed={id === instrument}
+          onClick={() => labLayoutStore.set({ instrument: id === instrument ? null : id })}
+        >
+          <span>{t(`views.${id}`)}</span>
+        </Button>
+      ))}
+    </div>
+  )
+}

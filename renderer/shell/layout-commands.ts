@@ -1,0 +1,81 @@
+/** The commands that switch layouts, directly or because another command needs an instrument. */
+import {
+  type CommandHandlers,
+  runCommandAfter,
+  useCommandHandlers,
+  useFallbackCommandHandlers,
+} from '../commands/command-registry.ts'
+import type { CommandId } from '../commands/command-table.ts'
+import { useStore } from '../create-store.ts'
+import { showLessonTab } from '../note/note-navigation.ts'
+import { labStore } from '../store/lab.ts'
+import { type LabLayoutId, labLayoutStore, showLabLayout } from '../store/lab-layout.ts'
+import { updatePreferences } from '../store/preferences.ts'
+import { panesStore } from '../store/visible-panes.ts'
+import { showWindowView } from '../store/window-view.ts'
+import { listLabLayouts } from './LayoutTabs.tsx'
+
+/** The commands whose handlers belong to the panes of Explore. */
+const exploreCommands: readonly CommandId[] = [
+  'knobs',
+  'faults',
+  'inject-fault',
+  'undo-faults',
+  'redo-faults',
+  'what-if',
+  'host',
+  'runs',
+  'compare-runs',
+  'replay-twice',
+  'whole-time',
+  'sql',
+  'save-time-bar',
+]
+
+/** The commands whose handlers belong to the editor. */
+const codeCommands: readonly CommandId[] = [
+  'file-at-playhead',
+  'compare',
+  'next-file',
+  'previous-file',
+  'new-file',
+  'reset-file',
+  'reset-lab',
+  'undo-reset',
+  'restore-code',
+]
+
+function showLayout(layout: LabLayoutId): void {
+  showLabLayout(layout)
+  if (layout === 'read') showLessonTab('lesson')
+  if (layout === 'explore') showWindowView('run')
+}
+
+/** Shows or hides the lesson in Explore. From another layout, it opens Explore. */
+function toggleAllPanes(): void {
+  if (labLayoutStore.get().layout !== 'explore') {
+    showLayout('explore')
+    return
+  }
+  const { showsAllPanes, isCodeMaximized } = panesStore.get()
+  const showsLesson = showsAllPanes && !isCodeMaximized
+  panesStore.set({ showsAllPanes: !showsLesson, isCodeMaximized: false })
+  if (!labStore.get().contents?.challenge) updatePreferences({ lessonInExplore: showsLesson })
+}
+
+export function useLayoutCommands(): void {
+  const contents = useStore(labStore, (state) => state.contents)
+  const layout = useStore(labLayoutStore, (state) => state.layout)
+  const handlers: CommandHandlers = contents === null ? {} : { whole: toggleAllPanes }
+  for (const id of listLabLayouts(contents, layout)) handlers[`layout-${id}`] = () => showLayout(id)
+  useCommandHandlers(handlers)
+
+  const fallbacks: CommandHandlers = {}
+  if (contents !== null && layout !== 'explore') {
+    for (const id of exploreCommands)
+      fallbacks[id] = () => runCommandAfter(id, () => showLayout('explore'))
+    for (const id of codeCommands)
+      fallbacks[id] = () => runCommandAfter(id, () => showWindowView('code'))
+  }
+  useFallbackCommandHandlers(fallbacks)
+}
