@@ -8,7 +8,7 @@ export const labRevisionInfoSchema = createTitledObjectSchema('LabRevisions', {
   archived: z.boolean(),
   /** Null if the lab is no longer shipped. */
   current: revisionSchema.nullable(),
-  /** The revisions that have saved edits or answers, newest first. */
+  /** The revisions with edits or answers that were not copied to a later one, newest first. */
   edited: z.array(revisionSchema),
 })
 export type LabRevisionInfo = z.infer<typeof labRevisionInfoSchema>

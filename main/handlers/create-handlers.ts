@@ -69,8 +69,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
     openLab: (params) => labService.open(params),
     selectRevision: async ({ lab, revision }) => {
-      await labService.lab(lab, { revision })
-      await files.revisions.set(lab, 'selected', revision)
+      await labService.selectRevision(lab, revision)
       return {}
     },
     ...createWritingHandlers(labService, files, consent),

@@ -6,8 +6,10 @@ import type {
   LabSummary,
 } from '../../app/contract/api.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
+import { OrreryError } from '../../app/contract/errors.ts'
 import type { StudyCard } from '../../app/contract/study.ts'
 import type { UserFiles } from '../storage/user-files.ts'
+import { carryOverWork } from './carry-over-work.ts'
 import { readLabContents } from './lab-contents.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabDescriptionResult, LabRepository } from './lab-repository.ts'
@@ -95,6 +97,7 @@ export class LabService {
 
   async open({ lab: id, revision, variant, scenario }: ApiParams<'openLab'>): Promise<LabContents> {
     const names = { variants: [variant === userVariantId ? undefined : variant], scenario }
+    await this.#carryOverWork(id, revision)
     const workspace = await this.workspaces.open(id, { revision, names })
     if (this.#orderById.size === 0) await this.catalogue()
     this.advanceProgress(id, 'opened')
@@ -104,6 +107,34 @@ export class LabService {
       readLabContents(workspace, this.study),
     ])
     return { summary: this.#summary(lab, description), ...contents }
+  }
+
+  /** Switches the user's work to a revision. An archived one then stays until the lab changes. */
+  async selectRevision(id: string, revision: number): Promise<void> {
+    const { revisions } = await this.lab(id, { revision })
+    await this.#carryOverWork(id, revision)
+    const declined = revisions?.archived ? revisions.current : null
+    await Promise.all([
+      this.#files.revisions.set(id, 'selected', revision),
+      declined !== null && this.#files.revisions.set(id, 'declined', declined),
+    ])
+  }
+
+  /** Brings the user's work to the current revision, unless an archived one is requested. */
+  async #carryOverWork(id: string, requested: RevisionRequest['revision']): Promise<void> {
+    if (!this.#catalogue.hasArchive(id) || !this.#files.isEdited(id)) return
+    await this.runSerially(async () => {
+      const active = await this.workspaces.open(id)
+      const { archived, current } = active.lab.revisions!
+      if (!archived || current === null) return
+      if (typeof requested === 'number' && requested !== current) return
+      if (this.#files.revisions.get(id, 'declined') === current) return
+      const target = await this.workspaces.open(id, { revision: current })
+      // If the disk is full or read-only, the work opens in its archived revision.
+      await carryOverWork(active, target).catch((error) => {
+        if (!(error instanceof OrreryError)) throw error
+      })
+    })
   }
 
   advanceProgress(lab: string, progress: LabProgress): void {

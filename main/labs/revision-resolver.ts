@@ -10,6 +10,7 @@ import {
 } from '../../app/revisions/lab-revision.ts'
 import { chooseRevisionByNames, type RequestedNames } from '../../app/revisions/match-names.ts'
 import { findEditedRevision, findReplayRevisions } from '../../app/revisions/match-records.ts'
+import type { RevisionWork } from '../storage/revision-choices.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabRepository, LoadedRevision } from './lab-repository.ts'
@@ -47,11 +48,14 @@ export class RevisionResolver {
     if (!this.#catalogue.hasArchive(id)) return this.#resolveOnlyRevision(id, request)
     const revisions = this.#catalogue.revisions(id)
     const workspaces = await this.#assignWorkspaces(id, revisions)
-    const withEdits = await this.#filterEdited(revisions, (item) => workspaces.get(item)!)
-    const hasAnswers = await Promise.all(
-      revisions.map(({ revision }) => this.#files.hasAnswers(id, revision)),
-    )
-    const edited = revisions.filter((item, index) => withEdits.includes(item) || hasAnswers[index])
+    const edited: LoadedRevision[] = []
+    const uncopied: number[] = []
+    for (const item of revisions) {
+      const work = await this.readWork(id, item.revision, workspaces.get(item)!)
+      if (work.size === 0) continue
+      edited.push(item)
+      if (!this.#files.revisions.isCopied(id, item.revision, work)) uncopied.push(item.revision)
+    }
     const chosen = await this.#choose(id, revisions, edited, request)
     return {
       ...chosen.lab,
@@ -60,9 +64,18 @@ export class RevisionResolver {
         revision: chosen.revision,
         archived: isArchived(chosen),
         current: isArchived(revisions[0]!) ? null : revisions[0]!.revision,
-        edited: edited.map(({ revision }) => revision),
+        edited: uncopied,
       },
     }
+  }
+
+  /** Reads the edits and answers of a revision. Empty workspaces are left out. */
+  async readWork(id: string, revision: number, workspace: string): Promise<RevisionWork> {
+    const names = [workspace, ...this.#files.listAnswerWorkspaces(id, revision)]
+    const entries = await Promise.all(
+      names.map(async (name) => [name, await this.#files.edits(name)] as const),
+    )
+    return new Map(entries.filter(([, edits]) => Object.keys(edits).length > 0))
   }
 
   /** Returns the revision of a custom card that names none, unless it is the current one. */

@@ -1,10 +1,12 @@
 /**
  * Tracks the revisions of a lab in which each exercise was solved, because an exercise can be
- * rewritten under the same ID. Earlier releases stored no revision, so it is inferred for them.
+ * rewritten under the same ID. A solution counts in every revision with the same starting code.
+ * Earlier releases stored no revision, so it is inferred for them.
  */
 import { getAnswerWorkspaceName } from '../../app/contract/data-folder-paths.ts'
 import type { ExerciseResult } from '../../app/contract/exercises.ts'
 import { findUnlabeledRevision } from '../../app/revisions/lab-revision.ts'
+import { haveSameEditableCode } from '../../app/revisions/match-base-files.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import type { LabRepository } from './lab-repository.ts'
 import type { ResolvedLab } from './revision-resolver.ts'
@@ -43,7 +45,10 @@ export class SolvedExercises {
     const entries: [string, number][] = []
     for (const exercise of this.#files.progress.solved(id)) {
       const solvedIn = await this.#findRevisions(id, exercise)
-      if (solvedIn.length > 0 && !solvedIn.includes(revisions.revision))
+      if (
+        solvedIn.length > 0 &&
+        !(await this.#countsIn(id, exercise, solvedIn, revisions.revision))
+      )
         entries.push([exercise, Math.max(...solvedIn)])
     }
     return Object.fromEntries(entries)
@@ -58,9 +63,34 @@ export class SolvedExercises {
     const kept: ExerciseResult[] = []
     for (const result of results) {
       const revision = result.revision ?? (await this.#findRevisions(id, result.exercise))[0]
-      if (revision === undefined || revision === revisions.revision) kept.push(result)
+      if (
+        revision === undefined ||
+        (await this.#countsIn(id, result.exercise, [revision], revisions.revision))
+      )
+        kept.push(result)
     }
     return kept
+  }
+
+  /** Returns whether work on an exercise in one of the revisions `doneIn` counts in `revision`. */
+  async #countsIn(
+    lab: string,
+    id: string,
+    doneIn: readonly number[],
+    revision: number,
+  ): Promise<boolean> {
+    if (doneIn.includes(revision)) return true
+    const find = async (wanted: number) => {
+      const found = this.#catalogue.revisions(lab).find((item) => item.revision === wanted)
+      if (found === undefined) return undefined
+      const { description } = await this.#catalogue.description(found.lab)
+      const exercise = description?.exercises.find((item) => item.id === id)
+      return exercise && { files: found.files, exercise }
+    }
+    const displayed = await find(revision)
+    if (displayed === undefined) return false
+    const others = await Promise.all(doneIn.map(find))
+    return others.some((other) => other !== undefined && haveSameEditableCode(other, displayed))
   }
 
   /** Returns the recorded revisions, or else the one that the user most likely worked in. */

@@ -243,15 +243,12 @@ export class UserFiles {
     return { removed, saved: Promise.all(saved) }
   }
 
-  /** Returns whether an exercise of this revision has a saved answer. */
-  async hasAnswers(lab: string, revision: number): Promise<boolean> {
+  /** Returns the names of the workspaces that may hold an answer for this revision. */
+  listAnswerWorkspaces(lab: string, revision: number): string[] {
     const folder = getAnswersFolder(lab, revision)
     const known = [...this.#edited].filter((workspace) => workspace.startsWith(`${folder}/`))
-    for (const workspace of new Set([...known, ...this.#listSubfolders(folder)])) {
-      if (getExerciseOfWorkspace(workspace) === undefined) continue
-      if (Object.keys(await this.edits(workspace)).length > 0) return true
-    }
-    return false
+    const names = new Set([...known, ...this.#listSubfolders(folder)])
+    return [...names].filter((workspace) => getExerciseOfWorkspace(workspace) !== undefined)
   }
 
   /** Returns whether any revision of a lab has edits or answers. */

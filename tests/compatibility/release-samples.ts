@@ -68,13 +68,16 @@ export function expectFolderToContain(folder: string, files: DataFiles): void {
 }
 
 /** Starts the main process on a copy of the files, and removes both when the test ends. */
-export function openDataFolder(files: DataFiles) {
+export function openDataFolder(
+  files: DataFiles,
+  patternsFolder = path.join(repositoryRoot, 'patterns'),
+) {
   const dataFolder = writeDataFolder(files)
   const app = startBackend({
     version: '0.0.0',
     host: 'node',
     dataFolder,
-    patternsFolder: path.join(repositoryRoot, 'patterns'),
+    patternsFolder,
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
   onTestFinished(async () => {

@@ -55,7 +55,7 @@ export class AnswerWorkspace implements Workspace {
     for (const [file, text] of Object.entries(await files.edits(name))) {
       const violation = findReadOnlyViolation(exercise, starting.files, { [file]: text })
       if (violation !== null) problems.push(`${name}/${file} is not used. ${violation.message}`)
-      else if (!answer.#isReadOnly(file)) answer.#edits[file] = text
+      else if (!answer.isReadOnly(file)) answer.#edits[file] = text
     }
     answer.pending = consent.inspectWorkspace(name, answer.#edits)
     return answer
@@ -73,7 +73,7 @@ export class AnswerWorkspace implements Workspace {
   }
 
   beforeSave(file: string, text: string): void {
-    if (this.#isReadOnly(file)) {
+    if (this.isReadOnly(file)) {
       const { id, editable = [] } = this.exercise
       throw createOrreryError(
         'invalid',
@@ -108,7 +108,7 @@ export class AnswerWorkspace implements Workspace {
     return { exercise: id, variant, editable: [...editable], start, edits: this.#edits }
   }
 
-  #isReadOnly(file: string): boolean {
+  isReadOnly(file: string): boolean {
     return Object.hasOwn(this.starting.files, file) && !this.exercise.editable?.includes(file)
   }
 
