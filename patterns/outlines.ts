@@ -21,7 +21,7 @@ Scalability Patterns > load-balancer, pipes-and-filters, scatter-gather, orchest
     Common Use Case: User Registration in a Video Streaming Platform
     Failure & Recovery Strategies
     Implementation Considerations
-  5. Choreography Pattern > choreography
+  5. Choreography Pattern > choreography, dead-letter-queue
     Real-World Analogy
     Example: Job Search Platform – User Signup Flow
     Implementation Considerations
@@ -80,16 +80,16 @@ Monolithic Architecture > monolith-and-microservices
 Layered (N-Layer) Architecture > monolith-and-microservices
 Service-Oriented Architecture > monolith-and-microservices
 Microservices Architecture > monolith-and-microservices
-  Decomposition > bounded-contexts, scale-cube
+  Decomposition > bounded-contexts, scale-cube, strangler-fig
   Communications > rpc-and-rest, gateway-aggregation, service-registry
-  API Gateways > api-gateway, gateway-aggregation
+  API Gateways > api-gateway, gateway-aggregation, service-registry
   Backends for Frontends Pattern (BFF) > backends-for-frontends
   Asynchronous Message-Based Communication > publish-subscribe, message-queue
   Kafka Architecture > partitioned-log
   RabbitMQ Architecture > exchanges
   Scaling > scale-cube, stateless-services
-  Data Management > database-per-service, polyglot-persistence, sharding, cap-theorem, cqrs
-  Data Management Queries > eventual-consistency, materialized-view, event-sourcing, partitioned-log
+  Data Management > database-per-service, polyglot-persistence, sharding, cap-theorem, cqrs, event-sourcing, saga-orchestrated
+  Data Management Queries > eventual-consistency, materialized-view, event-sourcing, partitioned-log, cqrs
 `
 
 const eventDrivenMicroservices = `
@@ -98,7 +98,7 @@ Database-per-service pattern > database-per-service
   Cross-Service Queries > gateway-aggregation, cqrs
     API composition pattern > gateway-aggregation
     Gateway Aggregator / Composition pattern > gateway-aggregation
-    Data Consistency & Complex Transactions > distributed-data-consistency, saga-orchestrated
+    Data Consistency & Complex Transactions > distributed-data-consistency, saga-orchestrated, saga-choreographed
   Data duplication > distributed-data-consistency
 `
 
@@ -147,7 +147,7 @@ Availability > availability
   The 9s of availability
   Fault tolerance > availability, redundancy
     Failure prevention
-    Types of redundancy
+    Types of redundancy > availability, redundancy, retry
     Strategies for redundancy
     Failure detection > redundancy
     Failure recovery > redundancy
@@ -160,23 +160,23 @@ APIs > idempotency, pagination, async-api
   Categories of APIs > rpc-and-rest
   API benefits > rpc-and-rest
   API best practices
-Remote Procedure Calls > rpc-and-rest
-  RESTful APIs
+  Remote Procedure Calls > rpc-and-rest
+    Why is gRPC popular?
+  RESTful APIs > rpc-and-rest
     REST API quality attributes (Non-functional requirements) > rpc-and-rest, stateless-services
     REST API endpoints
     Best practices for resources
     CRUD operations via HTTP verbs
     REST API step by step process
-  Why is gRPC popular?
 Architectural blocks of large scale systems > load-balancer, message-queue, api-gateway
-  Load balancer > load-balancer
+  Load balancer > load-balancer, service-registry
     Benefit of using a load balancer > load-balancer
     Quality attributes of a load balancer > load-balancer, autoscaling
-    Types of load balancers
+    Types of load balancers > load-balancer
     DNS load balancer > load-balancer, dns-load-balancing
-    Hardware and software load balancers
+    Hardware and software load balancers > load-balancer, dns-load-balancing
     Global Server Load Balancing > load-balancer, global-load-balancing
-    Common load balancer tools
+    Common load balancer tools > load-balancer, global-load-balancing
   Message brokers > message-queue, publish-subscribe
     Quality attributes of message brokers
     Popular message broker tools > partitioned-log, exchanges
@@ -194,12 +194,12 @@ Data storage at global scale > acid-transactions, polyglot-persistence
     Properties of Relational databases
     Drawbacks of Relational databases
   Non-relational databases > polyglot-persistence
-  Key-Value Stores > polyglot-persistence
-Document Stores > polyglot-persistence
-  Graph Databases
+    Key-Value Stores > polyglot-persistence, caching
+    Document Stores
+    Graph Databases
   Database optimization techniques > indexing, replication, sharding
     Technique 1 - Database Indexing > indexing
-    Technique 2 - Database Replication > replication, consensus
+    Technique 2 - Database Replication > replication, consensus, write-conflicts
     Technique 3 - Database Sharding or Partitioning > sharding
   CAP theorem > cap-theorem
   Scalable unstructured data storage > object-store
@@ -215,12 +215,12 @@ Software architectural patterns > monolith-and-microservices
     Why is it Needed?
     One database per microservice > database-per-service
     Real World Use Case
-  Event-Driven Architecture > publish-subscribe
+  Event-Driven Architecture > publish-subscribe, message-queue
     Why is it needed?
     Why do Microservices use it?
   Event-Driven Patterns > saga-orchestrated, saga-choreographed, cqrs, event-sourcing
-    The SAGA Pattern or the Undo button > saga-orchestrated, saga-choreographed
-    CQRS or Command Query Responsibility Segregation > cqrs
+    The SAGA Pattern or the Undo button > saga-orchestrated, saga-choreographed, two-phase-commit
+    CQRS or Command Query Responsibility Segregation > cqrs, event-sourcing
   Message delivery semantics and guarantees > delivery-semantics
   Strategy for processing infinite streams of events > stream-windows
     Tumbling Window
@@ -248,7 +248,7 @@ Big Data > batch-and-stream
     When to use what?
   Map-Reduce for Big Data processing > mapreduce
 Reliability, Error Handling, and Recoverability patterns > rate-limiting, retry, circuit-breaker
-  Throttling & Rate Limiting (The Bouncer) > rate-limiting
+  Throttling & Rate Limiting (The Bouncer) > rate-limiting, backpressure
   Retry Pattern (The "Try Again") > retry, circuit-breaker
   Circuit Breaker Pattern (The Fuse) > circuit-breaker
   Dead Letter Queue (DLQ) (The Graveyard) > dead-letter-queue

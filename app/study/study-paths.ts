@@ -1,39 +1,71 @@
-/** Builds study paths, which are ordered and grouped lists of labs. */
+/** Builds study paths, which are ordered and grouped lists of labs and challenge stages. */
 
-export interface StudyPathStep {
+export interface LabStep {
   readonly lab: string
   /** One sentence that explains why the lab is on the path. */
   readonly reason?: string
 }
 
-export interface StudyPathGroup {
+export interface ChallengeStep {
+  readonly challenge: string
+  readonly firstStage: number
+  readonly lastStage: number
+  /** The estimated time for all of these stages. */
+  readonly minutes: number
+  readonly reason: string
+}
+
+export type StudyPathStep = LabStep | ChallengeStep
+
+export interface StudyPathGroup<Step = StudyPathStep> {
   readonly title: string
-  readonly steps: readonly StudyPathStep[]
+  readonly steps: readonly Step[]
+  /** Set if the group is in the full plan but not in the core plan. */
+  readonly isBeyondCore?: true
 }
 
 /**
- * Parses a path in which each `## ` heading starts a group and each `- lab-id: reason` line adds a
- * lab. Throws an error that names the first invalid line.
+ * Parses a path in which each `## ` heading starts a group, each list item adds a step, and `---`
+ * ends the core plan. Throws an error that names the first invalid line.
  */
 export function parseStudyPath(markdown: string): readonly StudyPathGroup[] {
-  const groups: { title: string; steps: StudyPathStep[] }[] = []
+  const groups: (StudyPathGroup & { steps: StudyPathStep[] })[] = []
   const seen = new Set<string>()
-  for (const [index, line] of markdown.split(/\r?\n/).entries()) {
-    if (line.trim() === '' || line.startsWith('# ')) continue
+  let isBeyondCore = false
+  for (const [index, text] of markdown.split('\n').entries()) {
+    const line = text.trim()
+    if (line === '---') isBeyondCore = true
+    if (line === '' || line === '---' || line.startsWith('# ')) continue
     if (line.startsWith('## ')) {
-      groups.push({ title: line.slice(3).trim(), steps: [] })
+      groups.push({ title: line.slice(3).trim(), steps: [], ...(isBeyondCore && { isBeyondCore }) })
       continue
     }
     const where = `Line ${index + 1} of the study path`
-    const [, lab, reason] = /^- ([a-z0-9-]+): +(\S.*?)\s*$/.exec(line) ?? []
+    const step = parseStep(line)
     const group = groups.at(-1)
-    if (!lab || !reason) throw new Error(`${where} must be "## Group" or "- lab-id: Reason."`)
+    if (!step) {
+      const forms = '"## Group", "- lab-id: Reason.", or "- challenge id 1-3 (90 min): Reason."'
+      throw new Error(`${where} must be ${forms}`)
+    }
     if (!group) throw new Error(`${where} has no group. Add a "## Group" heading above it.`)
-    if (seen.has(lab)) throw new Error(`${where} repeats ${lab}. List each lab once.`)
-    seen.add(lab)
-    group.steps.push({ lab, reason })
+    if ('lab' in step) {
+      if (seen.has(step.lab)) throw new Error(`${where} repeats ${step.lab}. List each lab once.`)
+      seen.add(step.lab)
+    }
+    group.steps.push(step)
   }
   return groups
+}
+
+function parseStep(line: string): StudyPathStep | null {
+  const [, subject = '', reason] = /^- ([^:]+): +(\S.*)$/.exec(line) ?? []
+  if (reason === undefined) return null
+  if (/^[a-z0-9-]+$/.test(subject)) return { lab: subject, reason }
+  const [, challenge, first, last = first, minutes] =
+    /^challenge ([a-z0-9-]+) (\d+)(?:-(\d+))? \((\d+) min\)$/.exec(subject) ?? []
+  if (challenge === undefined) return null
+  const stages = { firstStage: Number(first), lastStage: Number(last) }
+  return { challenge, ...stages, minutes: Number(minutes), reason }
 }
 
 interface OutlineSection {
@@ -48,7 +80,7 @@ interface OutlineSection {
  */
 export function groupLabsByCourseChapter(
   outline: readonly OutlineSection[],
-): readonly StudyPathGroup[] {
+): readonly StudyPathGroup<LabStep>[] {
   const chapters: OutlineSection[][] = []
   for (const section of outline) {
     if (section.level === 1) chapters.push([])
@@ -71,7 +103,7 @@ export function moveLabsToEnd(
   groups: readonly StudyPathGroup[],
   { title, labs }: { title: string; labs: readonly string[] },
 ): readonly StudyPathGroup[] {
-  const isMoved = ({ lab }: StudyPathStep) => labs.includes(lab)
+  const isMoved = (step: StudyPathStep) => 'lab' in step && labs.includes(step.lab)
   return [
     ...groups.map((group) => ({ ...group, steps: group.steps.filter((step) => !isMoved(step)) })),
     { title, steps: groups.flatMap(({ steps }) => steps).filter(isMoved) },

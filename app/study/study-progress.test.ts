@@ -2,11 +2,12 @@ import { expect, test } from 'vitest'
 import type { LabSummary } from '../contract/api.ts'
 import type { StudyCard } from '../contract/study.ts'
 import {
-  estimateLabTime,
-  estimateRemainingTime,
-  findNextLab,
+  estimateInterviewLabMinutes,
+  estimateWholeLabMinutes,
+  findNextStep,
   findWorkedThroughLabs,
   selectScheduledCards,
+  summarizeProgress,
 } from './study-progress.ts'
 
 const description = { exercises: [{ id: 'one' }, { id: 'two' }] }
@@ -42,25 +43,34 @@ test('schedules the cards of labs that are worked through, reviewed cards, and c
   )
 })
 
-test('estimates the time of a lab and the time that remains', () => {
-  expect(estimateLabTime(labs[0]!)).toEqual({ lessonMinutes: 15, exerciseMinutes: 30 })
-  expect(estimateLabTime({ ...labs[0]!, lessonWords: 3, description: null })).toEqual({
-    lessonMinutes: 5,
-    exerciseMinutes: 0,
-  })
-  expect(estimateRemainingTime(labs, workedThrough)).toEqual({
-    lessonMinutes: 2 * 15,
-    exerciseMinutes: 7 * 15,
+test('estimates a whole lab, and a lab on the interview path', () => {
+  const short = { ...labs[0]!, lessonWords: 3, description: null }
+  const long = { ...labs[0]!, lessonWords: 2_400 }
+  expect([labs[0]!, short].map(estimateWholeLabMinutes)).toEqual([45, 5])
+  expect([short, long].map(estimateInterviewLabMinutes)).toEqual([15, 25])
+})
+
+const steps = [
+  { id: 'solved', minutes: 15 },
+  { id: 'design', minutes: 20, stages: { count: 1, passed: 1 } },
+  { id: 'skimmed', minutes: 15 },
+  { id: 'marked', minutes: 15 },
+  { id: 'design', minutes: 90, stages: { count: 3, passed: 1 } },
+]
+
+test('counts the labs and stages that are complete, and the time that remains', () => {
+  expect(summarizeProgress(steps, workedThrough)).toEqual({
+    labs: 3,
+    doneLabs: 2,
+    stages: 4,
+    passedStages: 2,
+    remainingMinutes: expect.closeTo(15 + 60),
   })
 })
 
-test('continues after the current lab, and then with skipped labs', () => {
-  const findNext = (current?: string) => findNextLab(labs, workedThrough, current)?.id
-  expect([undefined, 'elsewhere', 'skimmed', 'unseen'].map(findNext)).toEqual([
-    'skimmed',
-    'skimmed',
-    'unseen',
-    'skimmed',
-  ])
-  expect(findNextLab(labs.slice(0, 3), workedThrough, 'skimmed')).toBeUndefined()
+test('continues after the current lab, and then with skipped steps', () => {
+  const findNext = (current?: string) => findNextStep(steps, workedThrough, current)
+  expect([undefined, 'elsewhere', 'marked'].map(findNext)).toEqual([steps[2], steps[2], steps[4]])
+  expect(findNextStep(steps.slice(0, 4), workedThrough, 'marked')).toBe(steps[2])
+  expect(findNextStep(steps.slice(0, 4), workedThrough, 'skimmed')).toBeUndefined()
 })

@@ -6,10 +6,25 @@ import { type FlashcardReview, getStudyCardKey } from './spaced-repetition.ts'
 /** This is about half of a normal reading speed, because the learner also watches the runs. */
 export const lessonWordsPerMinute = 100
 export const minutesPerExercise = 15
+/** The time for the core of a lesson, its warm-up, and its interview questions. */
+export const minutesPerInterviewLab = 15
 
-export interface StudyTime {
-  readonly lessonMinutes: number
-  readonly exerciseMinutes: number
+/** A lab on a path, or consecutive stages of a challenge. */
+export interface ProgressStep {
+  /** The lab that the step opens. For a challenge, that is the learner's design. */
+  readonly id: string
+  /** The estimated time for the whole step. */
+  readonly minutes: number
+  /** Absent for a lab. `passed` counts only the stages of this step. */
+  readonly stages?: { readonly count: number; readonly passed: number }
+}
+
+export interface PlanProgress {
+  readonly labs: number
+  readonly doneLabs: number
+  readonly stages: number
+  readonly passedStages: number
+  readonly remainingMinutes: number
 }
 
 /** Whether the learner has marked each lab as worked through, by lab ID. */
@@ -50,40 +65,55 @@ export function selectScheduledCards(
   )
 }
 
-/** Estimates the time for a whole lab. The lesson's time is rounded to five minutes. */
-export function estimateLabTime({ lessonWords = 0, description }: LabSummary): StudyTime {
-  return {
-    lessonMinutes: Math.max(1, Math.round(lessonWords / lessonWordsPerMinute / 5)) * 5,
-    exerciseMinutes: (description?.exercises.length ?? 0) * minutesPerExercise,
-  }
+/** Rounds to five minutes. */
+function estimateLessonMinutes({ lessonWords = 0 }: LabSummary): number {
+  return Math.max(1, Math.round(lessonWords / lessonWordsPerMinute / 5)) * 5
 }
 
-/** Adds up the lessons that are not worked through and the exercises that are not solved. */
-export function estimateRemainingTime(
-  labs: readonly LabSummary[],
+/** Estimates the time for a lesson and all of its exercises. */
+export function estimateWholeLabMinutes(lab: LabSummary): number {
+  return estimateLessonMinutes(lab) + (lab.description?.exercises.length ?? 0) * minutesPerExercise
+}
+
+/** Estimates the time for a lab on the interview path, where most exercises are optional. */
+export function estimateInterviewLabMinutes(lab: LabSummary): number {
+  return Math.max(minutesPerInterviewLab, estimateLessonMinutes(lab))
+}
+
+/** Returns the part of a step that is complete, from 0 to 1. */
+export function getStepCompletion(
+  { id, stages }: ProgressStep,
   workedThrough: ReadonlySet<string>,
-): StudyTime {
-  let lessonMinutes = 0
-  let exerciseMinutes = 0
-  for (const lab of labs) {
-    if (!workedThrough.has(lab.id)) lessonMinutes += estimateLabTime(lab).lessonMinutes
-    if (lab.progress === 'passed') continue
-    const unsolved = lab.description?.exercises.filter(({ id }) => !lab.solved.includes(id)) ?? []
-    exerciseMinutes += unsolved.length * minutesPerExercise
+): number {
+  return stages ? stages.passed / stages.count : Number(workedThrough.has(id))
+}
+
+export function summarizeProgress(
+  steps: readonly ProgressStep[],
+  workedThrough: ReadonlySet<string>,
+): PlanProgress {
+  const sum = (getValue: (step: ProgressStep) => number) =>
+    steps.reduce((total, step) => total + getValue(step), 0)
+  const labs = steps.filter(({ stages }) => stages === undefined)
+  return {
+    labs: labs.length,
+    doneLabs: labs.filter(({ id }) => workedThrough.has(id)).length,
+    stages: sum(({ stages }) => stages?.count ?? 0),
+    passedStages: sum(({ stages }) => stages?.passed ?? 0),
+    remainingMinutes: sum((step) => step.minutes * (1 - getStepCompletion(step, workedThrough))),
   }
-  return { lessonMinutes, exerciseMinutes }
 }
 
 /**
- * Returns the first lab that is not worked through. If `current` is on the path, the search starts
- * after it and wraps around to the labs that the learner skipped.
+ * Returns the first step that is not complete. If the lab `current` is on the path, the search
+ * starts after it and wraps around to the steps that the learner skipped.
  */
-export function findNextLab(
-  labs: readonly LabSummary[],
+export function findNextStep<Step extends ProgressStep>(
+  steps: readonly Step[],
   workedThrough: ReadonlySet<string>,
   current?: string,
-): LabSummary | undefined {
-  const index = labs.findIndex(({ id }) => id === current)
-  const candidates = [...labs.slice(index + 1), ...labs.slice(0, Math.max(0, index))]
-  return candidates.find(({ id }) => !workedThrough.has(id))
+): Step | undefined {
+  const index = steps.findIndex(({ id }) => id === current)
+  const candidates = [...steps.slice(index + 1), ...steps.slice(0, Math.max(0, index))]
+  return candidates.find((step) => getStepCompletion(step, workedThrough) < 1)
 }

@@ -1,4 +1,4 @@
-import { findNextLab } from '../../app/study/study-progress.ts'
+import { findNextStep } from '../../app/study/study-progress.ts'
 import { useStore } from '../create-store.ts'
 import { languageStore } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
@@ -16,7 +16,7 @@ export function LessonEnd({ lab }: { lab: string }) {
   const chosenId = usePreference('course')
   const path = useStudyPaths()?.find(({ id }) => id === chosenId)
   const workedThrough = useWorkedThroughLabs()
-  const next = path && findNextLab(path.labs, workedThrough, lab)
+  const next = path && findNextStep(path.steps, workedThrough, lab)
   const done = path?.labs.filter(({ id }) => workedThrough.has(id)).length ?? 0
   const isDone = workedThrough.has(lab)
   return (

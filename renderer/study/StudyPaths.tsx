@@ -1,10 +1,11 @@
-import { useEffect, useRef } from 'react'
+import { Fragment, useEffect, useId, useRef } from 'react'
 import {
-  estimateLabTime,
-  estimateRemainingTime,
-  findNextLab,
+  findNextStep,
+  getStepCompletion,
   lessonWordsPerMinute,
   minutesPerExercise,
+  minutesPerInterviewLab,
+  summarizeProgress,
 } from '../../app/study/study-progress.ts'
 import { CourseSections } from '../catalogue/CourseSections.tsx'
 import { LabProgressDot } from '../catalogue/LabGrid.tsx'
@@ -15,7 +16,7 @@ import { t } from '../i18n/translate.ts'
 import { updatePreferences, usePreference } from '../store/preferences.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { formatReviewUrlHash } from './review-url.ts'
-import { type StudyPath, useStudyPaths } from './study-path-list.ts'
+import { type PathStep, type StudyPath, useStudyPaths } from './study-path-list.ts'
 import { useWorkedThroughLabs } from './worked-through.ts'
 import './study-paths.css'
 
@@ -41,7 +42,7 @@ export function StudyPaths() {
 /** Formats an estimate in minutes or, from 90 minutes, to the nearest half hour. */
 function formatStudyTime(minutes: number): string {
   return minutes < 90
-    ? t('paths.minutes', { minutes })
+    ? t('paths.minutes', { minutes: Math.round(minutes / 5) * 5 })
     : t('paths.hours', { hours: Math.round(minutes / 30) / 2 })
 }
 
@@ -51,8 +52,16 @@ function describeSource({ course }: StudyPath): string {
   return course.link?.includes('udemy.com') ? t('paths.udemyCourse') : t('paths.course')
 }
 
+const listCoreSteps = ({ groups }: StudyPath): readonly PathStep[] =>
+  groups.flatMap(({ steps, isBeyondCore }) => (isBeyondCore ? [] : steps))
+
+const formatTotalTime = (steps: readonly PathStep[]): string =>
+  formatStudyTime(steps.reduce((sum, { minutes }) => sum + minutes, 0))
+
 function PathList({ paths }: { paths: readonly StudyPath[] }) {
   const workedThrough = useWorkedThroughLabs()
+  const interview = paths.find(({ course }) => !course)
+  const coursePaths = paths.filter(({ course }) => course)
   return (
     <>
       <header>
@@ -61,35 +70,56 @@ function PathList({ paths }: { paths: readonly StudyPath[] }) {
         </h2>
         <a href={formatReviewUrlHash()}>{t('paths.openReview')}</a>
       </header>
-      <ul className="path-list">
-        {paths.map((path) => {
-          const times = path.labs.map(estimateLabTime)
-          const minutes = times.reduce((sum, it) => sum + it.lessonMinutes + it.exerciseMinutes, 0)
-          const done = path.labs.filter(({ id }) => workedThrough.has(id)).length
-          return (
-            <li key={path.id}>
-              <button type="button" onClick={() => updatePreferences({ course: path.id })}>
-                <span className="path-name">
-                  <span>{path.title}</span> <small>{describeSource(path)}</small>
-                </span>{' '}
-                <span className="num dim">
-                  {t('paths.size', { done, count: times.length, time: formatStudyTime(minutes) })}
-                </span>
-                <Icon name="right" size={12} />
-              </button>
-            </li>
-          )
-        })}
-      </ul>
+      {interview && (
+        <div className="path-list">
+          <PathButton path={interview}>
+            {t('paths.planTimes', {
+              core: formatTotalTime(listCoreSteps(interview)),
+              full: formatTotalTime(interview.steps),
+            })}
+          </PathButton>
+          <details>
+            <summary>
+              <span className="path-name">
+                <b>{t('paths.followCourse')}</b>{' '}
+                <small>{t('paths.courseCount', { count: coursePaths.length })}</small>
+              </span>
+              <Icon name="right" size={12} />
+            </summary>
+            {coursePaths.map((path) => {
+              const { doneLabs: done, labs: count } = summarizeProgress(path.steps, workedThrough)
+              return (
+                <PathButton key={path.id} path={path}>
+                  {[
+                    describeSource(path),
+                    t('paths.size', { done, count, time: formatTotalTime(path.steps) }),
+                  ].join(' · ')}
+                </PathButton>
+              )
+            })}
+          </details>
+        </div>
+      )}
     </>
+  )
+}
+
+function PathButton({ path, children }: { path: StudyPath; children: string }) {
+  return (
+    <button type="button" onClick={() => updatePreferences({ course: path.id })}>
+      <span className="path-name">
+        <b>{path.title}</b> <small>{children}</small>
+      </span>
+      <Icon name="right" size={12} />
+    </button>
   )
 }
 
 function ChosenPath({ path }: { path: StudyPath }) {
   const workedThrough = useWorkedThroughLabs()
-  const next = findNextLab(path.labs, workedThrough)
-  const done = path.labs.filter(({ id }) => workedThrough.has(id)).length
-  const remaining = estimateRemainingTime(path.labs, workedThrough)
+  const next = findNextStep(path.steps, workedThrough)
+  const isNew = next === path.steps[0] && next?.lab?.progress === 'new'
+  const firstBeyondCore = path.groups.find(({ isBeyondCore }) => isBeyondCore)
   return (
     <>
       <header>
@@ -108,62 +138,94 @@ function ChosenPath({ path }: { path: StudyPath }) {
           describeSource(path)
         )}
       </p>
-      <progress value={done} max={path.labs.length} aria-labelledby="path-progress" />
-      <p>
-        <b id="path-progress">{t('paths.progress', { done, count: path.labs.length })}</b>{' '}
-        {t('paths.remaining', {
-          lessons: formatStudyTime(remaining.lessonMinutes),
-          exercises: formatStudyTime(remaining.exerciseMinutes),
-        })}
-      </p>
+      <div className="path-plans">
+        {firstBeyondCore && <Plan title={t('paths.corePlan')} steps={listCoreSteps(path)} />}
+        <Plan title={path.course ? t('paths.course') : t('paths.fullPlan')} steps={path.steps} />
+      </div>
       <p className="path-actions">
         {next && (
           <a className="btn primary" href={formatLabUrlHash({ lab: next.id })}>
-            {done === 0 && next.progress === 'new'
-              ? t('paths.startWith', { title: next.title })
-              : t('paths.continueWith', { title: next.title })}
+            {t(isNew ? 'paths.startWith' : 'paths.continueWith', { title: next.title })}
           </a>
         )}
         <a className="btn" href={formatReviewUrlHash({ path: path.id })}>
           {t('paths.reviewPath')}
         </a>
       </p>
-      <p className="path-method">
-        {t('paths.method', { words: lessonWordsPerMinute, minutes: minutesPerExercise })}
-      </p>
+      <details className="path-sections">
+        <summary>{t('paths.methodTitle')}</summary>
+        <p className="dim">
+          {t('paths.method')}{' '}
+          {path.course
+            ? t('paths.courseMethod', { words: lessonWordsPerMinute, minutes: minutesPerExercise })
+            : t('paths.interviewMethod', { minutes: minutesPerInterviewLab })}
+        </p>
+      </details>
       {path.course && (
         <details className="path-sections">
           <summary>{t('paths.courseSections')}</summary>
           <CourseSections course={path.course} />
         </details>
       )}
-      {path.groups.map(({ title, steps }, index) => (
-        <section key={index} className="path-group">
-          <h3 lang="en">{title}</h3>
-          <ol>
-            {steps.map((step) => (
-              <PathStep key={step.lab.id} {...step} isDone={workedThrough.has(step.lab.id)} />
-            ))}
-          </ol>
-        </section>
+      {path.groups.map((group, index) => (
+        <Fragment key={index}>
+          {group === firstBeyondCore && <p className="path-core-end">{t('paths.coreEnd')}</p>}
+          <section className="path-group">
+            <div>
+              <h3 lang="en">{group.title}</h3>
+              <small>{t('paths.estimate', { time: formatTotalTime(group.steps) })}</small>
+            </div>
+            <ol>
+              {group.steps.map((step) => (
+                <Step key={step.title} step={step} isNext={step === next} />
+              ))}
+            </ol>
+          </section>
+        </Fragment>
       ))}
     </>
   )
 }
 
-function PathStep(props: StudyPath['groups'][number]['steps'][number] & { isDone: boolean }) {
-  const { lab, reason, isDone } = props
-  const { lessonMinutes, exerciseMinutes } = estimateLabTime(lab)
+function Plan({ title, steps }: { title: string; steps: readonly PathStep[] }) {
+  const { remainingMinutes, ...counts } = summarizeProgress(steps, useWorkedThroughLabs())
+  const { labs, doneLabs, stages, passedStages } = counts
+  const titleId = useId()
   return (
-    <li>
-      {isDone ? <Icon name="check" size={12} /> : <LabProgressDot progress={lab.progress} />}
+    <div>
+      <b id={titleId}>{title}</b>
+      <small>
+        {remainingMinutes === 0
+          ? t('paths.complete')
+          : t('paths.remaining', { time: formatStudyTime(remainingMinutes) })}
+      </small>
+      <progress value={doneLabs + passedStages} max={labs + stages} aria-labelledby={titleId} />
+      <small>{t('paths.planProgress', counts)}</small>
+    </div>
+  )
+}
+
+function Step({ step, isNext }: { step: PathStep; isNext: boolean }) {
+  const { id, title, reason, minutes, lab, stages } = step
+  const completion = getStepCompletion(step, useWorkedThroughLabs())
+  return (
+    <li className={stages && 'path-challenge'} aria-current={isNext ? 'step' : undefined}>
+      {completion === 1 ? (
+        <Icon name="check" size={12} />
+      ) : (
+        <LabProgressDot progress={lab?.progress ?? (completion > 0 ? 'run' : 'new')} />
+      )}
       <span>
-        <a href={formatLabUrlHash({ lab: lab.id })} lang="en">
-          {lab.title}
+        <a href={formatLabUrlHash({ lab: id })} lang={lab && 'en'}>
+          {title}
         </a>{' '}
-        {isDone && <small>{t('paths.workedThrough')}</small>}
+        <small>
+          {stages
+            ? t('paths.stageProgress', { ...stages })
+            : completion === 1 && t('paths.workedThrough')}
+        </small>
       </span>
-      <small className="num">{t('paths.labTime', { lessonMinutes, exerciseMinutes })}</small>
+      <small className="num">{t('paths.estimate', { time: formatStudyTime(minutes) })}</small>
       <p lang="en">{reason}</p>
     </li>
   )

@@ -26,6 +26,7 @@ test('returns to the last paragraph read and lists labs by course', async ({ orr
   await expect(page.getByText('The obvious remedy is to repeat')).toBeVisible()
   await expect(page.getByText('1.000 s')).toBeVisible()
 
+  await page.getByText('Follow a course').click()
   await page.getByRole('button', { name: /Complete Cloud Computing.*Udemy course/ }).press('Enter')
   const course = page.getByRole('region', { name: /Complete Cloud Computing/ })
   await expect(course.getByRole('link', { name: 'MapReduce', exact: true })).toBeVisible()

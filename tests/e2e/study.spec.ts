@@ -31,9 +31,9 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
     await expect(page.getByRole('heading', { name: 'System design interview' })).toBeFocused()
     await expectAccessible(page, '.front')
     await page.getByRole('link', { name: 'Start with Response time' }).click()
-    await page.getByRole('link', { name: 'Finish and continue with Availability' }).click()
+    await page.getByRole('link', { name: 'Finish and continue with Indexing' }).click()
     await expect(page.getByRole('region', { name: 'Next steps' })).toContainText(/1 of \d+ labs/)
-    await expect(page).toHaveURL(/#availability/)
+    await expect(page).toHaveURL(/#indexing/)
     await expect
       .poll(() => readJson('preferences.json'))
       .toMatchObject({ course: 'interview', 'workedThrough.response-time': true })
@@ -58,7 +58,7 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
     await page.getByRole('link', { name: 'Orrery' }).click()
     const dueLabs = page.getByRole('list', { name: 'Due by lab' }).getByRole('listitem')
     await expect(dueLabs).toHaveText([/^Response time \d+$/])
-    await expect(page.getByRole('link', { name: 'Continue with Availability' })).toBeVisible()
+    await expect(page.getByRole('link', { name: 'Continue with Indexing' })).toBeVisible()
   })
 
   const review = page.getByRole('article', { name: 'Review' })

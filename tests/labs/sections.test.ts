@@ -44,6 +44,17 @@ test('cites only headings that exist in the courses', () => {
   expect(unknown).toEqual([])
 })
 
+test('lists a lab under every section that its lesson cites', () => {
+  const listed = new Set(
+    courses.flatMap(({ id, outline }) =>
+      outline.flatMap(({ heading, labs }) => labs.map((lab) => `${id}: ${heading} > ${lab}`)),
+    ),
+  )
+  const cited = [...sources].flatMap(([lab, named]) => named.map((source) => `${source} > ${lab}`))
+  const missing = cited.filter((line) => !listed.has(line))
+  expect(missing, 'Add these labs to patterns/outlines.ts').toEqual([])
+})
+
 test('cites each covered section in at least one of its labs', () => {
   const uncited = courses.flatMap(({ id, outline }) =>
     outline.flatMap(({ heading, labs }, index) => {

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { parseGlossary } from '../../app/lab/glossary.ts'
 import { buildReviewSheet } from '../../app/study/review-sheet.ts'
 import { groupLabsByCourseChapter, parseStudyPath } from '../../app/study/study-paths.ts'
+import { ChallengeLabs } from '../../main/labs/challenge-labs.ts'
 import { LabFolderReader } from '../../main/labs/lab-folders.ts'
 import { courses } from '../../patterns/courses.ts'
 
@@ -12,7 +13,7 @@ const folder = path.join(import.meta.dirname, '..', '..', 'patterns')
 const read = (file: string) => readFileSync(path.join(folder, file), 'utf8')
 const labs = new Map(new LabFolderReader(folder, null).readAll().map((lab) => [lab.id, lab]))
 const steps = parseStudyPath(read('interview-path.md')).flatMap((group) => group.steps)
-const ids = steps.map(({ lab }) => lab)
+const ids = steps.flatMap((step) => ('lab' in step ? step.lab : []))
 
 test('the interview path lists existing labs, each with one sentence', () => {
   expect(ids.length).toBeGreaterThanOrEqual(15)
@@ -27,6 +28,28 @@ test('no lab on the interview path precedes one of its prerequisites', () => {
       .map((prerequisite) => `${id} must follow ${prerequisite}`),
   )
   expect(misplaced).toEqual([])
+})
+
+test('the interview path has every stage of every challenge once, in order', () => {
+  const challenges = new ChallengeLabs(folder).list()
+  const onPath = new Map<string, number[]>()
+  for (const step of steps) {
+    if ('lab' in step) continue
+    const stages = onPath.get(step.challenge) ?? []
+    for (let stage = step.firstStage; stage <= step.lastStage; stage++) stages.push(stage)
+    onPath.set(step.challenge, stages)
+  }
+  expect(onPath).toEqual(
+    new Map(challenges.map(({ id, spec }) => [id, spec.stages.map((_, index) => index + 1)])),
+  )
+})
+
+test('the labs about databases are in the chapter on data storage', () => {
+  const { outline } = courses.find(({ id }) => id === 'large-scale-systems')!
+  const chapter = groupLabsByCourseChapter(outline).find(({ title }) => /^Data storage/.test(title))
+  expect(chapter?.steps.map(({ lab }) => lab)).toEqual(
+    expect.arrayContaining(['caching', 'indexing', 'write-conflicts', 'sharding', 'cap-theorem']),
+  )
 })
 
 test.each(courses)('the path of $id has every lab of the course once', ({ outline }) => {
