@@ -69,7 +69,8 @@ export function createLabSearchDocuments({
     createLabSummaryDocument(lab, note),
     ...passages.map(({ heading, location }): LabDocument => {
       const place = { ...location, lab }
-      return { kind: 'lesson', lab, title: heading, text: location.text, place }
+      const isCitation = heading === 'Sources'
+      return { kind: 'lesson', lab, title: heading, text: location.text, place, isCitation }
     }),
     ...exercises.map(({ id, title, task }): LabDocument => {
       const text = blocksToPlainText(parseMarkdownBlocks(task))

@@ -27,8 +27,19 @@ export function searchContent(indexes: ContentIndexes, query: string, context: C
     .map((hit) => ({ ...hit, isExact: false, suggestion }))
 }
 
+/** A comparison such as "SQL vs NoSQL" finds the terms on both sides, unless it is a term itself. */
+function findTerms(terms: TermIndex, query: string, context: Context): Hits {
+  const hits = terms.find(query, context)
+  if (hits.some(({ isTermMatch }) => isTermMatch)) return hits
+  const sides = query.split(/\s+(?:vs\.?|versus|or)\s+/i)
+  if (sides.length === 1) return hits
+  const named = sides.flatMap((side) => terms.find(side, context)).filter((hit) => hit.isTermMatch)
+  const all = [...named, ...hits]
+  return all.filter((hit) => hit === all.find(({ title }) => title === hit.title))
+}
+
 function findHits({ terms, texts }: ContentIndexes, query: string, context: Context): Hits {
-  const termHits = terms.find(query, context)
+  const termHits = findTerms(terms, query, context)
   const textHits = texts.find(query, { ...context, termNames: terms.listNames(query) })
   // A result that opens the same place as a better one is a duplicate. Terms that are explained in
   // the same passage are all kept, because each shows its own definition.
@@ -39,5 +50,5 @@ function findHits({ terms, texts }: ContentIndexes, query: string, context: Cont
   const otherHits = textHits.filter((hit) => !namedPlaces.has(getKey(hit)))
   const labPlaces = new Set(otherHits.filter(({ kind }) => kind === 'lab').map(getKey))
   const distinctTerms = termHits.filter((hit) => hit.isTermMatch || !labPlaces.has(getKey(hit)))
-  return groupHitsByKind([...distinctTerms, ...otherHits])
+  return groupHitsByKind([...distinctTerms, ...otherHits], query)
 }

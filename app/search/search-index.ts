@@ -1,7 +1,7 @@
 /** Provides ranked full-text search. It never matches a different word, however similar. */
 import MiniSearch, { type Query, type SearchResult } from 'minisearch'
 import { extractSearchSnippet, extractSearchTerms } from './snippet.ts'
-import { containsPhrase, listWordForms } from './word-forms.ts'
+import { containsPhrase, listWordForms, splitIntoWords } from './word-forms.ts'
 
 /** The document kinds, in the order in which equally ranked hits are shown. */
 export const searchDocumentKinds = [
@@ -25,6 +25,8 @@ export interface SearchDocument<Place> {
   /** The document's name or section heading. */
   readonly title: string
   readonly text: string
+  /** Set for an entry of a bibliography, which ranks below the other hits of its kind. */
+  readonly isCitation?: boolean
   /** The location that a hit opens. */
   readonly place: Place
 }
@@ -125,11 +127,13 @@ export class SearchIndex<Place> {
     )
     const scored = results.map((result) => {
       const isExact = isTerm || !isCode(query) || this.#containsText(result.id, query)
-      return Object.assign(result, { isExact })
+      const document = this.#documents.get(result.id as number)!
+      const priority = isNamedBy(document, query) ? 1 : document.isCitation ? -1 : 0
+      return Object.assign(result, { isExact, priority })
     })
     const counts = new Map<SearchDocumentKind, number>()
     const hits = new Map<string, SearchHit<Place>>()
-    for (const result of scored.sort(exactFirst)) {
+    for (const result of scored.sort(compareResults)) {
       const document = this.#documents.get(result.id as number)!
       const count = counts.get(document.kind) ?? 0
       if (count === maxHitsPerKind) continue
@@ -139,7 +143,7 @@ export class SearchIndex<Place> {
       counts.set(document.kind, count + 1)
       hits.set(getDuplicateKey(hit), hit)
     }
-    return groupHitsByKind([...hits.values()])
+    return groupHitsByKind([...hits.values()], query)
   }
 
   #containsText(id: number, query: string): boolean {
@@ -188,13 +192,23 @@ function getDuplicateKey({ kind, lab, title, sentence, marks }: SearchHit<unknow
   return JSON.stringify([kind, lab, isExcerpt ? '' : title, kind === 'card' ? '' : sentence])
 }
 
-type ScoredResult = SearchResult & { readonly isExact: boolean }
+type ScoredResult = SearchResult & { readonly isExact: boolean; readonly priority: number }
 
 /** A query with punctuation, such as `from 'orrery'`, is treated as a code search. */
 const isCode = (query: string) => /[^\p{L}\p{N}\s]/u.test(query)
 
-const exactFirst = (a: ScoredResult, b: ScoredResult) =>
-  Number(b.isExact) - Number(a.isExact) || b.score - a.score
+/** Returns whether the query is the title of an exercise, or its first three or more words. */
+function isNamedBy(
+  { kind, title }: Pick<SearchDocument<unknown>, 'kind' | 'title'>,
+  query: string,
+): boolean {
+  if (kind !== 'exercise') return false
+  const [typed, words] = [splitIntoWords(query), splitIntoWords(title)]
+  return typed.length >= Math.min(3, words.length) && words.join(' ').startsWith(typed.join(' '))
+}
+
+const compareResults = (a: ScoredResult, b: ScoredResult) =>
+  Number(b.isExact) - Number(a.isExact) || b.priority - a.priority || b.score - a.score
 
 function createHit<Place>(
   document: SearchDocument<Place>,
@@ -205,18 +219,22 @@ function createHit<Place>(
 }
 
 /**
- * Puts exact terms first and groups the other hits by kind. Kinds with an exact hit come first, and
- * ties keep the default order. A suggestion is kept only if there are no other hits.
+ * Puts the terms and exercises that the query names first, and groups the other hits by kind. Kinds
+ * with an exact hit come first, and ties keep the default order. A suggestion is kept only if there
+ * are no other hits.
  */
 export function groupHitsByKind<Place>(
   hits: readonly SearchHit<Place>[],
+  query: string,
 ): readonly SearchHit<Place>[] {
   const matches = hits.filter(({ suggestion }) => suggestion === undefined)
   if (matches.length === 0) return hits
   const exact = new Set(matches.flatMap((hit) => (hit.isExact ? [hit.kind] : [])))
-  const rank = ({ kind, isTermMatch }: SearchHit<Place>) =>
-    isTermMatch
-      ? -1
-      : (exact.has(kind) ? 0 : searchDocumentKinds.length) + searchDocumentKinds.indexOf(kind)
+  const rank = (hit: SearchHit<Place>): number => {
+    if (hit.isTermMatch) return -2
+    if (isNamedBy(hit, query)) return -1
+    const offset = exact.has(hit.kind) ? 0 : searchDocumentKinds.length
+    return offset + searchDocumentKinds.indexOf(hit.kind)
+  }
   return matches.toSorted((a, b) => rank(a) - rank(b))
 }

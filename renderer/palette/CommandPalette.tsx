@@ -45,7 +45,7 @@ export function CommandPalette({ open, onClose }: { open: boolean; onClose: () =
 
 function Search({ onDone }: { onDone: () => void }) {
   const [query, setQuery] = useState('')
-  const { items, isCurrent } = useSearchResults(query)
+  const { items, isCurrent, isSettled } = useSearchResults(query)
   const [definition, setDefinition] = useState<TermDefinitionLocation | null>(null)
   const choose = ({ place, sentence }: Pick<PaletteHit, 'place' | 'sentence'>) => {
     if (place.kind === 'definition') return setDefinition(place)
@@ -54,10 +54,10 @@ function Search({ onDone }: { onDone: () => void }) {
     requestAnimationFrame(() => void openPaletteTarget(place, sentence).catch(showError))
   }
   // If Enter is pressed before the results arrive, the first new result is chosen instead of a
-  // stale one.
+  // stale or provisional one.
   const isChosen = useRef(false)
   useEffect(() => {
-    if (!isCurrent || !isChosen.current) return
+    if (!isSettled || !isChosen.current) return
     isChosen.current = false
     if (items[0] !== undefined) choose(items[0])
   })
@@ -79,7 +79,9 @@ function Search({ onDone }: { onDone: () => void }) {
       value={query}
       onValueChange={(value, { reason }) => {
         // Choosing a definition keeps the query, so that the user can return to its results.
-        if (reason !== 'item-press') setQuery(value)
+        if (reason === 'item-press') return
+        isChosen.current = false
+        setQuery(value)
       }}
       itemToStringValue={({ title }: PaletteHit) => title}
       autoHighlight="always"
@@ -96,7 +98,9 @@ function Search({ onDone }: { onDone: () => void }) {
       />
       <Autocomplete.Empty>
         {items.length === 0 && (
-          <p className="empty">{isCurrent ? t('palette.noResults') : t('palette.searching')}</p>
+          <p className="empty">
+            {isCurrent ? t('palette.noResults', { query }) : t('palette.searching')}
+          </p>
         )}
       </Autocomplete.Empty>
       <Autocomplete.List className="palette-list">
@@ -176,10 +180,25 @@ function HighlightedSentence({ hit: { sentence, marks } }: { hit: PaletteHit }) 
   return [...pieces, sentence.slice(from)]
 }
 
+interface SearchResults {
+  readonly items: readonly PaletteHit[]
+  /** False while the items belong to an earlier query. */
+  readonly isCurrent: boolean
+  /** False while a lab that is not indexed yet could still supply a better first item. */
+  readonly isSettled: boolean
+}
+
+/** These kinds are searchable before the labs are indexed. */
+const immediateKinds: readonly SearchDocumentKind[] = ['lab', 'action', 'setting', 'term']
+
 /** Returns the results. Local and remote results update together when the main process responds. */
-function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurrent: boolean } {
+function useSearchResults(query: string): SearchResults {
   const { searchIndex, all } = useLocalEntries()
-  const [found, setFound] = useState<{ query: string; items: readonly PaletteHit[] }>()
+  const [found, setFound] = useState<{
+    query: string
+    items: readonly PaletteHit[]
+    isWhole: boolean
+  }>()
   useEffect(() => {
     let isActive = true
     let timer: ReturnType<typeof setTimeout> | undefined
@@ -190,9 +209,9 @@ function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurr
         .find(request)
         .then(({ hits, isWhole }) => {
           if (!isActive) return
-          const items = groupHitsByKind([...searchIndex.find(query), ...hits])
+          const items = groupHitsByKind([...searchIndex.find(query), ...hits], query)
           // An empty result is final only after all labs have been indexed.
-          if (isWhole || items.length > 0) setFound({ query, items })
+          if (isWhole || items.length > 0) setFound({ query, items, isWhole })
           if (!isWhole) timer = setTimeout(search, pollMs)
         }, showError)
     void search()
@@ -201,8 +220,11 @@ function useSearchResults(query: string): { items: readonly PaletteHit[]; isCurr
       clearTimeout(timer)
     }
   }, [query, searchIndex])
-  if (query.trim() === '') return { items: all, isCurrent: true }
-  return { items: found?.items ?? none, isCurrent: found?.query === query }
+  if (query.trim() === '') return { items: all, isCurrent: true, isSettled: true }
+  const { items = none, isWhole = false } = found ?? {}
+  const isCurrent = found?.query === query
+  const isImmediate = immediateKinds.some((kind) => kind === items[0]?.kind)
+  return { items, isCurrent, isSettled: isCurrent && (isWhole || isImmediate) }
 }
 
 const none: readonly PaletteHit[] = []

@@ -21,7 +21,11 @@ type Entry = SearchDocument<PaletteTarget>
 export function getCommandPaletteEntries(hasHandler: (id: CommandId) => boolean): readonly Entry[] {
   return commandTable.flatMap(({ id }): readonly Entry[] => {
     if (id === 'palette' || !hasHandler(id)) return []
-    return [{ ...createEntry('action', t(`actions.${id}`)), place: { kind: 'action', action: id } }]
+    // The command line and the manual call this command a sweep.
+    const text = id === 'search' ? t('palette.sweepDescription') : ''
+    return [
+      { ...createEntry('action', t(`actions.${id}`), text), place: { kind: 'action', action: id } },
+    ]
   })
 }
 

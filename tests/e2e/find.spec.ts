@@ -77,7 +77,7 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   // This sentence answers the lesson's first prediction.
   const spoiler = 'one hash value in five same remainder'
   await search(spoiler)
-  await expect(dialog).toContainText('No results found.', { timeout: 60_000 })
+  await expect(dialog).toContainText('Nothing matches', { timeout: 60_000 })
   await page.keyboard.press('Escape')
   await lesson.getByRole('button', { name: /About 200/ }).click()
   await search(spoiler)

@@ -81,6 +81,10 @@ const interviewTerms: readonly (readonly [query: string, entry: string, lab?: st
   ['WAL', 'Write-ahead log'],
   ['N + 1', 'N+1'],
   ['p99', 'P99'],
+  ['SQL vs NoSQL', 'NoSQL', 'polyglot-persistence'],
+  ['sharding vs. replication', 'Sharding', 'sharding'],
+  ['websockets', 'WebSocket', 'async-api'],
+  ['geohash', 'Geohash'],
 ]
 
 test.for(interviewTerms)('"%s" finds "%s" first', ([query, entry, lab]) => {
@@ -128,6 +132,22 @@ test('a term opens the passage that defines it', () => {
     kind: 'text',
     text: expect.stringContaining('called virtual nodes'),
   })
+})
+
+test('the entries of a bibliography rank below the text of lessons', () => {
+  const passages = search('redis').filter(({ kind }) => kind === 'lesson')
+  expect(passages.length).toBeGreaterThan(2)
+  expect(passages.slice(0, 3).map(({ title }) => title)).not.toContain('Sources')
+})
+
+test('the title of an exercise finds that exercise before lessons with the same words', () => {
+  const title = 'Retry the failed request with backoff'
+  const place = { kind: 'exercise', lab: 'retry', exercise: 'example' } as const
+  texts.setDocuments('example', [{ kind: 'exercise', lab: 'retry', title, text: '', place }])
+  const hits = search('retry the failed request')
+  texts.setDocuments('example', [])
+  expect(hits[0]?.place).toEqual(place)
+  expect(hits.map(({ kind }) => kind)).toContain('lesson')
 })
 
 describe('wrong results', () => {
