@@ -30,6 +30,8 @@ export const applicationCommands = [
   { id: 'print', group: 'Window', keys: isDesktopApp ? [] : ['Mod+P'], scope: 'anywhere' },
   // The editor uses F1 for its own commands.
   { id: 'manual', group: 'Help', keys: ['F1'], scope: 'window' },
+  { id: 'learner-guide', group: 'Help', ...withoutShortcut },
+  { id: 'teacher-guide', group: 'Help', ...withoutShortcut },
   { id: 'licenses', group: 'Help', ...withoutShortcut },
   { id: 'open-data-folder', group: 'Help', ...withoutShortcut },
   { id: 'open-log', group: 'Help', ...withoutShortcut },

@@ -209,6 +209,8 @@ function buildHelpMenu(state: MenuBarState): MenuBarMenu {
     label: t('menus.help'),
     role: 'help',
     items: [
+      command('learner-guide'),
+      command('teacher-guide'),
       command('manual'),
       command('sdk-reference', state.hasLab),
       command('simulation-page'),

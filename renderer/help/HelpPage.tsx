@@ -1,9 +1,10 @@
-import { type MouseEvent, useEffect, useMemo, useRef } from 'react'
+import { Fragment, type MouseEvent, useEffect, useMemo, useRef } from 'react'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { t } from '../i18n/translate.ts'
 import { emptyLessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import { formatHelpUrlHash, type HelpAddress, licensesPage } from './help-url.ts'
 import { Licenses } from './Licenses.tsx'
+import { splitPageAtImages } from './manual-images.ts'
 import { isAnchorOfHeading, type ManualPage, manualPages } from './manual-pages.ts'
 import './help.css'
 
@@ -72,11 +73,23 @@ function scrollToSection(article: HTMLElement, section = ''): void {
 }
 
 function ManualText({ page }: { page: ManualPage }) {
-  const blocks = useMemo(() => parseMarkdownBlocks(page.markdown), [page])
+  const parts = useMemo(
+    () =>
+      splitPageAtImages(page).map(({ markdown, image }) => ({
+        blocks: parseMarkdownBlocks(markdown),
+        image,
+      })),
+    [page],
+  )
   return (
     <div lang="en">
       <h1>{page.title}</h1>
-      <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
+      {parts.map(({ blocks, image }, index) => (
+        <Fragment key={index}>
+          <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
+          {image?.url && <img src={image.url} alt={image.alt} />}
+        </Fragment>
+      ))}
     </div>
   )
 }

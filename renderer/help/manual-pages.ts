@@ -34,8 +34,7 @@ function redirectLinks(id: string, markdown: string): string {
 
 function createPage(id: string, source: string): ManualPage {
   const [heading = '', title = id] = /^# (.+)\n/m.exec(source) ?? []
-  // Screenshots of the app are omitted.
-  const text = source.replace(heading, '').replace(/^!\[.*\n/gm, '')
+  const text = source.replace(heading, '')
   return { id, title: title.replaceAll('`', ''), markdown: redirectLinks(id, text) }
 }
 

@@ -156,6 +156,8 @@ function AppearanceMenu() {
       <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
         {t('app.keys')}
       </MenuItem>
+      <MenuItem onSelect={() => runCommand('learner-guide')}>{t('actions.learner-guide')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('teacher-guide')}>{t('actions.teacher-guide')}</MenuItem>
       <MenuItem keys={formatShortcut('manual')} onSelect={() => runCommand('manual')}>
         {t('actions.manual')}
       </MenuItem>

@@ -42,6 +42,8 @@ export function useGlobalCommands(layout: WindowLayout): void {
     'review-page': () => showPage(formatReviewUrlHash()),
     'go-home': () => showPage('#/'),
     manual: () => showPage(formatHelpUrlHash({ page: manualStartPage })),
+    'learner-guide': () => showPage(formatHelpUrlHash({ page: 'docs/studying' })),
+    'teacher-guide': () => showPage(formatHelpUrlHash({ page: 'docs/teaching' })),
     licenses: () => showPage(formatHelpUrlHash({ page: licensesPage })),
     'save-anki': () => void exportCardsToAnki(),
     'save-data': () => void exportUserData(),
