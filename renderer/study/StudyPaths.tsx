@@ -188,8 +188,8 @@ function ChosenPath({ path }: { path: StudyPath }) {
 }
 
 function Plan({ title, steps }: { title: string; steps: readonly PathStep[] }) {
-  const { remainingMinutes, ...counts } = summarizeProgress(steps, useWorkedThroughLabs())
-  const { labs, doneLabs, stages, passedStages } = counts
+  const progress = summarizeProgress(steps, useWorkedThroughLabs())
+  const { labs, doneLabs, stages, passedStages, remainingMinutes } = progress
   const titleId = useId()
   return (
     <div>
@@ -200,7 +200,7 @@ function Plan({ title, steps }: { title: string; steps: readonly PathStep[] }) {
           : t('paths.remaining', { time: formatStudyTime(remainingMinutes) })}
       </small>
       <progress value={doneLabs + passedStages} max={labs + stages} aria-labelledby={titleId} />
-      <small>{t('paths.planProgress', counts)}</small>
+      <small>{t('paths.planProgress', { labs, doneLabs, stages, passedStages })}</small>
     </div>
   )
 }
@@ -221,7 +221,7 @@ function Step({ step, isNext }: { step: PathStep; isNext: boolean }) {
         </a>{' '}
         <small>
           {stages
-            ? t('paths.stageProgress', { ...stages })
+            ? t('paths.stageProgress', { passed: stages.passed, count: stages.count })
             : completion === 1 && t('paths.workedThrough')}
         </small>
       </span>
