@@ -16,8 +16,11 @@ export interface RequestTally {
   readonly hasFaults: boolean
 }
 
-/** The name under which a verdict reports too many failed requests. */
-const failedRequestsCheckName = 'No more requests fail than with the reference solution'
+/** The check under which a verdict reports too many failed requests. */
+export const failedRequestsCheck = {
+  id: 'failed-requests',
+  name: 'No more requests fail than with the reference solution',
+}
 
 /**
  * A request fails if it ends with an error or a 4xx or 5xx status, or if it is never answered. A
@@ -78,5 +81,6 @@ export function compareFailedRequests(
     `With your code, ${describe(answer)} requests failed. With the reference solution, ` +
     `${describe(reference)} failed in the same run. The limit is ${formatCount(allowed)}. ` +
     'Errors, timeouts, missing responses, and 4xx and 5xx responses count as failures.'
-  return { check: failedRequestsCheckName, because, event: answer.firstEvent }
+  const { id: checkId, name: check } = failedRequestsCheck
+  return { check, checkId, because, event: answer.firstEvent }
 }

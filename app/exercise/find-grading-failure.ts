@@ -1,4 +1,5 @@
 /** Determines from the check results of one run why a submission fails. */
+import { getCheckId } from '../lab/check-ids.ts'
 import { type CheckResult, isCheckViolated } from '../protocol/run-types.ts'
 import type { Check, Exercise } from '../sdk/orrery.d.ts'
 import { isSingleRunExercise } from './plan-grading-runs.ts'
@@ -44,6 +45,7 @@ export function findExerciseFailure(
   if (appliesToScenario && own === undefined) {
     return {
       check: check.name,
+      checkId: getCheckId(check),
       because: 'The check was not evaluated because its precondition did not occur in this run.',
       event: 0,
     }
@@ -58,7 +60,7 @@ export function findExerciseFailure(
 }
 
 /** A check without a role is an invariant, unless it only looks for an example. */
-const isInvariant = ({ kind, role }: Check): boolean =>
+export const isInvariant = ({ kind, role }: Check): boolean =>
   kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
 
 /**

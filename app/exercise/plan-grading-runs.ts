@@ -6,6 +6,8 @@ import type { Exercise, Fault, LabSpec, Trial } from '../sdk/orrery.d.ts'
 
 /** A group of runs that differ only in their seed or crash point. */
 export interface PlannedGradingTrial {
+  /** The name by which the exercise's requirements refer to the trial. */
+  readonly name: string
   readonly scenario: string
   readonly knobs: Readonly<Record<string, number | string>>
   /** Faults in addition to those of the scenario. */
@@ -28,16 +30,30 @@ export interface PlannedGradingTrial {
 export const isSingleRunExercise = ({ trials, suspends, wrong, editable }: Exercise): boolean =>
   trials === undefined && suspends === undefined && wrong === undefined && editable === undefined
 
+/** A warm-up has one seed for each trial and no default trials. */
+export const isWarmUp = ({ level, editable }: Pick<Exercise, 'level' | 'editable'>): boolean =>
+  level === 'warm-up' && editable !== undefined
+
+export const mainTrialName = 'main'
+
+/** Lists the kinds of fault that the default trials inject. */
+export function listDefaultFaultKinds(exercise: Exercise): ('duplicate' | 'crash')[] {
+  if (exercise.editable === undefined || isWarmUp(exercise)) return []
+  return (['duplicate', 'crash'] as const).filter((kind) => exercise.skip?.[kind] === undefined)
+}
+
 /** Returns the trials of an exercise in grading order. */
 export function planGradingTrials(
   spec: LabSpec,
   exercise: Exercise,
   ownSeeds?: number,
 ): PlannedGradingTrial[] {
-  const defaultSeeds = isSingleRunExercise(exercise) ? 1 : 5
-  return [{ seeds: ownSeeds }, ...(exercise.trials ?? [])].map((trial: Trial) => {
+  const defaultSeeds = isSingleRunExercise(exercise) || isWarmUp(exercise) ? 1 : 5
+  const main = { name: mainTrialName, seeds: ownSeeds }
+  return [main, ...(exercise.trials ?? [])].map((trial: Trial) => {
     const { scenario = exercise.scenario, faults = [], crashPoints = false } = trial
     return {
+      name: trial.name ?? 'unnamed',
       scenario,
       faults,
       crashPoints,
@@ -58,7 +74,7 @@ export const defaultTrialSeeds = 3
  */
 export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGradingTrial[] {
   const { editable, trials = [], skip = {} } = exercise
-  if (editable === undefined) return []
+  if (editable === undefined || isWarmUp(exercise)) return []
   const unchanged = trials.filter(({ knobs, faults, crashPoints }) => {
     return knobs === undefined && faults === undefined && !crashPoints
   })
@@ -68,6 +84,6 @@ export function planOtherScenarios(spec: LabSpec, exercise: Exercise): PlannedGr
   ]
   const others = Object.keys(spec.scenarios)
     .filter((scenario) => !omitted.includes(scenario))
-    .map((scenario): Trial => ({ scenario, seeds: defaultTrialSeeds }))
+    .map((scenario): Trial => ({ name: 'scenarios', scenario, seeds: defaultTrialSeeds }))
   return planGradingTrials(spec, { ...exercise, trials: others }).slice(1)
 }

@@ -39,7 +39,13 @@ export function findExerciseFieldProblem(
 const exerciseFields: Record<keyof Exercise, true> = {
   id: true,
   title: true,
+  alias: true,
   level: true,
+  section: true,
+  checklist: true,
+  constraints: true,
+  success: true,
+  question: true,
   task: true,
   scenario: true,
   variant: true,

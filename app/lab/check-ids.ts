@@ -12,11 +12,12 @@ export const getCheckId = ({ id, name }: NamedCheck): string => id ?? slugify(St
 
 /** Returns the fields that identify a check in a lab's description. */
 export function describeCheckIdentity(check: NamedCheck): NamedCheck {
-  const { name, formerNames } = check
-  return { id: getCheckId(check), name, ...(formerNames && { formerNames: [...formerNames] }) }
+  const { name, alias, formerNames } = check
+  const former = formerNames && { formerNames: [...formerNames] }
+  return { id: getCheckId(check), name, ...(alias && { alias }), ...former }
 }
 
-/** Finds a check by its current name, its ID, or a former name, in that order. */
+/** Finds a check by its current name, its ID, its alias, or a former name, in that order. */
 export function findCheckByReference<Found extends NamedCheck>(
   checks: readonly Found[],
   reference: string,
@@ -24,6 +25,7 @@ export function findCheckByReference<Found extends NamedCheck>(
   return (
     checks.find(({ name }) => name === reference) ??
     checks.find((check) => getCheckId(check) === reference) ??
+    checks.find(({ alias }) => alias === reference) ??
     checks.find(({ formerNames }) => formerNames?.includes(reference))
   )
 }
@@ -46,7 +48,13 @@ export function findStoredCheckResult<Result extends NamedCheck>(
 
 /** Returns an error message if an ID or a former name is invalid or ambiguous, or else null. */
 export function validateCheckIdentities(checks: readonly NamedCheck[]): string | null {
-  for (const { id, name, formerNames = [] } of checks) {
+  for (const { id, alias, name, formerNames = [] } of checks) {
+    if (alias !== undefined) {
+      if (!isStableId(alias))
+        return `The check '${name}' has the invalid alias '${alias}'. ${stableIdRule}`
+      const other = checks.find((one) => one.name !== name && findCheckByReference([one], alias))
+      if (other) return `The alias '${alias}' of the check '${name}' also names '${other.name}'.`
+    }
     if (id !== undefined && !isStableId(id))
       return `The check '${name}' has the invalid ID '${id}'. ${stableIdRule}`
     if (!Array.isArray(formerNames) || formerNames.some((former) => typeof former !== 'string'))

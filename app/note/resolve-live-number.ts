@@ -96,14 +96,14 @@ export function findDeclaredCheck(
     listSlugs(check).some((slug) => slug.startsWith(prefix)),
   )
   const exact =
-    lab.checks.find(({ id }) => id === prefix) ??
+    lab.checks.find(({ id, alias }) => id === prefix || alias === prefix) ??
     matches.find((check) => listSlugs(check).includes(prefix))
   if (exact === undefined && matches.length > 1) {
     return `${matches.length} checks begin with "${prefix}". Use a longer prefix.`
   }
   const check = exact ?? matches[0]
   if (check === undefined) {
-    const names = lab.checks.map(({ id, name }) => id ?? slugify(name))
+    const names = lab.checks.map(({ alias, id, name }) => alias ?? id ?? slugify(name))
     return `No check name begins with "${prefix}": ${suggestAlternatives(prefix, names)}`
   }
   return check

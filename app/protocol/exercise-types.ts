@@ -1,8 +1,42 @@
 /** The request and result types of exercise grading. */
-import type { AlternativeSolution, Edit, Fault, WrongAnswer } from '../sdk/orrery.d.ts'
+import type {
+  AlternativeSolution,
+  Edit,
+  Exercise,
+  Fault,
+  Requirement,
+  WrongAnswer,
+} from '../sdk/orrery.d.ts'
 import type { RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
+
+/** A requirement whose `checks` are IDs. A constraint that names no check has none. */
+export interface DescribedRequirement extends Readonly<Requirement> {
+  readonly checks: readonly string[]
+}
+
+/** An exercise without its solutions. See {@link Exercise} for the fields. */
+export interface ExerciseDescription
+  extends Readonly<Pick<Exercise, 'alias' | 'level' | 'section' | 'question' | 'success'>> {
+  readonly id: string
+  readonly title: string
+  readonly task: string
+  readonly hint: string
+  readonly scenario: string
+  readonly variant: string
+  /** Knob values that override those of the scenario. Absent if the exercise sets none. */
+  readonly knobs?: Readonly<Record<string, number | string>>
+  readonly seed?: number
+  /** The files that can be edited. Absent if the exercise does not restrict them. */
+  readonly editable?: readonly string[]
+  /** The edits that produce the starting code from the variant. */
+  readonly start?: readonly Edit[]
+  readonly check?: { readonly id: string; readonly name: string }
+  readonly targets?: readonly Omit<ExerciseTargetMeasurement, 'value'>[]
+  readonly checklist?: readonly DescribedRequirement[]
+  readonly constraints?: readonly DescribedRequirement[]
+}
 
 /** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {
@@ -17,8 +51,8 @@ export interface ExerciseSubmission {
   /** Defaults to the exercise's variant, which an exercise with `editable` always uses. */
   readonly variant?: string
   /**
-   * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for an exercise
-   * that predates trials.
+   * The number of seeds for the exercise's own scenario. Defaults to 5, or to 1 for a warm-up
+   * and for an exercise that predates trials.
    */
   readonly seeds?: number
   readonly limits?: Partial<RunLimits>
@@ -27,6 +61,8 @@ export interface ExerciseSubmission {
    * default, there is no limit.
    */
   readonly enoughEvents?: number
+  /** Repeats a failed run to add `context` to the verdict. */
+  readonly explain?: boolean
 }
 
 /** The result of measuring a submission against one of the exercise's targets. */
@@ -58,6 +94,26 @@ export interface FailedExerciseRun {
   readonly problem: RunProblem | null
 }
 
+/** How far grading got in the trials with one name. */
+export interface GradedTrial {
+  readonly name: string
+  readonly state: 'passed' | 'failed' | 'unfinished'
+  /** The IDs of the checks that were evaluated and held in at least one of its runs. */
+  readonly checks: readonly string[]
+}
+
+/** What the trace of the failed run shows about the failure. */
+export interface FailureContext {
+  /** The time of the failure, or null if it concerns the whole run. */
+  readonly atMs: number | null
+  /** The faults that can have caused it, including those of the scenario. */
+  readonly faults: readonly Fault[]
+  /** The last line of the learner's code that led to it. */
+  readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
+  /** The measurements of this run. */
+  readonly measured: readonly ExerciseTargetMeasurement[]
+}
+
 /** The result of grading: either the first failed run, or that all runs passed. */
 export interface ExerciseVerdict {
   readonly lab: string
@@ -72,6 +128,9 @@ export interface ExerciseVerdict {
   /** The worst measurement of each target in the runs of the exercise's own scenario. */
   readonly measured: readonly ExerciseTargetMeasurement[]
   readonly failed: FailedExerciseRun | null
+  readonly context?: FailureContext
+  /** The trials in grading order, starting with `main`. Absent if grading did not start. */
+  readonly trials?: readonly GradedTrial[]
   /**
    * The default trials that the submission failed but that do not count, because the reference
    * solution does not pass them either. Absent if there are none.

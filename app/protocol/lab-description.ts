@@ -1,13 +1,5 @@
-import type {
-  ChartSpec,
-  Check,
-  CheckIdentity,
-  Edit,
-  Exercise,
-  Fault,
-  UntoleratedFault,
-} from '../sdk/orrery.d.ts'
-import type { ExerciseSolution } from './exercise-types.ts'
+import type { ChartSpec, Check, CheckIdentity, Fault, UntoleratedFault } from '../sdk/orrery.d.ts'
+import type { ExerciseDescription, ExerciseSolution } from './exercise-types.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
 /** The information about a lab that the catalogue can show without running it. */
@@ -54,22 +46,7 @@ export interface LabDescription {
   readonly charts: readonly ChartSpec[]
   /** Absent if the lab declares none. */
   readonly untoleratedFaults?: readonly UntoleratedFault[]
-  readonly exercises: readonly {
-    readonly id: string
-    readonly title: string
-    readonly level?: NonNullable<Exercise['level']>
-    readonly task: string
-    readonly hint: string
-    readonly scenario: string
-    readonly variant: string
-    /** Knob values that override those of the scenario. Absent if the exercise sets none. */
-    readonly knobs?: Readonly<Record<string, number | string>>
-    readonly seed?: number
-    /** The files that can be edited. Absent if the exercise does not restrict them. */
-    readonly editable?: readonly string[]
-    /** The edits that produce the starting code from the variant. */
-    readonly start?: readonly Edit[]
-  }[]
+  readonly exercises: readonly ExerciseDescription[]
 }
 /**
  * The final report of a `describe` job: the lab's description, or the problem that prevented it.

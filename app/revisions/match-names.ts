@@ -90,7 +90,8 @@ function listRequirements(names: RequestedNames): Requirement[] {
     })),
     ...given([names.exercise]).map((name) => ({
       label: `exercise "${name}"`,
-      inDescription: (lab: LabDescription) => lab.exercises.some(({ id }) => id === name),
+      inDescription: (lab: LabDescription) =>
+        lab.exercises.some(({ id, alias }) => id === name || alias === name),
     })),
     ...(names.knobs ?? []).flatMap(([name, value]) => [
       {

@@ -1,6 +1,8 @@
 /** Validates the exports of a lab's files and describes the lab for the catalogue. */
 
+import { describeExercise } from '../exercise/describe-exercise.ts'
 import { findExerciseFieldProblem } from '../exercise/validate-exercise.ts'
+import { findTaskProblem } from '../exercise/validate-task.ts'
 import {
   describeCheckIdentity,
   findCheckByReference,
@@ -341,6 +343,8 @@ function parseExercises(
         `suspends the unknown check '${name}'. Use the ID or the name of a check in checks.ts.`,
       )
     }
+    const taskProblem = findTaskProblem(exercise, exercises, checks)
+    if (taskProblem !== null) reject(exercise, taskProblem)
   }
   return exercises.map((exercise) => resolveSuspendedChecks(exercise, checks))
 }
@@ -456,18 +460,6 @@ export function createLabDescription(
     ...(spec.loadScale === undefined ? {} : { loadScale: spec.loadScale }),
     charts: spec.charts ?? [],
     ...(spec.untoleratedFaults?.length ? { untoleratedFaults: spec.untoleratedFaults } : {}),
-    exercises: exercises.map((exercise) => ({
-      id: exercise.id,
-      title: exercise.title,
-      ...(exercise.level === undefined ? {} : { level: exercise.level }),
-      task: exercise.task,
-      hint: exercise.hint ?? '',
-      scenario: exercise.scenario,
-      variant: exercise.variant ?? 'pattern',
-      ...(exercise.knobs === undefined ? {} : { knobs: exercise.knobs }),
-      ...(exercise.seed === undefined ? {} : { seed: exercise.seed }),
-      ...(exercise.editable === undefined ? {} : { editable: exercise.editable }),
-      ...(exercise.start === undefined ? {} : { start: exercise.start }),
-    })),
+    exercises: exercises.map((exercise) => describeExercise(exercise, checks)),
   }
 }

@@ -201,6 +201,7 @@ export const sdkTypeExports: readonly string[] = [
   'Exercise',
   'Edit',
   'Trial',
+  'Requirement',
   'SkippedTrials',
   'AlternativeSolution',
   'WrongAnswer',

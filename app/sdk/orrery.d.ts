@@ -1295,6 +1295,8 @@ export interface CheckIdentity {
    * and `suspends` can refer to it. Defaults to the name in that form.
    */
   readonly id?: string
+  /** A readable name in the same form, for a released ID that cannot change. Both names work. */
+  readonly alias?: string
   /** Earlier names that links, `suspends`, and custom cards can still use. */
   readonly formerNames?: readonly string[]
 }
@@ -1774,6 +1776,8 @@ export interface Edit {
 }
 /** A set of runs that is used to grade a submission. */
 export interface Trial {
+  /** A name by which a {@link Requirement} refers to the trial. Several trials can share one. */
+  name?: string
   /** The scenario to run. Defaults to the exercise's scenario. */
   scenario?: string
   /** Parameter values that override those of the exercise. */
@@ -1782,7 +1786,7 @@ export interface Trial {
   faults?: readonly Fault[]
   /**
    * The number of consecutive seeds to run, starting with the exercise's seed. Defaults to 5, or to
-   * 1 with `crashPoints`.
+   * 1 with `crashPoints` or in a warm-up.
    */
   seeds?: number
   /**
@@ -1836,10 +1840,30 @@ export interface Target {
   /** Returns the measured value of a run. */
   measure: (run: Run) => number
 }
+/** An item of an exercise's checklist. It reports on grading, but does not change the verdict. */
+export interface Requirement {
+  /** One sentence of Markdown. */
+  text: string
+  /**
+   * The checks that test the requirement: IDs, aliases, or names, or `failed-requests`. Defaults to
+   * the exercise's own check.
+   */
+  checks?: readonly string[]
+  /**
+   * The trials that test it: names from the exercise's `trials`, `main` for its own scenario, or
+   * the default trials `scenarios`, `duplicate`, and `crash`. Defaults to the trials that no other
+   * requirement lists for the same check.
+   */
+  trials?: readonly string[]
+  /** If a check tests several requirements, texts that occur only in the messages for this one. */
+  told?: readonly string[]
+}
 /** A task whose solution is verified by a check. */
 export interface Exercise {
   /** The ID of the exercise, which must be unique in the lab. */
   id: string
+  /** A readable name for commands and links, if the released ID is obscure. Both names work. */
+  alias?: string
   /** The display name of the exercise. */
   title: string
   /**
@@ -1847,8 +1871,18 @@ export interface Exercise {
    * code that the lab contains. An `extension` solves a case that the lab's code does not.
    */
   level?: 'warm-up' | 'rebuild' | 'extension'
-  /** A few sentences of Markdown that describe what to change and what to explain. */
+  /** The lesson's section to read first, as its heading in lowercase with hyphens. */
+  section?: string
+  /** The goal: a few sentences of Markdown that say what is wrong and what to change. */
   task: string
+  /** What the learner must think about. By default, it is derived from the checks. */
+  checklist?: readonly Requirement[]
+  /** Everything else that is graded or assumed. A requirement in this list is marked if it fails. */
+  constraints?: readonly (string | Requirement)[]
+  /** A sentence of Markdown that appears after success and says what the learner has built. */
+  success?: string
+  /** A question that appears after success. Defaults to the question at the end of `task`. */
+  question?: string
   /** The scenario in which the exercise runs. */
   scenario: string
   /** The variant that provides the starting code. Defaults to `pattern`. */
@@ -1906,7 +1940,7 @@ export interface Exercise {
   equivalentMutants?: Record<string, string>
   /** A hint that refers to the starting code. */
   hint?: string
-  /** A model answer to the question in the task, in Markdown. */
+  /** A model answer to the question, in Markdown. */
   answer?: string
 }
 /** Declares an exercise. */

@@ -41,6 +41,8 @@ export interface PartResult {
   readonly findings: readonly Finding[]
   /** Remarks that do not make the verification fail. */
   readonly warnings: readonly string[]
+  /** Possible weaknesses for the author to judge. They do not make the verification fail. */
+  readonly advice?: readonly Finding[]
   readonly tried: readonly string[]
   readonly notTried: readonly string[]
   /** True if the part does not apply to the lab. `notTried` gives the reason. */

@@ -34,7 +34,7 @@ export function createExerciseHandlers(
       const { workspace } = await requireExercise(params)
       const graded = await openExerciseWorkspace(workspace, exercise)
       const attempt = await graded.createSubmission(exercise, code)
-      const submission = seeds === undefined ? attempt : { ...attempt, seeds }
+      const submission = { ...attempt, explain: true, ...(seeds === undefined ? {} : { seeds }) }
       return runs.grade(submission, caller, (verdict) => {
         const { solved, error, measured } = verdict
         // If the lab has since become unreadable, the error is reported when the lab is next

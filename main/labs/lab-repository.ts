@@ -35,7 +35,7 @@ export type LabDescriptionResult =
 const customLabsChapter = 'Your labs'
 
 /** Increment this when {@link LabDescription} changes, to invalidate old cache files. */
-const cacheVersion = 4
+const cacheVersion = 5
 /** The cache is bounded because every edit to a lab adds an entry. */
 const maxCachedDescriptions = 300
 

@@ -138,17 +138,6 @@ test('grades a submission and shows the hint and solution on the command line', 
   expect(solution.out).toMatch(/It would hear that an order is held/)
 })
 
-test('labels the measurements of a failed answer on the command line', {
-  tags: 'slow',
-}, async () => {
-  const answer = mkdtempSync(path.join(tmpdir(), 'orrery-answer-'))
-  const args = ['exercise', 'bounded-contexts', 'three-targets']
-  await runOrreryCli(...args, '--start', answer)
-  const { out } = await runOrreryCli(...args, '--code', answer)
-  rmSync(answer, { recursive: true })
-  expect(out).toMatch(/^✗ failed.*\n +Measured in the exercise's main scenario:\n[^\n]+: \d/s)
-})
-
 test('lets a SQL check read the metric totals of its run', async () => {
   const checks = lab.files['checks.ts']!.replace(
     'export default [',

@@ -179,7 +179,7 @@ export default [sometimes('drawn', (run) => ({
 test('writes, runs, and grades the starting code on the command line', async () => {
   const root = mkdtempSync(path.join(tmpdir(), 'orrery-exercise-'))
   onTestFinished(() => rmSync(root, { recursive: true }))
-  for (const [name, text] of Object.entries(lab.files)) {
+  for (const [name, text] of Object.entries(createPaymentLab("alias: 'pay'").files)) {
     const file = path.join(root, 'payment', name)
     mkdirSync(path.dirname(file), { recursive: true })
     writeFileSync(file, text)
@@ -192,8 +192,12 @@ test('writes, runs, and grades the starting code on the command line', async () 
   )
   expect(readFileSync(shop, 'utf8')).toContain('// Charge here.')
   expect((await cli('--solution')).out).toMatch(/- +\/\/ Charge here\.\n\+ +await call/)
-  const run = await runOrreryCliIn(root, 'run', './payment', '--exercise', exercise)
+  const run = await runOrreryCliIn(root, 'run', './payment', '--exercise', 'pay')
   expect(run.out).toContain('A confirmed order was not charged.')
+  expect(await cli('--code', 'answer', '--fail-on-violation')).toMatchObject({
+    code: 3,
+    out: expect.stringMatching(/✗ Each confirmed .*\(not tested\).*injected.*observed/s),
+  })
 
   writeFileSync(shop, createShop(chargeOrder))
   const again = await cli('--start', 'answer')

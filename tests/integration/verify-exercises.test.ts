@@ -75,7 +75,8 @@ async function verify(
   const settings = { supervisor, only, sample: null, processCount: 1, ...options }
   const report = (await verifyLab({ ...subject, ...settings })).find(({ id }) => id === only)!
   expect(report.warnings).toEqual([])
-  return { ...report, found: report.findings.map(({ code, mutant }) => mutant ?? code) }
+  const found = [...report.findings, ...(report.advice ?? [])]
+  return { ...report, found: found.map(({ code, mutant }) => mutant ?? code) }
 }
 
 describe('solutions', () => {
@@ -92,6 +93,20 @@ describe('solutions', () => {
       'incomplete-exercise',
       'similar-solutions',
     ])
+  })
+
+  test('a warm-up needs one short solution and one wrong answer', async () => {
+    const wrong = `wrong: [{ title: 'Zero', told: 'is wrong', edits: ${edit('0')} }]`
+    const fields = `level: 'warm-up', answer: '', alternatives: [], ${wrong}`
+    const { found, tried } = await verify('solutions', fields)
+    expect([found, tried]).toEqual([[], ['Grading 3 answers to 1 exercise took 3 runs.']])
+    const long = `${fields}, section: 'absent', solution: ${edit('n\\n+ n\\n+ n\\n+ n')}`
+    expect((await verify('solutions', long)).found).toEqual(['unknown-section', 'long-warm-up'])
+  })
+
+  test('reports a requirement that no run tests', async () => {
+    const fields = "checklist: [{ text: 'It holds elsewhere.', trials: ['scenarios'] }]"
+    expect((await verify('solutions', fields)).found).toEqual(['untested-requirement'])
   })
 
   test('reports each answer that gets the wrong verdict', async () => {
@@ -124,9 +139,9 @@ describe('mutants', () => {
   const record = (ids: string[]) =>
     `equivalentMutants: ${JSON.stringify(Object.fromEntries(ids.map((id) => [id, 'Reason.'])))}`
 
-  test('reports each accepted mutant once, although both solutions have it', async () => {
-    const { found, tried } = await verify('mutants')
-    expect(found).toEqual(survivors)
+  test('gives advice once for each accepted mutant, although both solutions have it', async () => {
+    const { found, findings, tried } = await verify('mutants')
+    expect({ found, findings }).toEqual({ found: survivors, findings: [] })
     expect(tried).toContain('Of 2 return-constant mutants, grading rejected 2.')
   })
 

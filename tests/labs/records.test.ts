@@ -36,6 +36,7 @@ describe('a record becomes stale', () => {
     ['exercises.ts', 'seeds: 1', 'seeds: 2', ['exercises']],
     ['exercises.ts', 'task: `', 'task: `Reworded. ', []],
     ['exercises.ts', "hint: '", "hint: 'Reworded. ", []],
+    ['exercises.ts', 'hint:', "checklist: [{ text: 'New.' }], question: 'Why?', hint:", []],
   ])('if %s changes at %s to %j: %j', (file, find, put, stages) => {
     const text = lab.files[file]!.replace(find, put)
     expect(text).not.toBe(lab.files[file])

@@ -65,6 +65,8 @@ const layers: readonly Layer[] = [
       'app/note/',
       'app/study/',
       'app/search/',
+      'app/exercise/exercise-report.ts',
+      'app/exercise/exercise-task.ts',
       'app/exercise/metric-targets.ts',
       'app/lab/check-ids.ts',
       'app/lab/lab-files.ts',

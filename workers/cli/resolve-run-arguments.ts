@@ -8,6 +8,7 @@ import {
   resolveStartingCode,
   type StartingCode,
 } from '../../app/exercise/exercise-files.ts'
+import { findExercise } from '../../app/exercise/exercise-task.ts'
 import { isModuleFile, resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import { findClosestName, formatList, suggestAlternatives } from '../../app/lab/name-suggestions.ts'
 import { parseNote } from '../../app/lab/parse-note.ts'
@@ -81,9 +82,8 @@ export async function resolveCliRun(
   end()
   if (described.lab === null) throw new InvalidLabError(described.error!, lab)
   const description = described.lab
-  const exercise = description.exercises.find(
-    ({ id, editable }) => id === other.exercise && editable !== undefined,
-  )
+  const named = findExercise(description.exercises, other.exercise)
+  const exercise = named?.editable === undefined ? undefined : named
   const variant = args.variant || (exercise?.variant ?? 'pattern')
   assertKnownName('variant', variant, description.variants)
   if (exercise !== undefined && variant !== exercise.variant) {
@@ -118,6 +118,17 @@ export async function resolveCliRun(
   if (lab.folder !== undefined) warnAboutUndeclaredServices(terminal, spec, description)
   const note = parseNote(lab.files['note.md'] ?? '')
   return { spec, title: note.ok ? note.value.title : lab.id, description }
+}
+
+/** Returns the exercise with this ID or alias, or throws a {@link UsageError}. */
+export function requireExercise(
+  { exercises }: LabDescription,
+  name: string,
+): LabDescription['exercises'][number] {
+  const found = findExercise(exercises, name)
+  if (found !== undefined) return found
+  const names = exercises.map(({ id, alias }) => alias ?? id)
+  throw new UsageError(`Unknown exercise "${name}": ${suggestAlternatives(name, names)}`)
 }
 
 /** Returns the starting code of an exercise, or throws an {@link InvalidLabError}. */

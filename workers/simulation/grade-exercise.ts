@@ -12,11 +12,13 @@ import {
 import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
 import {
   defaultTrialSeeds,
+  listDefaultFaultKinds,
   type PlannedGradingTrial,
   planGradingTrials,
   planOtherScenarios,
 } from '../../app/exercise/plan-grading-runs.ts'
 import { type GradedCode, resolveGradedCode } from '../../app/exercise/resolve-graded-code.ts'
+import { TrialLog } from '../../app/exercise/trial-log.ts'
 import type {
   ExerciseSubmission,
   ExerciseTargetMeasurement,
@@ -30,6 +32,7 @@ import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
 import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
+import { explainGradingFailure } from './explain-grading-failure.ts'
 import {
   type GradingJob,
   GradingRunExecutor,
@@ -97,6 +100,7 @@ class Grader {
   readonly #code: GradedCode
   readonly #suspended: ReadonlySet<string>
   readonly #executor: GradingRunExecutor
+  readonly #log: TrialLog
   readonly #waived: FailedExerciseRun[] = []
   /** The runs of the answer that had an unhandled error. */
   readonly #unhandled: FailedExerciseRun[] = []
@@ -120,18 +124,23 @@ class Grader {
     this.#exercise = exercise
     this.#code = code
     this.#suspended = getChecksSuspendedByExercise(definition.exercises, exercise)
+    this.#log = new TrialLog(exercise, definition.checks)
     const { lab, limits = {} } = spec
     const shared = { lab, limits, variant: code.variant, exercise: exercise.id }
     this.#executor = new GradingRunExecutor(job, shared)
   }
 
   async grade(): Promise<ExerciseVerdict> {
-    const { lab, exercise, seeds } = this.#spec
+    const { lab, exercise, seeds, explain } = this.#spec
     const trials = planGradingTrials(this.#definition.spec, this.#exercise, seeds)
     const { failed, error } = await this.#runAll(trials).catch((thrown: unknown) => {
       if (thrown instanceof GradingInterrupted) return { failed: null, error: thrown.problem }
       throw thrown
     })
+    const context =
+      explain &&
+      failed &&
+      (await explainGradingFailure(this.#executor, lab, this.#exercise, this.#code, failed))
     return {
       lab: lab.id,
       exercise,
@@ -141,6 +150,8 @@ class Grader {
       seeds: trials[0]!.seeds,
       measured: this.#measured,
       failed,
+      ...(context && { context }),
+      trials: this.#log.list(failed !== null),
       error,
       ...(this.#waived.length === 0 ? {} : { waived: this.#waived }),
     }
@@ -149,22 +160,28 @@ class Grader {
   async #runAll(trials: readonly PlannedGradingTrial[]): Promise<GradingResult> {
     const others = planOtherScenarios(this.#definition.spec, this.#exercise)
     this.#total = [...trials, ...others].reduce((sum, { seeds }) => sum + seeds, 0)
+    const faultKinds = listDefaultFaultKinds(this.#exercise)
+    this.#log.plan([...[...trials, ...others].map(({ name }) => name), ...faultKinds])
     for (const trial of trials) {
       const result = await this.#forEachSeed(trial, (settings) =>
         this.#gradeDeclaredTrial(settings, trial === trials[0]),
       )
       if (result !== passed) return result
+      this.#log.finish(trial.name)
     }
     for (const trial of others) {
       const result = await this.#forEachSeed(trial, (settings) => this.#gradeDefaultRun(settings))
       if (result !== passed) return result
+      this.#log.finish(trial.name)
     }
     if (this.#code.reference === null) return passed
     const result = await this.#forEachSeed(
       { ...trials[0]!, seeds: defaultTrialSeeds },
       (settings) => this.#gradeDefaultFaults(settings),
     )
-    return result === passed ? this.#gradeUnhandledErrors() : result
+    if (result !== passed) return result
+    this.#log.finish(...faultKinds)
+    return this.#gradeUnhandledErrors()
   }
 
   /**
@@ -182,10 +199,11 @@ class Grader {
   }
 
   async #forEachSeed(
-    { scenario, seed: firstSeed, knobs, faults, crashPoints, seeds }: PlannedGradingTrial,
+    { name, scenario, seed: firstSeed, knobs, faults, crashPoints, seeds }: PlannedGradingTrial,
     gradeSeed: (settings: GradingRunSettings) => Promise<GradingResult>,
   ): Promise<GradingResult> {
     const { enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
+    this.#log.enter(name)
     for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
       if (seed > firstSeed && this.#events >= enoughEvents) break
       const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
@@ -232,8 +250,8 @@ class Grader {
 
   /** Grades one seed of the exercise's scenario with each default fault. */
   async #gradeDefaultFaults(settings: GradingRunSettings): Promise<GradingResult> {
-    const { editable = [], skip = {} } = this.#exercise
-    if (skip.crash !== undefined && skip.duplicate !== undefined) return passed
+    const { editable = [] } = this.#exercise
+    if (listDefaultFaultKinds(this.#exercise).length === 0) return passed
     let faults: readonly DefaultFault[] = []
     await this.#runReference(settings, {
       onFinish: (session, inputs) => {
@@ -247,6 +265,7 @@ class Grader {
     })
     this.#total += faults.length
     for (const fault of faults) {
+      this.#log.enter(fault.fault.kind, true)
       const result = await this.#gradeDefaultRun(settings, fault)
       if (result !== passed) return result
     }
@@ -306,10 +325,11 @@ class Grader {
     const outcome = await this.#executor.execute(this.#code.answer, settings, observer)
     if (isRunProblem(outcome)) throw new GradingInterrupted(outcome)
     this.#events += outcome.events
+    this.#log.recordRun(outcome.checks)
     const unhandled = findUnhandledError(outcome)
     if (unhandled !== null) this.#unhandled.push(describeFailedRun(settings, outcome, unhandled))
     const { run, post } = this.#job
-    const counts = { done: ++this.#runs, total: this.#total, violations: 0 }
+    const counts = { done: ++this.#runs - this.#waived.length, total: this.#total, violations: 0 }
     post({ type: 'report', report: { type: 'sweep-progress', run, ...counts } })
     return outcome
   }

@@ -21,7 +21,7 @@ export interface GradingRunObserver {
   /** Called before the first event, and again if the run is repeated. */
   readonly onStart?: (session: RunSession) => void
   /** Called after the checks, while the trace is still available. */
-  readonly onFinish?: (session: RunSession, inputs: RunInputs) => void
+  readonly onFinish?: (session: RunSession, inputs: RunInputs, outcome: FinishedRunOutcome) => void
 }
 
 export interface GradingJob {
@@ -74,7 +74,7 @@ export class GradingRunExecutor {
     if (runner.stopping) return stoppedProblem
     // The observer is host code, so it must not run with the lab's changes to built-in objects.
     runner.realm.api.leaveLabCode()
-    onFinish?.(completed.session, prepared.inputs)
+    onFinish?.(completed.session, prepared.inputs, completed.outcome)
     completed.session.release()
     return completed.outcome
   }

@@ -1,4 +1,5 @@
-/** Verifies that each exercise rejects solutions into which one defect has been introduced. */
+/** Reports the solutions that an exercise accepts although one defect has been introduced. */
+import { isWarmUp } from '../../exercise/plan-grading-runs.ts'
 import type { ExerciseVerdict } from '../../protocol/exercise-types.ts'
 import { type Mutation, mutationKinds, type SourceAnalyzer } from '../../protocol/mutation-types.ts'
 import type { RunLimits } from '../../protocol/run-limits.ts'
@@ -39,8 +40,10 @@ export const mutantsPart: VerificationPart = {
   async verify(context) {
     const { description, sample, analyzer } = context
     if (description.exercises.length === 0) return createSkippedResult('The lab has no exercises.')
-    const { exercises, findings } = collectExercises(context)
-    const result = { findings, warnings: [] as string[], skipped: false }
+    const { exercises: all, findings } = collectExercises(context)
+    const exercises = all.filter(({ spec }) => !isWarmUp(spec))
+    const advice: Finding[] = []
+    const result = { findings, advice, warnings: [] as string[], skipped: false }
     const mutantsByExercise = exercises.map((exercise) => listMutants(exercise, analyzer))
     for (const [index, exercise] of exercises.entries())
       findings.push(...findUnknownRecords(exercise, mutantsByExercise[index]!))
@@ -64,7 +67,8 @@ export const mutantsPart: VerificationPart = {
     for (const group of groupBy(graded, ({ exercise, id }) => `${exercise} ${id}`).values()) {
       const { exercise, id } = group[0]!
       const count = planned.filter((other) => other.exercise === exercise && other.id === id).length
-      findings.push(...judgeMutants(group, group.length === count))
+      for (const finding of judgeMutants(group, group.length === count))
+        (finding.code === 'surviving-mutant' ? advice : findings).push(finding)
     }
     for (const { id, verdict } of graded.filter(({ verdict }) => !isRunnable(verdict)))
       result.warnings.push(`The mutant '${id}' could not be run. ${describeRejection(verdict)}`)
@@ -72,6 +76,7 @@ export const mutantsPart: VerificationPart = {
     const notTried = [
       ...(omitted > 0 ? [`Grading omitted ${omitted} of the ${planned.length} mutants.`] : []),
       ...(sample === null ? [] : ['A sample does not confirm that the unchanged solutions pass.']),
+      ...(exercises.length < all.length ? ['Warm-ups were not mutated.'] : []),
       'No mutant had two defects or changed a condition, a number, or a call to a library.',
     ]
     return { ...result, tried: describeTried(graded), notTried, error }

@@ -1,7 +1,12 @@
 /** Verifies that each exercise accepts its solutions and rejects its other answers. */
 import { folderPatchNameRule, listUnusedPatches } from '../../exercise/exercise-folder.ts'
+import { createExerciseReport } from '../../exercise/exercise-report.ts'
+import { findSectionTitle } from '../../exercise/exercise-task.ts'
 import { isExerciseTargetReached } from '../../exercise/metric-targets.ts'
+import { isWarmUp } from '../../exercise/plan-grading-runs.ts'
+import { diffExerciseEdits } from '../../exercise/solution-diff.ts'
 import type { ExerciseVerdict } from '../../protocol/exercise-types.ts'
+import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { SourceAnalyzer } from '../../protocol/mutation-types.ts'
 import type { LabFiles } from '../../protocol/run-types.ts'
 import { sampleEvenlyFromGroups } from '../../sweep/sampling.ts'
@@ -37,11 +42,16 @@ export const solutionsPart: VerificationPart = {
     const report = (exercise: string, problems: readonly Problem[]): Finding[] =>
       problems.map(([code, message]) => createExerciseFinding(exercise, code, message))
     for (const exercise of exercises) {
-      const problems = findDefinitionProblems(exercise, analyzer)
-      findings.push(...report(exercise.spec.id, [...problems, ...findUnusedPatches(lab, exercise)]))
+      const problems = [
+        ...findDefinitionProblems(exercise, analyzer),
+        ...findUnusedPatches(lab, exercise),
+        ...findSectionProblems(lab, exercise),
+        ...findWarmUpProblems(exercise),
+      ]
+      findings.push(...report(exercise.spec.id, problems))
     }
 
-    const planned = exercises.map(planAttempts)
+    const planned = exercises.map((exercise) => planAttempts(description, exercise))
     const attempts = (
       sample === null ? planned : sampleEvenlyFromGroups(planned, sample.size, sample.seed)
     ).flat()
@@ -77,14 +87,17 @@ export const solutionsPart: VerificationPart = {
 
 function findDefinitionProblems(exercise: VerifiedExercise, analyzer: SourceAnalyzer): Problem[] {
   const { spec, definition, solutions, wrong, startingFiles } = exercise
+  const isFull = !isWarmUp(spec)
   const missing = [
     spec.editable === undefined && 'It does not list the files to change in editable.',
     spec.hint === '' && 'It has no hint.',
-    definition.answer === '' && 'It has no model answer in answer.',
+    isFull && definition.answer === '' && 'It has no model answer in answer.',
     definition.edits.length === 0 && 'It has no reference solution in solution.patch.',
-    solutions.length < 2 &&
+    isFull &&
+      solutions.length < 2 &&
       'It needs a second, differently built solution in an alternative-*.patch file.',
-    wrong.length < 2 && `It needs two wrong answers in wrong.patch, but has ${wrong.length}.`,
+    wrong.length < (isFull ? 2 : 1) &&
+      `It needs ${isFull ? 'two wrong answers' : 'a wrong answer'} in wrong.patch, but has ${wrong.length}.`,
   ].flatMap((message): Problem[] => (message ? [['incomplete-exercise', message]] : []))
 
   const files = [...new Set(solutions.flatMap(({ changedFiles }) => changedFiles))]
@@ -111,14 +124,50 @@ function findUnusedPatches(lab: LabFiles, { spec, definition }: VerifiedExercise
   ])
 }
 
-function planAttempts({ spec, start, solutions, wrong }: VerifiedExercise): Attempt[] {
+function findSectionProblems(lab: LabFiles, { spec: { section } }: VerifiedExercise): Problem[] {
+  if (section === undefined || findSectionTitle(lab.files['note.md'] ?? '', section)) return []
+  const advice = 'Write a heading of note.md in lowercase with hyphens, as in how-it-works.'
+  return [['unknown-section', `The lesson has no section '${section}'. ${advice}`]]
+}
+
+const maxWarmUpLines = 3
+
+function findWarmUpProblems({ spec, definition, startingFiles }: VerifiedExercise): Problem[] {
+  if (!isWarmUp(spec)) return []
+  const lines = diffExerciseEdits(startingFiles, definition.edits).flatMap((hunk) => hunk.lines)
+  const added = lines.filter(({ sign, text }) => sign === '+' && !/^\s*(\/\/|$)/.test(text)).length
+  if (added <= maxWarmUpLines) return []
+  const message = `Its solution adds ${added} lines of code, but a warm-up can need at most ${maxWarmUpLines}.`
+  return [['long-warm-up', message]]
+}
+
+/** Such a requirement would stay unmarked after a correct answer. */
+function findUntestedRequirements(
+  lab: LabDescription,
+  spec: VerifiedExercise['spec'],
+  verdict: ExerciseVerdict,
+): Problem[] {
+  if (!verdict.solved || spec.checklist === undefined) return []
+  return createExerciseReport(lab, spec, verdict)
+    .checklist.filter(({ state }) => state !== 'met')
+    .map(({ text }) => [
+      'untested-requirement',
+      `No run evaluates the checks of the requirement "${text}". Correct its checks or trials.`,
+    ])
+}
+
+function planAttempts(lab: LabDescription, exercise: VerifiedExercise): Attempt[] {
+  const { spec, start, solutions, wrong } = exercise
   const plan = (answer: Answer, findProblems: Attempt['findProblems']): Attempt => {
     const isSolution = solutions.includes(answer)
     return { exercise: spec.id, code: answer.code, isSolution, findProblems }
   }
   return [
     ...solutions.map((answer, index) =>
-      plan(answer, (verdict) => findSolutionProblems(answer, verdict, index === 0)),
+      plan(answer, (verdict) => [
+        ...findSolutionProblems(answer, verdict, index === 0),
+        ...(index === 0 ? findUntestedRequirements(lab, spec, verdict) : []),
+      ]),
     ),
     plan(start, (verdict) => findRejectionProblems(start, verdict, '')),
     ...wrong.map((answer) =>

@@ -30,7 +30,10 @@ const evaluatorSources: Readonly<Record<StageName, readonly string[]>> = {
   ],
 }
 
-const proseFields = new Set(['title', 'task', 'hint', 'answer'])
+const proseFields = new Set([
+  ...['alias', 'title', 'section', 'task', 'checklist', 'constraints'],
+  ...['hint', 'success', 'question', 'answer'],
+])
 const layoutKeys = new Set(['start', 'end', 'raw'])
 
 function hash(parts: readonly string[]): string {
@@ -42,12 +45,13 @@ function hashProgram(program: SourceSyntaxNode): string {
   const prose = new Set<unknown>()
   for (const { type, callee, arguments: args } of walkSyntaxTree(program)) {
     if (type !== 'CallExpression' || (callee as SourceSyntaxNode).name !== 'exercise') continue
-    const [definition] = args as { properties?: { key?: { name: string }; value: unknown }[] }[]
-    for (const { key, value } of definition?.properties ?? [])
-      if (proseFields.has(key?.name ?? '')) prose.add(value)
+    const [definition] = args as { properties?: { key?: { name: string } }[] }[]
+    for (const property of definition?.properties ?? [])
+      if (proseFields.has(property.key?.name ?? '')) prose.add(property)
   }
   const text = JSON.stringify(program, (key, value: unknown) => {
-    if (layoutKeys.has(key) || prose.has(value)) return undefined
+    if (layoutKeys.has(key)) return undefined
+    if (Array.isArray(value)) return value.filter((item) => !prose.has(item))
     return typeof value === 'bigint' ? `${value}n` : value
   })
   return hash([text])

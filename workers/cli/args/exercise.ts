@@ -13,6 +13,7 @@ export interface ExerciseArgs {
   readonly start?: string
   readonly show: 'task' | 'hint' | 'solution'
   readonly json: boolean
+  readonly failOnViolation?: true
 }
 
 /** Throws a {@link UsageError} for missing or conflicting arguments. */
@@ -38,6 +39,9 @@ export function parseExerciseArgs(
     const flag = start === undefined ? `--${actions[0]}` : '--start DIR'
     throw new UsageError(`Missing exercise ID. Use exercise ${lab} <id> ${flag}.`)
   }
+  const failOnViolation = flagValues.has('fail-on-violation')
+  if (failOnViolation && code === null)
+    throw new UsageError('--fail-on-violation needs an answer to grade. Add --code DIR.')
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
   const json = flagValues.has('json')
   return {
@@ -47,6 +51,7 @@ export function parseExerciseArgs(
     show,
     json,
     ...(start === undefined ? {} : { start }),
+    ...(failOnViolation && { failOnViolation }),
     ...parseRevisionArg(flagValues),
   }
 }

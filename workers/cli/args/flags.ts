@@ -29,7 +29,7 @@ export const runFlags: CliFlagTable = {
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
 export const failOnViolationFlag = {
-  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, sweep, trace, merge, and challenge only).',
+  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, sweep, trace, merge, exercise, and challenge only).',
 }
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
 
@@ -83,6 +83,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     solution: { help: "Show the solution and the answer to the exercise's question." },
     revision: { ...revisionFlag },
     json: jsonFlag,
+    'fail-on-violation': failOnViolationFlag,
   },
   challenge: {
     stage: { value: 'N', help: 'Use this stage, from 1 (default) to 4.' },

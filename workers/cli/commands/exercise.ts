@@ -7,21 +7,21 @@ import type { ExerciseSolution, ExerciseVerdict } from '../../../app/protocol/ex
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
-import { pluralize } from '../../../app/trace/text/format-value.ts'
-import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { loadLab } from '../load-lab.ts'
-import { formatLabArgument, formatProblemLine, formatRerunCommand } from '../output/run-report.ts'
+import { formatTask, formatVerdict } from '../output/exercise-report.ts'
+import { formatLabArgument, formatProblemLine } from '../output/run-report.ts'
 import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { reportVerdict } from '../output/violation-exit-code.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { previewCodeFolder, readCodeFolder } from '../read-code-folder.ts'
 import {
-  assertKnownName,
   type CliCommandContext,
   InvalidLabError,
   loadStartingCode,
+  requireExercise,
 } from '../resolve-run-arguments.ts'
 import { selectRevision } from '../select-revision.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
@@ -31,7 +31,13 @@ import { reportPatchErrors } from './patch-errors.ts'
 type Exercise = LabDescription['exercises'][number]
 type ExerciseRequest = Extract<CliRequest, { command: 'exercise' }>
 
-/** Returns the exit code, which is 0 whether the submission passes or fails. */
+interface DescribedLab {
+  readonly lab: LabFiles
+  readonly description: LabDescription
+  readonly solutions: readonly ExerciseSolution[]
+}
+
+/** Returns the exit code. Without `--fail-on-violation`, it is 0 for a submission that fails. */
 export async function executeExerciseCommand(
   context: CliCommandContext,
   args: ExerciseRequest,
@@ -42,16 +48,15 @@ export async function executeExerciseCommand(
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
   if (description === null) throw new InvalidLabError(error!, lab)
   const { exercises } = description
-  const ids = exercises.map(({ id }) => id)
-  if (args.exercise !== null) assertKnownName('exercise', args.exercise, ids)
-  const selected = exercises.filter(({ id }) => args.exercise === null || id === args.exercise)
+  const selected =
+    args.exercise === null ? exercises : [requireExercise(description, args.exercise)]
   if (exercises.length === 0)
     throw new UsageError(`The lab ${args.lab} has no exercises. Define them in exercises.ts.`)
-  if (args.code !== null) return grade(context, lab, selected, args)
+  if (args.code !== null) return grade(context, { lab, description, solutions }, selected, args)
   if (args.start !== undefined) {
     await terminal.print(...startExercise(lab, selected[0]!, args.start, args.json))
   } else if (args.show === 'solution') {
-    const solution = solutions.find((item) => item.exercise === args.exercise)!
+    const solution = solutions.find((item) => item.exercise === selected[0]!.id)!
     const format = () => formatSolution(terminal, lab, selected[0]!, solution, args.json)
     await terminal.print(...reportPatchErrors(lab, format))
   } else if (args.json)
@@ -61,7 +66,7 @@ export async function executeExerciseCommand(
     await terminal.print(...wrapText(hint || 'This exercise has no hint.', terminal.width))
   } else
     await terminal.print(
-      ...selected.flatMap((item) => formatTask(terminal, item)),
+      ...selected.flatMap((item) => formatTask(terminal, { lab, description, exercise: item })),
       ...formatNextStep(lab, args, selected),
     )
   return 0
@@ -72,10 +77,10 @@ function startExercise(lab: LabFiles, exercise: Exercise, folder: string, json: 
   const { files } = loadStartingCode(lab, exercise)
   writeStartingCode(folder, files)
   const names = Object.keys(files)
-  const { id, editable = names } = exercise
+  const { id, alias = id, editable = names } = exercise
   const readOnly = names.filter((name) => !editable.includes(name))
   if (json) return [stringifyLosslessJson({ exercise: id, folder, editable, readOnly })]
-  const command = `${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${id}`
+  const command = `${cliCommandPrefix} exercise ${formatLabArgument(lab)} ${alias}`
   return [
     `Wrote the starting code to ${folder}.`,
     `You can edit ${formatList(editable)} and add new modules.`,
@@ -87,78 +92,45 @@ function startExercise(lab: LabFiles, exercise: Exercise, folder: string, json: 
 /** Grades the exercises sequentially, because each one uses a full CPU core. */
 async function grade(
   context: CliCommandContext,
-  lab: LabFiles,
+  { lab, description, solutions }: DescribedLab,
   exercises: readonly Exercise[],
-  { code: from, exercise, json }: ExerciseRequest,
+  { code: from, exercise, json, failOnViolation }: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
   const verdicts: ExerciseVerdict[] = []
   for (const current of exercises) {
-    const { id, title, variant, editable } = current
+    const { id, variant, editable } = current
     const overrides = editable && loadStartingCode(lab, current).overrides
     const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line), overrides)
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
-    const work = supervisor.grade({ lab, exercise: id, code }, (report) => {
+    const work = supervisor.grade({ lab, exercise: id, code, explain: true }, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
     context.setActiveJob(work)
     const { verdict } = await work.done
     end()
     verdicts.push(verdict)
-    if (!json) await terminal.print(...formatVerdict(terminal, lab, title, verdict, from!))
+    if (json) continue
+    const { answer } = solutions.find((solution) => solution.exercise === id)!
+    const subject = { lab, description, exercise: current }
+    await terminal.print(...formatVerdict(terminal, subject, verdict, { code: from!, answer }))
   }
   if (json) await terminal.print(stringifyLosslessJson(exercise === null ? verdicts : verdicts[0]))
   const broken = verdicts.find(({ error }) => error !== null)?.error
-  if (broken === undefined) return 0
+  if (broken === undefined) {
+    if (!failOnViolation) return 0
+    const unsolved = exercises.filter((_, index) => !verdicts[index]!.solved)
+    const violations = unsolved.map(({ title }) => `The exercise "${title}" is not solved.`)
+    return reportVerdict(terminal, { violations, gaps: [] })
+  }
   terminal.printError(terminal.style('red', formatProblemLine(broken!)))
   return 1
 }
 
+/** The number of runs is not known in advance, because some faults are derived from earlier runs. */
 function formatProgress(id: string, latest: SweepProgress | null): string {
-  if (latest === null) return `Grading ${id} …`
-  return `Grading ${id} … ${groupDigits(latest.done)} of ${pluralize(latest.total, 'run')}`
-}
-
-function formatVerdict(
-  terminal: Terminal,
-  lab: LabFiles,
-  title: string,
-  { exercise, variant, solved, runs, measured, failed, error, waived }: ExerciseVerdict,
-  code: string,
-): string[] {
-  const name = `${title}${terminal.style('dim', ` · ${exercise}`)}`
-  const numbers = measured.map(({ title, value, unit }) => `           ${title}: ${value} ${unit}`)
-  if (solved) {
-    const line = `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
-    if (waived === undefined) return [line, ...numbers]
-    const note = `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`
-    return [line, ...numbers, terminal.style('dim', `           ${note}`)]
-  }
-  const head = `${terminal.style('red', '✗ failed')}   ${name}`
-  if (failed === null || error !== null) return [head]
-  const { scenario, seed, knobs, faults, withoutScenarioFaults, check, because, event } = failed
-  const own = { lab, variant, exercise, scenario, seed, knobs, faults, withoutScenarioFaults }
-  const width = terminal.width - 11
-  // The failure can come from another trial, whose measurements would differ.
-  const heading = terminal.style('dim', "           Measured in the exercise's main scenario:")
-  const where = event > 0 ? `See event ${groupDigits(event)} in:` : 'To reproduce:'
-  return [
-    head,
-    ...wrapText(`${check}:`, width).map((line) => `           ${line}`),
-    ...wrapText(toStandardWording(because), width).map(
-      (line) => `           ${terminal.style('bold', line)}`,
-    ),
-    ...(numbers.length > 0 ? [heading, ...numbers] : []),
-    terminal.style('dim', `           ${where} ${formatRerunCommand(own, { code })}`),
-  ]
-}
-
-function formatTask(terminal: Terminal, { id, title, task, editable }: Exercise): string[] {
-  const head = `${terminal.style('cyan', id)}  ${title}`
-  const paragraphs = editable ? [task, `Editable files: ${editable.join(', ')}`] : [task]
-  const lines = paragraphs.flatMap((text) => wrapText(text, terminal.width - 2))
-  return [head, ...lines.map((line) => `  ${line}`), '']
+  return `Grading ${id} …${latest === null ? '' : ` run ${groupDigits(latest.done)}`}`
 }
 
 function formatNextStep(

@@ -28,9 +28,9 @@ import { writeFolderFiles } from '../lab-folder/write-files.ts'
 import { loadLab } from '../load-lab.ts'
 import { readCodeFolder } from '../read-code-folder.ts'
 import {
-  assertKnownName,
   type CliCommandContext,
   InvalidLabError,
+  requireExercise,
 } from '../resolve-run-arguments.ts'
 import { reportPatchErrors } from './patch-errors.ts'
 
@@ -96,7 +96,9 @@ async function describeExercise(
   const ids = description.exercises.map(({ id }) => id)
   if (ids.length === 0)
     throw new UsageError(`The lab ${lab.id} has no exercises. Define them in exercises.ts.`)
-  assertKnownName('exercise', exercise, ids)
+  const { id } = requireExercise(description, exercise)
+  if (id !== exercise)
+    throw new UsageError(`The patches of ${exercise} are stored under its ID. Use ${id} instead.`)
   const { edits, readsFolder = false } = solutions.find((item) => item.exercise === exercise)!
   const { variant, start = [] } = description.exercises.find(({ id }) => id === exercise)!
   return { variant, start, solution: edits, readsFolder }

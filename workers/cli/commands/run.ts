@@ -32,9 +32,9 @@ import type { Terminal } from '../output/terminal.ts'
 import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
 import { assertWritableFile, ensureWritableFolder } from '../output/write-file.ts'
 import {
-  assertKnownName,
   type CliCommandContext,
   type ResolvedCliRun,
+  requireExercise,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
 
@@ -52,11 +52,7 @@ export async function executeRunCommand(
   const spec = {
     ...prepared.spec,
     ...(csv === undefined ? {} : { history: true }),
-    ...(exercise === undefined ? {} : { exercise }),
-  }
-  if (exercise !== undefined) {
-    const exercises = prepared.description.exercises.map(({ id }) => id)
-    assertKnownName('exercise', exercise, exercises)
+    ...(exercise !== undefined && { exercise: requireExercise(prepared.description, exercise).id }),
   }
   const watcher = request.output === 'watch' ? new LiveTracePrinter(terminal) : null
   const isTextOutput = request.output !== 'json'

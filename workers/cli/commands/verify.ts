@@ -21,6 +21,7 @@ import {
   assertKnownName,
   type CliCommandContext,
   InvalidLabError,
+  requireExercise,
 } from '../resolve-run-arguments.ts'
 import { describeShard } from '../shards/shard-files.ts'
 import { serializeVerificationShard } from '../shards/verification-shards.ts'
@@ -41,7 +42,7 @@ export async function verifyAndReport(
   request: VerifyArgs & { readonly json: boolean },
   recorded?: VerificationExecutor,
 ): Promise<number> {
-  const { only, exercise, variant, scenario, sample, shard, json } = request
+  const { only, variant, scenario, sample, shard, json } = request
   const { terminal, supervisor } = context
   const startedMs = performance.now()
   const formatElapsed = () => formatElapsedMs(performance.now() - startedMs)
@@ -52,8 +53,8 @@ export async function verifyAndReport(
   }
   const { lab: description, solutions = [], error } = await supervisor.describe(lab)
   if (description === null) throw new InvalidLabError(error!, lab)
-  const exerciseIds = description.exercises.map(({ id }) => id)
-  if (exercise !== null) assertKnownName('exercise', exercise, exerciseIds)
+  const exercise =
+    request.exercise === null ? null : requireExercise(description, request.exercise).id
   if (variant !== null) assertKnownName('variant', variant, description.variants)
   const scenarioIds = description.scenarios.map(({ id }) => id)
   if (scenario !== null) assertKnownName('scenario', scenario, scenarioIds)

@@ -31,8 +31,11 @@ export function formatPartReport(terminal: Terminal, lab: LabFiles, part: PartRe
       (line, index) => (index === 0 ? prefix : ' '.repeat(prefix.length)) + line,
     )
   const lines = ['', `${terminal.style('bold', part.title)}: ${formatStatus(terminal, part)}`]
-  for (const [title, findings] of groupBy(part.findings, (finding) => finding.title)) {
-    lines.push('', `${terminal.style('red', '✗')} ${terminal.style('bold', title)}`)
+  const { advice = [] } = part
+  for (const [title, findings] of groupBy([...part.findings, ...advice], ({ title }) => title)) {
+    const isAdvice = advice.includes(findings[0]!)
+    const mark = isAdvice ? terminal.style('yellow', 'Advice:') : terminal.style('red', '✗')
+    lines.push('', `${mark} ${terminal.style('bold', title)}`)
     const commands = findings.map((finding) => formatReproduceCommand(lab, part.id, finding))
     for (const [index, { message, example, occurrences, mutant }] of findings.entries()) {
       // An author copies a mutant's ID, so it is not wrapped.

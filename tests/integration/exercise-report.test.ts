@@ -1,0 +1,105 @@
+/** Tests the checklist of an exercise and the report that is derived from a real verdict. */
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import { createExerciseReport } from '../../app/exercise/exercise-report.ts'
+import { getExerciseTask } from '../../app/exercise/exercise-task.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { chargeLater, chargeOrder, createPaymentLab, createShop } from '../fixtures/payment-lab.ts'
+import { createRealSupervisor } from '../support/build.ts'
+
+let supervisor: Supervisor
+beforeAll(() => {
+  supervisor = createRealSupervisor(0, 1)
+})
+afterAll(() => supervisor.close())
+
+async function report(body: string, fields = '') {
+  const lab = createPaymentLab(fields)
+  const { lab: description, error } = await supervisor.describe(lab)
+  if (description === null) throw new Error(error!.message)
+  const code = { 'shop.ts': createShop(body) }
+  const { verdict } = await supervisor.grade({ lab, exercise: 'charge', code, explain: true }).done
+  const result = createExerciseReport(description, description.exercises[0]!, verdict)
+  return { ...result, verdict, states: result.checklist.map(({ state }) => state) }
+}
+
+const checklist = `checklist: [
+  { text: 'Small orders are charged.', trials: ['main'] },
+  { text: 'Large orders are charged.', trials: ['scenarios'] },
+  { text: 'This holds after a crash.' },
+], targets: [{ title: 'Requests', atLeast: 1, measure: (run) => run.requests().length }]`
+
+test.each([
+  ['', ['failed', 'untested', 'untested']],
+  [`if (order.amount <= 100) ${chargeOrder}`, ['met', 'failed', 'untested']],
+  [chargeLater, ['met', 'met', 'failed']],
+  [chargeOrder, ['met', 'met', 'met']],
+])('marks only what was tested for the answer "%s"', async (body, expected) => {
+  expect((await report(body, checklist)).states).toEqual(expected)
+})
+
+test('reports the fault and the line of a failure, but no measurement of a passing run', async () => {
+  const { failure, targets, verdict } = await report(chargeLater, checklist)
+  expect(failure).toMatchObject({
+    observed: 'A confirmed order was not charged.',
+    injected: { faults: [{ fault: { kind: 'crash', target: 'shop' }, count: 1 }] },
+    location: { file: 'shop.ts' },
+  })
+  expect(verdict.measured).toHaveLength(1)
+  expect(targets).toMatchObject([{ value: null, state: 'untested' }])
+})
+
+test('groups faults on one link, and omits those that came later or never', async () => {
+  const drop = (nth: number) => ({ kind: 'drop', from: 'shop', to: 'bank', nth })
+  const twice =
+    "const send = () => call('bank', 'charge', { ...order, key: order.id }, { timeoutMs: 5 })"
+  const faults = [drop(1), drop(2), drop(8), drop(9_999)]
+  const { failure } = await report(
+    `${twice}\nawait Promise.allSettled([send(), send()])`,
+    `level: 'warm-up', trials: [{ faults: ${JSON.stringify(faults)} }]`,
+  )
+  expect(failure?.injected?.faults).toEqual([{ fault: drop(1), count: 2 }])
+})
+
+test('attributes a failure by its message, to a constraint, or else to a new item', async () => {
+  const byMessage = `checklist: [{ text: 'A.' }, { text: 'B.', told: ['not charged'] }]`
+  expect((await report('', byMessage)).states).toEqual(['untested', 'failed'])
+  const refuse = "throw new Error('busy')"
+  expect((await report(refuse, byMessage)).checklist[2]).toMatchObject({
+    text: 'No more requests fail than with the reference solution.',
+    state: 'failed',
+  })
+  const listed = `${byMessage}, constraints: ['C.', { text: 'D.', checks: ['failed-requests'] }]`
+  const { constraints, states } = await report(refuse, listed)
+  expect([states.length, constraints[1]!.state]).toEqual([2, 'failed'])
+})
+
+test('derives a checklist, and grades a warm-up in one run', async () => {
+  expect((await report(chargeLater)).states).toEqual(['met', 'failed', 'untested'])
+  const { states, verdict } = await report(chargeLater, "level: 'warm-up'")
+  expect([states, verdict.runs]).toEqual([['met'], 1])
+})
+
+test.each([
+  ["level: 'easy'", /unknown level 'easy'/],
+  [`level: 'warm-up', task: '${'word '.repeat(51)}'`, /at most 50 words, but they have 51/],
+  ["question: 'Why?'", /has a question but no answer/],
+  ["alias: 'Not an ID'", /invalid alias/],
+  ["constraints: 'Be fast.'", /invalid constraints/],
+  ["checklist: ['A.']", /requirement without text/],
+  ["checklist: [{ text: 'A.', check: 'x' }]", /"A\.", which has the unknown key 'check'/],
+  ["checklist: [{ text: 'A.', checks: ['x'] }]", /names the check 'x'.*failed-requests/],
+  ["checklist: [{ text: 'A.', trials: ['x'] }]", /unknown trial 'x'. Available trials: main, /],
+  ["checklist: [{ text: 'A.' }, { text: 'B.' }]", /a failure would mark both/],
+])('rejects an exercise with %s', async (fields, message) => {
+  expect((await supervisor.describe(createPaymentLab(fields))).error?.message).toMatch(message)
+})
+
+test.each([
+  ['Fix `a.ts`. Why is 0.5 s enough?', 'Fix `a.ts`.', 'Why is 0.5 s enough?'],
+  ['Do this:\n\n- One. Two.\n\nWhy? How?', 'Do this:\n\n- One. Two.', 'Why? How?'],
+  ['Fix it.', 'Fix it.', ''],
+  ['What is wrong?', 'What is wrong?', ''],
+])('splits the closing question from %j', (task, goal, question) => {
+  const exercise = { id: 'a', title: 'A', task, hint: '', scenario: 's', variant: 'pattern' }
+  expect(getExerciseTask(exercise, { checks: [] })).toMatchObject({ goal, question })
+})

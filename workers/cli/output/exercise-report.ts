@@ -1,0 +1,160 @@
+/** Formats the task of an exercise and the verdict on an answer. */
+import {
+  createExerciseReport,
+  type InjectedFault,
+  type ReportedFailure,
+  type ReportedTarget,
+  type RequirementState,
+} from '../../../app/exercise/exercise-report.ts'
+import { findSectionTitle, getExerciseTask } from '../../../app/exercise/exercise-task.ts'
+import type { ExerciseDescription, ExerciseVerdict } from '../../../app/protocol/exercise-types.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { formatTime, pluralize } from '../../../app/trace/text/format-value.ts'
+import { formatFaultForTerminal } from './format-fault.ts'
+import { formatRerunCommand } from './run-report.ts'
+import { groupDigits, wrapText } from './table.ts'
+import type { Terminal } from './terminal.ts'
+
+export interface ExerciseSubject {
+  readonly lab: LabFiles
+  readonly description: LabDescription
+  readonly exercise: ExerciseDescription
+}
+
+/** Wraps each line of a text separately, and indents its continuation to the end of `prefix`. */
+function formatText(terminal: Terminal, prefix: string, text: string): string[] {
+  const indent = ' '.repeat(prefix.length)
+  const lines = text.split('\n').flatMap((line) => {
+    const bullet = line.startsWith('- ') ? '  ' : ''
+    const [first = '', ...rest] = wrapText(line, terminal.width - prefix.length - bullet.length)
+    return [first, ...rest.map((next) => bullet + next)]
+  })
+  return lines.map((line, index) => ((index === 0 ? prefix : indent) + line).trimEnd())
+}
+
+const formatSection = (terminal: Terminal, heading: string, lines: readonly string[]): string[] =>
+  lines.length === 0 ? [] : ['', `  ${terminal.style('bold', heading)}`, ...lines]
+
+function formatTarget({ title, unit, value, atMost, atLeast }: ReportedTarget): string {
+  const withUnit = (number: number) => `${number} ${unit}`.trim()
+  const limits = [
+    ...(atMost === undefined ? [] : [`at most ${withUnit(atMost)}`]),
+    ...(atLeast === undefined ? [] : [`at least ${withUnit(atLeast)}`]),
+  ].join(', ')
+  if (value === null) return limits === '' ? title : `${title}: ${limits}`
+  return `${title}: ${withUnit(value)}${limits === '' ? '' : ` (${limits})`}`
+}
+
+export function formatTask(terminal: Terminal, subject: ExerciseSubject): string[] {
+  const { lab, description, exercise } = subject
+  const { id, alias = id, title, level, section, editable } = exercise
+  const { goal, checklist, constraints, question } = getExerciseTask(exercise, description)
+  const { targets } = createExerciseReport(description, exercise, null)
+  const list = (heading: string, texts: readonly string[]) =>
+    formatSection(
+      terminal,
+      heading,
+      texts.flatMap((text) => formatText(terminal, '  - ', text)),
+    )
+  const getText = ({ text }: { text: string }) => text
+  const sectionTitle = section && findSectionTitle(lab.files['note.md'] ?? '', section)
+  const notes = [
+    ...(question === '' ? [] : [`Question: ${question}`]),
+    ...(sectionTitle ? [`Read first: ${sectionTitle}`] : []),
+    ...(editable ? [`Editable files: ${editable.join(', ')}`] : []),
+  ]
+  return [
+    `${terminal.style('cyan', alias)}  ${title}${level ? terminal.style('dim', ` · ${level}`) : ''}`,
+    ...formatText(terminal, '  ', goal),
+    ...list('Requirements', checklist.map(getText)),
+    ...list('Targets', targets.map(formatTarget)),
+    ...list('Constraints', constraints.map(getText)),
+    '',
+    ...notes.flatMap((note) => formatText(terminal, '  ', note)),
+    '',
+  ]
+}
+
+const marks = { met: '✓', failed: '✗', untested: '·' } as const
+const markStyles = { met: 'green', failed: 'red', untested: 'dim' } as const
+
+function formatMarked(terminal: Terminal, state: RequirementState, text: string): string[] {
+  const label = state === 'untested' ? `${text} (not tested)` : text
+  const lines = formatText(terminal, `  ${marks[state]} `, label)
+  return lines.map((line) => terminal.style(markStyles[state], line))
+}
+
+/** `code` is the folder of the answer, and `answer` is the model answer to the closing question. */
+export function formatVerdict(
+  terminal: Terminal,
+  { lab, description, exercise }: ExerciseSubject,
+  verdict: ExerciseVerdict,
+  { code, answer }: { code: string; answer: string },
+): string[] {
+  const { solved, runs, failed, error, waived, variant } = verdict
+  const { id, alias = id, title, success } = exercise
+  const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
+  const head = solved
+    ? `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
+    : `${terminal.style('red', '✗ failed')}   ${name}`
+  if (error !== null) return [head]
+  const report = createExerciseReport(description, exercise, verdict)
+  const failedConstraints = report.constraints.filter(({ state }) => state === 'failed')
+  const lines = [
+    head,
+    ...[...report.checklist, ...failedConstraints].flatMap(({ state, text }) =>
+      formatMarked(terminal, state, text),
+    ),
+    ...report.targets.flatMap((target) =>
+      formatMarked(terminal, target.state, formatTarget(target)),
+    ),
+  ]
+  if (failed !== null && report.failure !== null) {
+    const command = formatRerunCommand({ lab, variant, exercise: alias, ...failed }, { code })
+    const where = failed.event > 0 ? `See event ${groupDigits(failed.event)} in:` : 'To reproduce:'
+    const reproduction = terminal.style('dim', `  ${where} ${command}`)
+    return [...lines, ...formatFailure(terminal, report.failure), '', reproduction, '']
+  }
+  const { question } = getExerciseTask(exercise, description)
+  const notes = [
+    waived &&
+      `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`,
+    success,
+    question && answer && `${question}\n${answer}`,
+  ]
+  return [
+    ...lines,
+    ...notes.flatMap((note) => (note ? ['', ...formatText(terminal, '  ', note)] : [])),
+    '',
+  ]
+}
+
+function formatInjectedFault({ fault, count }: InjectedFault): string {
+  const text = formatFaultForTerminal(fault)
+  if (count === 1) return text
+  return text.replace(/^message \d+ (.*?) is /, `${count} messages $1 are `)
+}
+
+function formatFailure(terminal: Terminal, failure: ReportedFailure): string[] {
+  const { injected, observed, atMs, location } = failure
+  const { scenarioTitle = '', faults = [], knobs = [] } = injected ?? {}
+  const conditions = [
+    `Scenario: ${scenarioTitle}`,
+    ...knobs.map(({ id, value }) => `- ${id} is ${value}`),
+    ...faults.map((fault) => `- ${formatInjectedFault(fault)}`),
+    ...(faults.length === 0 ? ['No fault preceded the failure.'] : []),
+  ]
+  const place = location && `${location.file}:${location.line}`
+  const role = location?.atMs === null ? 'The error is at' : 'Your last line before the failure:'
+  const time = atMs === null ? '' : `, at ${formatTime(atMs * 1000)}`
+  return [
+    ...formatSection(
+      terminal,
+      'What was injected',
+      formatText(terminal, '  ', conditions.join('\n')),
+    ),
+    ...formatSection(terminal, `What was observed${time}`, formatText(terminal, '  ', observed)),
+    ...(place === null ? [] : [`  ${role} ${place}`]),
+  ]
+}
