@@ -110,5 +110,6 @@ function emit(sourceFile: SourceFile, lineOffset: number, isMetered: boolean): C
     imports,
     ...((isModule || links.length > 0) && { links }),
     ...(isMetered && { isMetered }),
+    ...(kind === 'lab' && { isLabFile: true }),
   }
 }

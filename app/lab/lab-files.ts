@@ -15,7 +15,7 @@ export type LabFileMap = Readonly<Record<string, string>>
 /** The variant that implements the pattern. Other variants are named after their folders. */
 export const patternVariantId = 'pattern'
 /** The files that define a lab, as opposed to its services. */
-export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts'] as const
+export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts', 'views.ts'] as const
 /** The files that every lab has in addition to its services and variants. */
 const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 

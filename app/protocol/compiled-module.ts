@@ -24,6 +24,8 @@ export interface CompiledModule {
   readonly program?: LinkedProgram
   /** Whether the code uses {@link meteringHookName}. */
   readonly isMetered?: boolean
+  /** Set for a file that defines the lab. A service can have the same name, such as `views.ts`. */
+  readonly isLabFile?: boolean
 }
 /** An exported name, which can be `default` or `*`, and its local alias. */
 export interface ImportedBinding {

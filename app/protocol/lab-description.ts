@@ -1,5 +1,6 @@
 import type { ChartSpec, Check, CheckIdentity, Fault, UntoleratedFault } from '../sdk/orrery.d.ts'
 import type { ExerciseDescription, ExerciseSolution } from './exercise-types.ts'
+import type { ViewDescription } from './lab-views.ts'
 import type { CheckResult, RunProblem } from './run-types.ts'
 
 /** The information about a lab that the catalogue can show without running it. */
@@ -44,6 +45,7 @@ export interface LabDescription {
   /** The scale factor or its parameter's ID, by load name. Absent if no load is scaled. */
   readonly loadScale?: Readonly<Record<string, number | string>>
   readonly charts: readonly ChartSpec[]
+  readonly views: readonly ViewDescription[]
   /** Absent if the lab declares none. */
   readonly untoleratedFaults?: readonly UntoleratedFault[]
   readonly exercises: readonly ExerciseDescription[]

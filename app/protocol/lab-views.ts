@@ -1,11 +1,5 @@
 /** The evaluated views of a lab, as plain data. Every list of records is sorted by event. */
-import type {
-  HistoryData,
-  HistoryRecord,
-  LogsData,
-  RingData,
-  WindowsData,
-} from '../sdk/orrery.d.ts'
+import type { HistoryRecord, ViewAnnotation, ViewData, ViewDataByKind } from '../sdk/orrery.d.ts'
 
 export interface HistoryViewOperation extends HistoryRecord {
   /** The position in the list that the lab supplied. */
@@ -16,17 +10,41 @@ export interface HistoryViewOperation extends HistoryRecord {
 }
 
 /** Sorting changes the indexes, so the violation is stored in the operations. */
-export interface HistoryViewData extends Pick<HistoryData, 'annotations'> {
+export interface HistoryViewData extends ViewData {
   readonly operations: readonly HistoryViewOperation[]
   /** The events of the responses. */
   readonly responses: readonly { readonly event: number }[]
 }
 
-export type LabView = { readonly title: string } & (
-  | { readonly kind: 'ring'; readonly data: RingData }
-  | { readonly kind: 'logs'; readonly data: LogsData }
-  | { readonly kind: 'windows'; readonly data: WindowsData }
-  | { readonly kind: 'history'; readonly data: HistoryViewData }
+export type DrawnDataByKind = Omit<ViewDataByKind, 'history'> & { history: HistoryViewData }
+
+/** A view that can be drawn. */
+export type DrawnView = {
+  readonly title: string
+  /** The captions that the lab has written for exactly this run. */
+  readonly captions?: readonly ViewAnnotation[]
+  /** One sentence for each list from which invalid records were dropped. */
+  readonly dropped?: readonly string[]
+  /** The number of valid records that exceeded the limits. */
+  readonly omittedCount?: number
+} & {
+  [Kind in keyof DrawnDataByKind]: { readonly kind: Kind; readonly data: DrawnDataByKind[Kind] }
+}[keyof DrawnDataByKind]
+
+export type LabView =
+  | DrawnView
   /** The view's function threw an error or returned invalid data. */
-  | { readonly kind: 'problem'; readonly message: string }
-)
+  | { readonly title: string; readonly kind: 'problem'; readonly message: string }
+
+/** What the app knows about a view before any run. */
+export interface ViewDescription {
+  readonly title: string
+  readonly kind: string
+  /** Null if the view appears in all scenarios. */
+  readonly scenarios: readonly string[] | null
+  /** The parts that a lesson link can highlight. */
+  readonly parts: readonly string[]
+  readonly knob: string | null
+  /** The labels of the variants to offer. Empty if the view does not choose them. */
+  readonly variants: Readonly<Record<string, string>>
+}

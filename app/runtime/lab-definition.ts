@@ -18,6 +18,7 @@ import type {
   NamedComparison,
   ScenarioSpec,
   ServiceSpec,
+  ViewSpec,
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
@@ -25,7 +26,7 @@ import { resolveScenarioFaults } from './scenario-lists.ts'
 import { findLoadScaleProblem } from './validate-load-scale.ts'
 import { findMeteringProblem } from './validate-metering.ts'
 import { validateUntoleratedFaults } from './validate-untolerated-faults.ts'
-import { validateViews } from './views/validate-views.ts'
+import { describeView, validateViews } from './views/validate-views.ts'
 
 /** The validated exports of `lab.ts`, `checks.ts`, and `exercises.ts`. */
 export interface LabDefinition {
@@ -35,6 +36,8 @@ export interface LabDefinition {
   /** The claims about several runs, which `checks.ts` exports together with the checks. */
   readonly comparisons: readonly NamedComparison[]
   readonly exercises: readonly Exercise[]
+  /** The views of `views.ts`, if it was evaluated, and then the other views of `lab.ts`. */
+  readonly views: readonly ViewSpec[]
   /**
    * Whether a check might read metrics. Runs that are not displayed collect metrics only if it is
    * true.
@@ -216,8 +219,7 @@ export function createLabDefinition(
       )
     }
   }
-  const viewProblem = validateViews(spec.views ?? [], Object.keys(spec.scenarios))
-  if (viewProblem !== '') throw new LabError(file, viewProblem)
+  const views = parseViews(id, exports, spec)
   const { checks, comparisons } = parseChecks(id, exports, Object.keys(spec.scenarios))
   for (const comparison of comparisons) {
     const problem = validateComparisonRuns(spec, comparison)
@@ -225,7 +227,18 @@ export function createLabDefinition(
   }
   const exercises = parseExercises(id, exports, spec, checks)
   const all = [...checks, ...exercises.map(({ check }) => check)]
-  return { id, spec, checks, comparisons, exercises, mayReadMetrics: asksMetrics(all, code) }
+  return { id, spec, checks, comparisons, exercises, views, mayReadMetrics: asksMetrics(all, code) }
+}
+
+function parseViews(id: string, exports: Record<string, unknown>, spec: LabSpec): ViewSpec[] {
+  const parse = (file: string, views: unknown) => {
+    const problem = validateViews(views, spec)
+    if (problem !== '') throw new LabError(`${id}/${file}`, problem)
+    return views as readonly ViewSpec[]
+  }
+  const inline = parse('lab.ts', spec.views ?? [])
+  const own = Object.hasOwn(exports, 'views.ts') ? parse('views.ts', exports['views.ts']) : []
+  return [...own, ...inline.filter(({ title }) => own.every((view) => view.title !== title))]
 }
 
 /** Rejects `startMs` for a service with per-instance databases, because it cannot scale out. */
@@ -419,6 +432,7 @@ function getDefaultFaults(definition: LabDefinition, scenario: ScenarioSpec): re
 export function createLabDescription(
   definition: LabDefinition,
   variants: readonly string[],
+  views: readonly ViewSpec[] = definition.views,
 ): LabDescription {
   const { id, spec, checks, comparisons, exercises } = definition
   return {
@@ -459,6 +473,7 @@ export function createLabDescription(
     })),
     ...(spec.loadScale === undefined ? {} : { loadScale: spec.loadScale }),
     charts: spec.charts ?? [],
+    views: views.map(describeView),
     ...(spec.untoleratedFaults?.length ? { untoleratedFaults: spec.untoleratedFaults } : {}),
     exercises: exercises.map((exercise) => describeExercise(exercise, checks)),
   }

@@ -120,7 +120,8 @@ export function convertLabErrorToProblem(error: unknown, fallbackFile: string): 
 export const describeLab = (
   definition: LabDefinition,
   variants: readonly string[],
-): LabDescription => createLabDescription(definition, variants)
+  views: LabDefinition['views'] = definition.views,
+): LabDescription => createLabDescription(definition, variants, views)
 
 /** One database of a lab and the services that use it. */
 export interface DatabasePlan {

@@ -4,6 +4,7 @@ import type {
 } from '../engine/recording/trace-recorder-types.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../protocol/compiled-module.ts'
 import type { RunLimits } from '../protocol/run-limits.ts'
+import type { RunProblem } from '../protocol/run-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { ModuleLineRange } from '../trace/source-lines.ts'
 import type { LabDefinition } from './lab-definition.ts'
@@ -24,6 +25,13 @@ export interface RunInputs {
   readonly makeFunction: ModuleFunctionFactory
   /** Records metrics even if the run has no fingerprint and no check mentions them. */
   readonly keepsMetrics?: boolean
+  /** Present if the run is displayed. */
+  readonly display?: {
+    readonly variant: string
+    readonly isEdited: boolean
+    /** The definition that includes `views.ts`, if the lab has that file. */
+    readonly views: LabDefinition | RunProblem | undefined
+  }
 }
 
 /** The options and buffers for recording a run's trace. */

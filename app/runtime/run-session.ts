@@ -23,7 +23,7 @@ import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import { getCheckId } from '../lab/check-ids.ts'
 import { listServiceVersions } from '../lab/lab-files.ts'
 import type { LabView } from '../protocol/lab-views.ts'
-import type { RunProblem } from '../protocol/run-types.ts'
+import type { CheckResult, RunProblem } from '../protocol/run-types.ts'
 import type { Check, Fault } from '../sdk/orrery.d.ts'
 import type { TraceLane } from '../trace/format.ts'
 import { TraceReader } from '../trace/reader.ts'
@@ -64,6 +64,7 @@ import {
 } from './service-resources.ts'
 import { resolveTopicConfigs } from './topic-config.ts'
 import { validateRunTargets } from './validate-run-targets.ts'
+import { isCaptionedRun } from './views/caption-keys.ts'
 import { createViewRun, type TableHistoryInput } from './views/create-view-run.ts'
 import { evaluateView } from './views/evaluate-view.ts'
 
@@ -321,19 +322,24 @@ export class RunSession {
   evaluateViews(
     tables: RunViewInput['tables'],
     history: TableHistoryInput,
+    checks: readonly CheckResult[],
     onActivity?: RunEvaluationOptions['onActivity'],
   ): LabView[] {
-    const { definition, scenario } = this.#input
-    const specs = (definition.spec.views ?? []).filter(
-      ({ scenarios }) => scenarios?.includes(scenario) ?? true,
-    )
+    const { scenario, display } = this.#input
+    const definition = display?.views ?? this.#input.definition
+    if ('code' in definition)
+      return [{ kind: 'problem', title: 'views.ts', message: definition.message }]
+    const specs = definition.views.filter(({ scenarios }) => scenarios?.includes(scenario) ?? true)
     if (specs.length === 0) return []
     enterLabContext(definition)
     const measures = { totals: this.totals(), series: this.sim.metrics.series() }
-    const run = createViewRun(this.#prepareEvaluation(tables, measures).view, history)
+    const { view } = this.#prepareEvaluation(tables, measures)
+    const run = createViewRun(view, { history, checks, reader: this.reader() })
+    const describesRun = (key: string) => isCaptionedRun(key, this.#input, this.knobs)
+    const file = display?.views === undefined ? 'lab.ts' : 'views.ts'
     return specs.map((spec) => {
-      onActivity?.({ what: `the view “${spec.title}”`, file: 'lab.ts' })
-      return evaluateView(spec, run)
+      onActivity?.({ what: `the view “${spec.title}”`, file })
+      return evaluateView(spec, run, describesRun)
     })
   }
 

@@ -828,26 +828,79 @@ export interface ChartSpec {
    */
   windowMs?: number
 }
-/** A view that the app displays next to the map. Its `kind` determines what `data` returns. */
+/**
+ * A figure that the app draws from a run. Its `kind` determines what `data` returns. `views.ts`
+ * exports an array of these by default.
+ */
 export type ViewSpec = {
   /** The title of the view, which must be unique in the lab. */
   title: string
   /** The scenarios in which the view appears. Defaults to all scenarios. */
   scenarios?: readonly string[]
-} & (
-  | { kind: 'ring'; data: (run: ViewRun) => RingData }
-  | { kind: 'logs'; data: (run: ViewRun) => LogsData }
-  | { kind: 'windows'; data: (run: ViewRun) => WindowsData }
-  | { kind: 'history'; data: (run: ViewRun) => HistoryData }
-)
+  /** The parameter that the learner can change beside the figure. */
+  knob?: string
+  /** The variants to offer beside the figure, with their labels, as in `{ naive: 'No cache' }`. */
+  variants?: Record<string, string>
+  /**
+   * Captions that are written for particular runs. Each key names a run as a lesson link does, as
+   * in `edge/pattern?algorithm=log`. They are omitted if the code, the seed, the faults, or a
+   * parameter differs.
+   */
+  captions?: Record<string, (run: ViewRun) => readonly ViewAnnotation[]>
+} & {
+  [Kind in keyof ViewDataByKind]: { kind: Kind; data: (run: ViewRun) => ViewDataByKind[Kind] }
+}[keyof ViewDataByKind]
+/** The data that each kind of view draws. */
+export interface ViewDataByKind {
+  gate: GateData
+  history: HistoryData
+  logs: LogsData
+  ring: RingData
+  windows: WindowsData
+}
 /** A finished run, which is passed to the `data` function of a view. */
 export interface ViewRun extends Run {
+  /** The checks that failed, each with its first counterexample. */
+  readonly failures: readonly ViewFailure[]
   /**
    * Returns the committed changes to a table, in order. Rows that a migration created come first,
    * as inserts at event 0. If each instance has its own database, pass the service to get the
-   * changes of all instances.
+   * changes of all instances. Throws an error if the table does not exist.
    */
   rowChanges(service: string, table: string): readonly RowChange[]
+  /** Returns whether `rowChanges` can read a table. Edited code might not create it. */
+  hasTable(service: string, table: string): boolean
+  /** Returns the number of the last event at or before a time, or 0 if there is none. */
+  eventAt(ms: number): number
+  /** Returns the time of an event. */
+  timeOf(event: number): number
+  /** Returns the number of the event that caused an event, or 0 if there is none. */
+  parentOf(event: number): number
+  /** Returns the calls that reached a service, in order, with their waits for a CPU core. */
+  visits(service: string): readonly Visit[]
+}
+/** A check that failed in a run. */
+export interface ViewFailure {
+  /** The ID of the check. */
+  readonly check: string
+  /** The event of the first counterexample. */
+  readonly event: number
+  /** The table rows that the check reports as missing. */
+  readonly missing: readonly MissingRow[]
+}
+/** The time that a call spent at the instance that received it. */
+export interface Visit {
+  /** The call, as its caller saw it. */
+  readonly call: CallView
+  /** The event at which the call arrived. */
+  readonly event: number
+  /**
+   * The time at which its first CPU work got a core, or its arrival if it used no CPU. It is
+   * undefined if that work never finished.
+   */
+  readonly servedMs: number | undefined
+  /** The event at which the handler returned or threw, even if the caller had given up by then. */
+  readonly endEvent: number | undefined
 }
 /** A committed change to one row of a table. */
 export interface RowChange {
@@ -865,15 +918,73 @@ export interface ViewRecord {
   /** The number of a trace event, or 0 for the start of the run. */
   event: number
 }
-/** A sentence that appears below a view until the next annotation replaces it. */
+/** A sentence that serves as the caption of a view until the next one replaces it. */
 export interface ViewAnnotation extends ViewRecord {
   /** The sentence to display. */
   text: string
   /** If true, the annotation is displayed as a failure. */
   isFailure?: boolean
 }
+/** The properties that the data of every kind can have. */
+export interface ViewData {
+  /** Captions that are true of any run, because they are computed from it. */
+  annotations?: readonly ViewAnnotation[]
+  /** The part of the run that the figure plays. Defaults to the whole run. */
+  period?: { fromMs: number; toMs: number }
+  /** The moments that the scrubber marks. With reduced motion, Play steps through them. */
+  moments?: readonly ViewRecord[]
+  /** Sentences that explain what the figure cannot show, because edited code records less. */
+  omissions?: readonly string[]
+}
+/** Requests that a limiter admits or rejects in front of a server. */
+export interface GateData extends ViewData {
+  /** The service that contains the limiter. */
+  gate: string
+  /** The name of its algorithm, such as `token bucket`. */
+  algorithm: string
+  /** The service behind the limiter, and its capacity in words, such as `100/s`. */
+  server: { name: string; capacity: string }
+  /** The client whose requests are counted, and the name for all other clients. */
+  clients: { subject: string; others: string }
+  /** The limit in words, and the number of admissions in `windowMs` above which it is exceeded. */
+  limit?: { text: string; count: number; windowMs: number }
+  /** The requests of all clients, each at the event at which the limiter received it. */
+  requests: readonly GateRequest[]
+  /** How the limiter stores the subject's usage. Without it, only its decisions are drawn. */
+  store?: { shape: 'bucket' | 'counter' | 'slots'; max: number; perMs?: number }
+  /** The tokens, the count, or the occupied slots that the limiter recorded. */
+  levels?: readonly GateLevel[]
+  /** The smallest top of the latency scale, which keeps variants comparable. Defaults to 1,000. */
+  latencyScaleMs?: number
+}
+/** A request at a limiter. */
+export interface GateRequest extends ViewRecord {
+  /** Whether the subject sent it. */
+  isSubject: boolean
+  /** The status with which the limiter rejected it. */
+  rejectedWith?: string
+  /** The event at which it reached the server, if it was admitted. */
+  admittedEvent?: number
+  /** The time at which the server began to work on it. */
+  servedMs?: number
+  /** The event at which the server finished it. */
+  finishedEvent?: number
+  /** The event at which its client received the outcome. */
+  endEvent?: number
+  /** The latency that its client saw. */
+  latencyMs?: number
+  /** Whether it timed out or ended with an error other than a rejection. */
+  isFailure?: boolean
+}
+/** A value that a limiter recorded. */
+export interface GateLevel extends ViewRecord {
+  /** The number of tokens left, or the number of requests counted. */
+  value: number
+  /** The period to which a count belongs. */
+  window?: { fromMs: number; toMs: number }
+}
 /** The data of a hash ring. It needs tokens, keys, or both. */
-export interface RingData {
+export interface RingData extends ViewData {
   /** The number of positions on the ring. Defaults to 2^32. */
   size?: number
   /** The tokens (virtual nodes). A token owns the range from the previous token up to itself. */
@@ -882,8 +993,6 @@ export interface RingData {
   keys?: readonly RingKey[]
   /** The fraction of keys that may move, from 0 to 1. More is displayed as a failure. */
   maxMoved?: number
-  /** Sentences to display below the view. */
-  annotations?: readonly ViewAnnotation[]
 }
 /** Adds a token to a hash ring, assigns it to another owner, or removes it. */
 export interface RingToken extends ViewRecord {
@@ -906,15 +1015,13 @@ export interface RingKey extends ViewRecord {
   isRemoved?: boolean
 }
 /** The logs of several replicas. */
-export interface LogsData {
+export interface LogsData extends ViewData {
   /** The changes to the logs. */
   entries: readonly LogEntryChange[]
   /** The changes to the replicas' roles and positions. */
   replicas?: readonly ReplicaChange[]
   /** What the protocol calls a leader's period of office. Defaults to `term`. */
   termName?: 'term' | 'epoch'
-  /** Sentences to display below the view. */
-  annotations?: readonly ViewAnnotation[]
 }
 /** Stores an entry in a replica's log, which replaces any entry at that index, or removes it. */
 export interface LogEntryChange extends ViewRecord {
@@ -947,7 +1054,7 @@ export interface ReplicaChange extends ViewRecord {
   firstIndex?: number
 }
 /** Events on a time axis, grouped into windows. */
-export interface WindowsData {
+export interface WindowsData extends ViewData {
   /** The events to display. */
   events: readonly WindowEvent[]
   /** The length of tumbling windows that start at time 0, in milliseconds. */
@@ -965,8 +1072,6 @@ export interface WindowsData {
   fromMs?: number
   /** The end of the time axis, in milliseconds. Defaults to the end of the run. */
   toMs?: number
-  /** Sentences to display below the view. */
-  annotations?: readonly ViewAnnotation[]
 }
 /** An event on the time axis. */
 export interface WindowEvent extends ViewRecord {
@@ -991,13 +1096,11 @@ export interface WindowRange extends ViewRecord {
   count: number
 }
 /** Operations on a time axis, with the verdict of {@link checkLinearizability}. */
-export interface HistoryData {
+export interface HistoryData extends ViewData {
   /** The operations, in the order in which they were passed to the check. */
   operations: readonly HistoryRecord[]
   /** The `violation` that the check returned. The view marks it and shows only its key. */
   violation?: LinearizabilityResult['violation']
-  /** Sentences to display below the view. */
-  annotations?: readonly ViewAnnotation[]
 }
 /** An operation in a history. `event` is the trace event of its request. */
 export interface HistoryRecord extends ViewRecord {

@@ -4,6 +4,7 @@ import type { ExerciseVerdict } from '../protocol/exercise-types.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import { runParallelSweep } from '../supervisor/parallel-sweep.ts'
 import type { LabProcessJobHandle, Supervisor } from '../supervisor/supervisor.ts'
+import { listViewProblems } from './content/figure-findings.ts'
 import type {
   GradingRequest,
   GradingResults,
@@ -48,6 +49,10 @@ export class VerificationJobs {
     return {
       countEvents: async (spec) =>
         (await this.#track(supervisor.run({ ...spec, lab }))).result.events,
+      findViewProblems: async (spec) => {
+        const { views = [] } = await this.#track(supervisor.run({ ...spec, lab, history: true }))
+        return views.flatMap(listViewProblems)
+      },
       grade: (requests) => this.#gradeAll(requests, (progress) => onProgress?.(part, progress)),
       sweep: async (spec, maxProcesses = processCount) => {
         const parts = Math.min(processCount, maxProcesses)

@@ -93,6 +93,8 @@ export interface VerificationSubject {
 export interface VerificationExecutor {
   /** Returns the number of events in a run. */
   countEvents(spec: Omit<RunSpec, 'lab'>): Promise<number>
+  /** Evaluates the views of a run, and returns what is wrong with them. */
+  findViewProblems(spec: Omit<RunSpec, 'lab'>): Promise<readonly string[]>
   /** Grades answers in parallel. An answer that an earlier part graded is not graded again. */
   grade(requests: readonly GradingRequest[]): Promise<GradingResults>
   /** Runs a sweep on `variant` in up to `maxProcesses` processes. */

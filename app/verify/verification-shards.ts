@@ -14,6 +14,8 @@ import type { GradingRequest, VerificationExecutor } from './verification-part.t
 export interface VerificationRecord {
   readonly sweeps: Record<string, SweepResult>
   readonly verdicts: Record<string, ExerciseVerdict>
+  /** Only runs whose views have problems are recorded. */
+  viewProblems?: Record<string, readonly string[]>
 }
 
 const getSweepKey = (spec: Omit<SweepSpec, 'base'>): string => hashText(JSON.stringify(spec))
@@ -33,6 +35,12 @@ export function createShardExecutor(
   const isInShard = (key: string) => Number.parseInt(key.slice(0, 8), 16) % shard.of === shard.index
   return {
     countEvents: executor.countEvents,
+    async findViewProblems(spec) {
+      const problems = await executor.findViewProblems(spec)
+      if (problems.length > 0)
+        record.viewProblems = { ...record.viewProblems, [hashText(JSON.stringify(spec))]: problems }
+      return problems
+    },
     async sweep(spec, maxProcesses) {
       const result = await executor.sweep({ ...spec, shard }, maxProcesses)
       record.sweeps[getSweepKey(spec)] = result
@@ -62,6 +70,8 @@ export function createMergingExecutor(
   return {
     // The count only sets the limits for grading, which the shards have already done.
     countEvents: async () => 0,
+    findViewProblems: async (spec) =>
+      records.flatMap(({ viewProblems }) => viewProblems?.[hashText(JSON.stringify(spec))] ?? []),
     async sweep(spec) {
       const results = records.flatMap(({ sweeps }) => sweeps[getSweepKey(spec)] ?? [])
       if (results.length === 0) throw new Error(missingResults.message)

@@ -239,7 +239,7 @@ function findStatus(run: Run, status: number): Witness | undefined {
   return call && { event: call.endEvent, because: `'${call.from}' received status ${status}.` }
 }
 
-const scriptScenarios = ['edge', 'flood', 'two-gateways']
+const scriptScenarios = ['bursts', 'edge', 'flood', 'two-gateways']
 
 export default [
   always(
@@ -380,9 +380,9 @@ export default [
   compare('At a boundary, a fixed window admits twice as much as the sliding windows', {
     id: 'boundary-burst',
     runs: {
-      fixed: { variant: 'naive' },
-      log: { knobs: { algorithm: 'log' } },
-      counter: { knobs: { algorithm: 'counter' } },
+      fixed: { scenario: 'edge', variant: 'naive' },
+      log: { scenario: 'edge', knobs: { algorithm: 'log' } },
+      counter: { scenario: 'edge', knobs: { algorithm: 'counter' } },
     },
     measure: measureScriptPeak,
     unit: 'requests',
@@ -392,10 +392,10 @@ export default [
   compare('During a burst, a token bucket delays other users less than the window algorithms', {
     id: 'burst-latency',
     runs: {
-      fixed: { variant: 'naive' },
-      log: { knobs: { algorithm: 'log' } },
-      counter: { knobs: { algorithm: 'counter' } },
-      bucket: { variant: 'pattern' },
+      fixed: { scenario: 'edge', variant: 'naive' },
+      log: { scenario: 'edge', knobs: { algorithm: 'log' } },
+      counter: { scenario: 'edge', knobs: { algorithm: 'counter' } },
+      bucket: { scenario: 'edge' },
     },
     measure: (run) => measureOthersLatencyMs(run, 1),
     unit: 'ms maximum latency',

@@ -1,15 +1,4 @@
-import {
-  burst,
-  type CallView,
-  type Chance,
-  constant,
-  type Knobs,
-  lab,
-  poisson,
-  scenario,
-  type ViewRun,
-  type WindowsData,
-} from 'orrery'
+import { burst, type Chance, constant, type Knobs, lab, poisson, scenario } from 'orrery'
 
 /** Creates the API keys of a group of users. A key does not reveal the kind of user. */
 const createKeys = (count: number, chance: Chance) =>
@@ -37,26 +26,6 @@ const placeOrder = (keys: readonly string[]) => ({
 /** Creates the load of forty ordinary users, who stay far below the limit. */
 const others = ({ rate }: Knobs, chance: Chance, startMs: number, untilMs: number) =>
   poisson({ from: 'others', ...getPrice(createKeys(40, chance)), rate, startMs, untilMs })
-
-/** Shows the requests of each load's busiest user, because the limit applies to each user. */
-function describeWindows(run: ViewRun): WindowsData {
-  const getItem = ({ http }: CallView) => http?.request.json?.item ?? http?.path.split(/[/?]/)[2]
-  const forwarded = new Map(run.calls('api').map((call) => [getItem(call), call]))
-  const loads = Map.groupBy(run.requests(), ({ from }) => from)
-  const events = [...loads].flatMap(([load, requests]) => {
-    const users = Map.groupBy(requests, ({ http }) => http?.request.headers['x-api-key'])
-    const busiest = [...users.values()].reduce((a, b) => (b.length > a.length ? b : a))
-    const lane = users.size === 1 ? load : `${load} (busiest user)`
-    return busiest.flatMap((request): WindowsData['events'] => {
-      const call = forwarded.get(getItem(request))
-      if (call) return [{ event: call.event, lane, atMs: call.sentMs }]
-      const { http, endEvent, startedMs, sentMs } = request
-      if (http?.status !== 429 && http?.status !== 503) return []
-      return [{ event: endEvent, lane, atMs: startedMs ?? sentMs, isRejected: true }]
-    })
-  })
-  return { events, windowMs: run.knobs.windowMs, limit: run.knobs.limit }
-}
 
 export default lab({
   services: {
@@ -108,6 +77,21 @@ export default lab({
     callMs: { about: 'CPU time per API request', unit: 'ms', min: 2, max: 12, default: 10 },
   },
   scenarios: {
+    bursts: scenario({
+      title: 'Two bursts from one script',
+      about:
+        'A script sends 40 requests in 100 ms, waits for one second, and sends 40 more. Compare the latency of other users with and without a token bucket.',
+      endMs: 3_500,
+      load: (knobs, chance) => {
+        const script = { from: 'script', ...getPrice(createKeys(1, chance)), rate: 400, count: 40 }
+        return [
+          others(knobs, chance, 0, 2_000),
+          constant({ ...script, startMs: 300 }),
+          constant({ ...script, startMs: 1_400 }),
+        ]
+      },
+      variant: 'open',
+    }),
     edge: scenario({
       title: 'Burst at a window boundary',
       about:
@@ -185,7 +169,6 @@ export default lab({
       knobs: { gateways: 2 },
     }),
   },
-  views: [{ kind: 'windows', title: 'Requests that reach the API', data: describeWindows }],
   charts: [
     { title: 'Latency of other users', unit: 'ms', series: ['others.GET /prices/:item'] },
     {

@@ -82,7 +82,7 @@ export function installLessonFollowModeListeners(): void {
     if (isLessonAction || state.spec === null) return
     const isNewRun = state.spec !== last.spec
     // Answering a prediction resumes playback, which does not count as the user moving the cursor.
-    const isRevealing = last.cover?.isRevealing === true
+    const isRevealing = last.cover?.isRevealing === true || last.interval !== null
     const isMoved = state.phase === 'done' && state.cursorRow !== last.cursorRow
     if (isNewRun || (isMoved && !isRevealing && state.cursorRow !== lessonRow))
       exitLessonFollowMode()

@@ -78,6 +78,8 @@ export interface RunState {
   readonly playing: boolean
   /** The ratio of virtual time to real time. */
   readonly speed: number
+  /** Set while a figure plays a part of the run at a steady speed of its own. */
+  readonly interval: { readonly untilUs: number; readonly speed: number } | null
   /** Selects the visible steps. */
   readonly filter: SequenceStepFilter
   /** Set while only the beginning of the run is shown and its result is hidden. */
@@ -156,6 +158,7 @@ export function createEmptyRunState(): RunState {
     nowUs: 0,
     playing: false,
     speed: defaultPlaybackSpeed,
+    interval: null,
     filter: { show: defaultStepFilterFlags, request: 0 },
     cover: null,
   }

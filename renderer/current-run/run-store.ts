@@ -58,6 +58,8 @@ export class RunStore extends RunCursorNavigator {
    */
   #targetRow: number | 'end' | null = null
   #playedAtMs = 0
+  /** Several rows can have the time at which an interval ends. */
+  #intervalEndRow = 0
   #tables: TableHistory | null = null
   /** The last finished run, which is kept or restored if the new run cannot start. */
   #previousRun: RunState | null = null
@@ -249,10 +251,17 @@ export class RunStore extends RunCursorNavigator {
   }
 
   #advancePlayback(change: RunStatePatch, nowMs: number): void {
-    const { indexes, cover } = this.state
-    Object.assign(change, reducePlaybackFrame(this.state, nowMs - this.#playedAtMs))
+    const { indexes, cover, interval, reader } = this.state
+    const realMs = Math.max(0, nowMs - this.#playedAtMs)
     this.#playedAtMs = nowMs
-    if (cover?.isRevealing) indexes.until = change.cursorRow!
+    if (interval === null) {
+      Object.assign(change, reducePlaybackFrame(this.state, realMs))
+      if (cover?.isRevealing) indexes.until = change.cursorRow!
+      return
+    }
+    change.nowUs = Math.min(interval.untilUs, this.state.nowUs + realMs * 1_000 * interval.speed)
+    change.cursorRow = Math.min(this.#intervalEndRow, reader.rowAt(change.nowUs))
+    if (change.nowUs >= interval.untilUs) Object.assign(change, { playing: false, interval: null })
   }
 
   /** Hides a finished run after the given row, as if it had only progressed that far. */
@@ -278,6 +287,7 @@ export class RunStore extends RunCursorNavigator {
 
   /** Moves the cursor to a row. If the row has not arrived yet, the cursor moves when it does. */
   seek(row: number): void {
+    if (this.state.interval !== null) this.pause()
     const { rows } = this.state
     const target = Math.max(0, Math.min(Math.floor(row), this.state.cover?.row ?? row))
     this.#targetRow = target > rows || this.state.isWaiting ? target : null
@@ -296,12 +306,32 @@ export class RunStore extends RunCursorNavigator {
     if (!this.state.isWaiting) this.#targetRow = null
     this.#setCursor(cursorRow >= rows && !cover?.isRevealing ? 1 : Math.max(1, cursorRow))
     this.#playedAtMs = this.#ports.frames.nowMs()
-    this.store.set({ playing: true })
+    this.store.set({ playing: true, interval: null })
     this.#requestFrame()
   }
+
+  /** Moves the playhead to a time, which can lie between two events. */
+  seekExactTime(timeUs: number): void {
+    const { reader, cover } = this.state
+    const lastRow = cover?.row ?? reader.count
+    const nowUs = cover === null ? timeUs : Math.min(timeUs, getRowTimeUs(this.state, lastRow))
+    this.#targetRow = null
+    this.store.set({ cursorRow: Math.min(lastRow, reader.rowAt(nowUs)), nowUs })
+  }
+
+  /** Plays from one time to another in `realMs`, without skipping idle time. */
+  playInterval(fromUs: number, untilUs: number, realMs: number, untilRow?: number): void {
+    this.seekExactTime(fromUs)
+    this.#playedAtMs = this.#ports.frames.nowMs()
+    this.#intervalEndRow = untilRow ?? this.state.reader.rowAt(untilUs)
+    const speed = (untilUs - fromUs) / 1_000 / realMs
+    this.store.set({ playing: true, interval: { untilUs, speed } })
+    this.#requestFrame()
+  }
+
   pause(): void {
     if (this.state.cover?.isRevealing) this.uncover()
-    this.store.set({ playing: false })
+    this.store.set({ playing: false, interval: null })
   }
   setSpeed = (speed: number) => this.store.set({ speed })
 

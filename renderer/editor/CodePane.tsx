@@ -115,9 +115,9 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       problems,
     ],
   )
-  // `exercises.ts` can import from `checks.ts`, which therefore needs a model as well.
-  const checks =
-    definition && file === 'exercises.ts' ? contents.definition['checks.ts'] : undefined
+  // These files can import from `checks.ts`, which therefore needs a model as well.
+  const importsChecks = file === 'exercises.ts' || file === 'views.ts'
+  const checks = definition && importsChecks ? contents.definition['checks.ts'] : undefined
   // All files are type-checked, including those that are not open.
   const siblings = useMemo(
     () => [

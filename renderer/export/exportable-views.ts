@@ -20,6 +20,7 @@ const contentSelectors: Partial<Record<ExportableView, string>> = {
 export function findExportableElement(view: ExportableView): HTMLElement | null {
   if (view === 'time-bar') return document.querySelector<HTMLElement>('.stage .time-bar')
   const frame = document.querySelector<HTMLElement>(`[data-pictured="${view}"]`)
+  if (view === 'lab-view') return frame
   return frame?.querySelector<HTMLElement>(contentSelectors[view] ?? ':scope > *') ?? null
 }
 

@@ -93,7 +93,14 @@ export function isUserAddedModule(
   return canBeAdded && file in edits && !(file in getUserBaseFiles(contents))
 }
 
-const definitionFileOrder = ['lab.ts', 'checks.ts', 'exercises.ts', 'note.md', 'cards.md']
+const definitionFileOrder = [
+  'lab.ts',
+  'checks.ts',
+  'views.ts',
+  'exercises.ts',
+  'note.md',
+  'cards.md',
+]
 
 /** Returns the files at the top of the lab's folder, such as `lab.ts` and `checks.ts`. */
 export function listDefinitionFiles({ definition }: LabContents): string[] {

@@ -37,8 +37,9 @@ function resolveSpecifier(importer: string, specifier: string): string | null {
   const supportFile = resolveSupportImport(importer, specifier)
   if (supportFile !== null) return supportFile
   if (importer !== 'lab.ts' && /^\.\/lab(\.[jt]s)?$/.test(specifier)) return 'lab.ts'
-  if (importer !== 'exercises.ts') return null
+  if (importer !== 'exercises.ts' && importer !== 'views.ts') return null
   if (/^\.\/checks(\.[jt]s)?$/.test(specifier)) return 'checks.ts'
+  if (importer === 'views.ts') return null
   const path = specifier.slice('./'.length)
   return specifier.startsWith('./') && isPatchFile(path) ? path : null
 }
@@ -60,6 +61,8 @@ function describeRejection(sourceFile: SourceFile, specifier: string): string {
     return `'${specifier}' is not a relative path to a patch. ${patchNameRule.slice(0, -1)}`
   if (isExercises && specifier.startsWith('.'))
     return `'${specifier}' cannot be imported. exercises.ts can import only 'orrery', './lab.ts', './checks.ts', and patches`
+  if (sourceFile.file === 'views.ts' && specifier.startsWith('.'))
+    return `'${specifier}' cannot be imported. views.ts can import only 'orrery', './lab.ts', and './checks.ts'`
   if (sourceFile.file === 'checks.ts' && specifier.startsWith('.'))
     return `'${specifier}' cannot be imported. checks.ts can import only 'orrery' and './lab.ts'`
   const advice = specifier.startsWith('.')

@@ -80,11 +80,11 @@ type SuccessfulResult = object & { readonly code?: undefined }
 export const isRunProblem = (result: SuccessfulResult | RunProblem): result is RunProblem =>
   result.code !== undefined
 
-/** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts` with the files that they import. */
-export function loadLabDefinition(
-  realm: SimulationRealm,
+/** Compiles those of the given files that exist, and the files that they import. */
+function compileDefinitionFiles(
   lab: LabFiles,
-): LabDefinition | RunProblem {
+  files: readonly string[],
+): { modules: Record<string, CompiledModule>; key: string } | RunProblem {
   const modules: Record<string, CompiledModule> = {}
   const texts: string[] = [lab.id]
   const add = (file: string, text: string, importers: readonly string[]): RunProblem | null => {
@@ -108,7 +108,7 @@ export function loadLabDefinition(
     texts.push(text)
     return null
   }
-  for (const file of ['lab.ts', 'checks.ts', 'exercises.ts']) {
+  for (const file of files) {
     const text = lab.files[file]
     if (text === undefined) {
       if (file !== 'lab.ts') continue
@@ -118,7 +118,31 @@ export function loadLabDefinition(
     const problem = add(file, text, [])
     if (problem !== null) return problem
   }
-  const key = texts.join('\0')
+  return { modules, key: texts.join('\0') }
+}
+
+/**
+ * Evaluates `views.ts` in a definition of its own, so that neither an error in that file nor its
+ * variables can affect a run. Returns undefined if the lab has no such file.
+ */
+export function loadViewDefinition(
+  realm: SimulationRealm,
+  lab: LabFiles,
+): LabDefinition | RunProblem | undefined {
+  if (lab.files['views.ts'] === undefined) return undefined
+  const compiled = compileDefinitionFiles(lab, ['lab.ts', 'views.ts'])
+  if (isRunProblem(compiled)) return compiled
+  return realm.api.defineLab(lab.id, compiled.modules, realm.makeFunction)
+}
+
+/** Evaluates `lab.ts`, `checks.ts`, and `exercises.ts` with the files that they import. */
+export function loadLabDefinition(
+  realm: SimulationRealm,
+  lab: LabFiles,
+): LabDefinition | RunProblem {
+  const compiled = compileDefinitionFiles(lab, ['lab.ts', 'checks.ts', 'exercises.ts'])
+  if (isRunProblem(compiled)) return compiled
+  const { modules, key } = compiled
   const cached = definitionCache.get(key)
   if (cached !== undefined) return cached
   const definition = realm.api.defineLab(lab.id, modules, realm.makeFunction)
@@ -171,5 +195,9 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
   }
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
   const moduleLines = assignModuleLines(selectModules(files))
-  return { definition, services, moduleLines, ...settings, makeFunction }
+  const inputs = { definition, services, moduleLines, ...settings, makeFunction }
+  if (!spec.history) return inputs
+  const shipped = resolveVariantFiles(lab.files, variant)!
+  const isEdited = Object.entries(files).some(([name, text]) => shipped[name] !== text)
+  return { ...inputs, display: { variant, isEdited, views: loadViewDefinition(realm, lab) } }
 }

@@ -4,7 +4,6 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import vm from 'node:vm'
-import { labSupportFolder } from '../../app/lab/support-files.ts'
 import type { CompiledModule, ModuleFunctionFactory } from '../../app/protocol/compiled-module.ts'
 import { moduleWrapperFunctionName } from '../../app/runtime/globals/stack-traces.ts'
 import type * as api from '../../app/runtime/realm-api.ts'
@@ -55,10 +54,8 @@ export function createSimulationRealm(file: string): SimulationRealm {
  * Wraps a module without changing its line numbers. Services and their modules may use top-level
  * await, whereas lab files and libraries are evaluated synchronously.
  */
-function wrapModule({ file, code }: CompiledModule, names: readonly string[]): string {
-  const isLab =
-    /^(lab|checks|exercises)\.ts$|\.patch$/.test(file) || file.startsWith(`${labSupportFolder}/`)
-  const asynchronous = isLab || file.endsWith('.js') ? '' : 'async '
+function wrapModule({ file, code, isLabFile }: CompiledModule, names: readonly string[]): string {
+  const asynchronous = isLabFile || /\.(patch|js)$/.test(file) ? '' : 'async '
   // A strict function makes `this` undefined, as in a module, instead of the realm's global object.
   const head = `function ${moduleWrapperFunctionName}(${names.join(', ')}) { "use strict"`
   return `(${head}; return (${asynchronous}() => {${code}\n})() })`

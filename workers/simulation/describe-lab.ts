@@ -4,7 +4,7 @@ import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { listVariantNames } from '../../app/lab/lab-files.ts'
 import type { LabDescribedReport } from '../../app/protocol/lab-description.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
-import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
+import { isRunProblem, loadLabDefinition, loadViewDefinition } from './compile-lab.ts'
 import type { SimulationRealm } from './create-sandbox-realm.ts'
 
 /** The patches in the exercises' folders are not part of the definition that each run evaluates. */
@@ -14,7 +14,10 @@ export function describeLab(
 ): Pick<LabDescribedReport, 'lab' | 'solutions' | 'error'> {
   const definition = loadLabDefinition(realm, lab)
   if (isRunProblem(definition)) return { lab: null, error: definition }
-  const description = realm.api.describeLab(definition, listVariantNames(lab.files))
+  // An error in views.ts appears in place of the figure, and the lab still runs.
+  const withViews = loadViewDefinition(realm, lab) ?? definition
+  const { views } = isRunProblem(withViews) ? definition : withViews
+  const description = realm.api.describeLab(definition, listVariantNames(lab.files), views)
   try {
     const exercises = description.exercises.map((exercise, index) => {
       const { start } = resolveExerciseEdits(lab.files, definition.exercises[index]!)

@@ -103,7 +103,14 @@ export async function executeSingleRun(
     )
   const tableDefinitions = [...initialTables, ...createdTables]
   const views = spec.history
-    ? { views: session.evaluateViews(ready.tables(), { tableDefinitions, changes }, checking) }
+    ? {
+        views: session.evaluateViews(
+          ready.tables(),
+          { tableDefinitions, changes },
+          checks,
+          checking,
+        ),
+      }
     : {}
   post({ type: 'seal', run, databases: archivedDatabases, result: { checks, metrics, virtualMs } })
   const messages = session.sim.messageLog?.bytes() ?? new Uint8Array(0)

@@ -135,7 +135,7 @@ async function runParts(
   const outcome = { ...finished, remarks: [...finished.remarks, ...databaseWarnings] }
   const result = buildRunResult(spec, outcome, '', session.knobs, displayTables, startedAt)
   const views = spec.history
-    ? { views: session.evaluateViews(tables, { tableDefinitions, changes }) }
+    ? { views: session.evaluateViews(tables, { tableDefinitions, changes }, result.checks) }
     : {}
   return { result, series: outcome.series, shapes: tableDefinitions, changes, ...views }
 }

@@ -1,16 +1,51 @@
-/** Extends the run that checks receive with the history of its tables. */
+/** Extends the run that checks receive with what figures need. */
+import { type CheckResult, isCheckViolated } from '../../protocol/run-types.ts'
 import type { RowChange, Run, ViewRun } from '../../sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import type { TableDefinition, TableRowChange } from '../../trace/format.ts'
+import type { TraceReader } from '../../trace/reader.ts'
+import { listVisits } from './list-visits.ts'
 
 export interface TableHistoryInput {
   readonly tableDefinitions: readonly TableDefinition[]
   readonly changes: readonly TableRowChange[]
 }
 
-export function createViewRun(run: Run, history: TableHistoryInput): ViewRun {
-  return { ...run, rowChanges: (service, table) => listRowChanges(history, service, table) }
+interface ViewRunInput {
+  readonly history: TableHistoryInput
+  readonly checks: readonly CheckResult[]
+  readonly reader: TraceReader
 }
+
+export function createViewRun(run: Run, { history, checks, reader }: ViewRunInput): ViewRun {
+  const isEvent = (event: number) => event >= 1 && event <= reader.count
+  const failures = []
+  for (const check of checks) {
+    if (!isCheckViolated(check)) continue
+    const { id = check.name, witness, missing = [] } = check
+    failures.push({ check: id, event: witness?.event ?? reader.count, missing })
+  }
+  return {
+    ...run,
+    failures,
+    rowChanges: (service, table) => listRowChanges(history, service, table),
+    hasTable(service, table) {
+      for (const definition of history.tableDefinitions)
+        if (isTable(definition, service, table)) return true
+      return false
+    },
+    eventAt: (ms) => reader.rowAt(Math.round(ms * 1_000)),
+    timeOf: (event) => (isEvent(event) ? reader.time(event) / 1_000 : 0),
+    parentOf: (event) => (isEvent(event) ? reader.parent(event) : 0),
+    visits: (service) => listVisits(reader, run.calls(service)),
+  }
+}
+
+const isTable = (
+  { service: owner, table: name }: TableDefinition,
+  service: string,
+  table: string,
+) => name === table && (owner === service || getServiceOfInstance(owner) === service)
 
 /**
  * The history can consist of host objects, and lab code can replace the realm's built-in functions.
@@ -21,8 +56,7 @@ function listRowChanges(history: TableHistoryInput, service: string, table: stri
   let hasTable = false
   for (const definition of history.tableDefinitions) {
     const { service: owner, columns } = definition
-    if (definition.table !== table) continue
-    if (owner !== service && getServiceOfInstance(owner) !== service) continue
+    if (!isTable(definition, service, table)) continue
     hasTable = true
     for (const cells of definition.rows)
       found.push({ event: 0, owner, op: 'insert', row: nameCells(columns, cells) })

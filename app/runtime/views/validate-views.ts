@@ -1,8 +1,15 @@
-const kinds: readonly unknown[] = ['ring', 'logs', 'windows', 'history']
-const keys = ['kind', 'title', 'scenarios', 'data']
+import type { ViewDescription } from '../../protocol/lab-views.ts'
+import type { LabSpec, ViewSpec } from '../../sdk/orrery.d.ts'
+import { parseCaptionKey } from './caption-keys.ts'
+import { viewKinds } from './view-kinds.ts'
+
+const kinds: readonly unknown[] = Object.keys(viewKinds)
+const keys = ['kind', 'title', 'scenarios', 'knob', 'variants', 'captions', 'data']
+
+type DeclaredNames = Pick<LabSpec, 'scenarios' | 'knobs'>
 
 /** Returns what is wrong with the declaration of a lab's `views`, or an empty string. */
-export function validateViews(views: unknown, scenarioIds: readonly string[]): string {
+export function validateViews(views: unknown, lab: DeclaredNames): string {
   if (!Array.isArray(views)) return 'views must be an array of { kind, title, data }.'
   const titles = new Set<string>()
   for (const [index, view] of views.entries()) {
@@ -10,21 +17,49 @@ export function validateViews(views: unknown, scenarioIds: readonly string[]): s
     if (typeof title !== 'string' || title.trim() === '') return `View ${index + 1} needs a title.`
     if (titles.has(title)) return `Two views have the title '${title}'. Rename one of them.`
     titles.add(title)
-    const problem = findProblem(view, scenarioIds)
+    const problem = findProblem(view, lab)
     if (problem !== '') return `View '${title}' ${problem}.`
   }
   return ''
 }
 
-function findProblem(view: Record<string, unknown>, scenarioIds: readonly string[]): string {
-  const { kind, data, scenarios = [] } = view
+function findProblem(view: Record<string, unknown>, lab: DeclaredNames): string {
+  const { kind, data, scenarios = [], knob, variants = {}, captions = {} } = view
   const unknownKey = Object.keys(view).find((key) => !keys.includes(key))
   if (unknownKey !== undefined)
     return `has an unknown key '${unknownKey}'. Valid keys: ${keys.join(', ')}`
   if (!kinds.includes(kind)) return `needs a kind, which is one of ${kinds.join(', ')}`
   if (typeof data !== 'function') return 'needs data, a function that receives the finished run'
   if (!Array.isArray(scenarios)) return 'has scenarios that are not an array of scenario IDs'
-  const at = scenarios.findIndex((id) => !scenarioIds.includes(id))
-  if (at < 0) return ''
-  return `names the unknown scenario '${scenarios[at]}'. Scenarios: ${scenarioIds.join(', ')}`
+  if (!isRecordOf(variants, 'string')) return "needs variants such as { naive: 'No cache' }"
+  if (!isRecordOf(captions, 'function'))
+    return "needs captions such as { 'edge/naive': (run) => [] }"
+  const badKey = Object.keys(captions).find((key) => parseCaptionKey(key) === null)
+  if (badKey !== undefined) return `has the caption key '${badKey}'. Write scenario/variant`
+  const runs = Object.keys(captions).map((key) => parseCaptionKey(key)!)
+  const knobs = [
+    ...(knob === undefined ? [] : [knob]),
+    ...runs.flatMap((run) => [...run.knobs.keys()]),
+  ]
+  return (
+    findUnknown('scenario', [...scenarios, ...runs.map((run) => run.scenario)], lab.scenarios) ||
+    findUnknown('parameter', knobs, lab.knobs ?? {})
+  )
+}
+
+const isRecordOf = (value: unknown, type: string): value is object =>
+  typeof value === 'object' &&
+  value !== null &&
+  !Array.isArray(value) &&
+  Object.values(value).every((item) => typeof item === type)
+
+function findUnknown(noun: string, names: readonly unknown[], declared: object): string {
+  const known: readonly unknown[] = Object.keys(declared)
+  const at = names.findIndex((name) => !known.includes(name))
+  return at < 0 ? '' : `names the unknown ${noun} '${names[at]}'. Choose from: ${known.join(', ')}`
+}
+
+export function describeView(view: ViewSpec): ViewDescription {
+  const { title, kind, scenarios = null, knob = null, variants = {} } = view
+  return { title, kind, scenarios, parts: viewKinds[kind].parts, knob, variants }
 }

@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest'
-import type { Run, ViewRun, ViewSpec } from '../../sdk/orrery.d.ts'
-import { createViewRun } from './create-view-run.ts'
+import type { LabSpec, Run, ViewRun, ViewSpec } from '../../sdk/orrery.d.ts'
+import { TraceReader } from '../../trace/reader.ts'
+import { isCaptionedRun } from './caption-keys.ts'
+import { createViewRun, type TableHistoryInput } from './create-view-run.ts'
 import { evaluateView } from './evaluate-view.ts'
 import { validateViews } from './validate-views.ts'
 
 const log = { table: 'log', columns: ['position'], key: [0] }
-const run = createViewRun({} as Run, {
+const history: TableHistoryInput = {
   tableDefinitions: [
     { ...log, service: 'store#1', rows: [] },
     { ...log, service: 'store#2', rows: [['1']] },
@@ -14,10 +16,11 @@ const run = createViewRun({} as Run, {
     { event: 4, service: 'store#2', table: 'log', op: 'delete', before: ['1'], after: null },
     { event: 9, service: 'store#1', table: 'log', op: 'insert', before: null, after: ['2'] },
   ],
-})
+}
+const run = createViewRun({} as Run, { history, checks: [], reader: new TraceReader() })
 
 const evaluate = (kind: ViewSpec['kind'], data: (run: ViewRun) => unknown) =>
-  evaluateView({ kind, title: 'View', data } as ViewSpec, run)
+  evaluateView({ kind, title: 'View', data } as ViewSpec, run, () => false)
 
 test('rowChanges merges the changes of all instances, starting with the initial rows', () => {
   expect(run.rowChanges('store', 'log')).toEqual([
@@ -26,6 +29,7 @@ test('rowChanges merges the changes of all instances, starting with the initial 
     { event: 9, owner: 'store#1', op: 'insert', row: { position: '2' } },
   ])
   expect(run.rowChanges('store#1', 'log')).toHaveLength(1)
+  expect([run.hasTable('store', 'log'), run.hasTable('store', 'wal')]).toEqual([true, false])
 })
 
 test('records are sorted by event, and undefined properties are dropped', () => {
@@ -43,13 +47,8 @@ const lanes = Array.from({ length: 65 }, (_, i) => ({ ...event, lane: `${i}` }))
 
 test.each<[(run: ViewRun) => unknown, string]>([
   [() => undefined, 'data must be an object, but is undefined.'],
-  [() => ({ events: [null] }), 'data.events[0] must be an object, but is null.'],
-  [() => ({ events: [{ ...event, atMs: 'x' }] }), "atMs must be a finite number, but is 'x'."],
-  [() => ({ events: [{ ...event, event: -1 }] }), 'event must be an event number, but is -1.'],
   [() => ({ events: [], window: 5 }), "data has an unknown key 'window'."],
   [() => ({ events: [], limit: 5 }), 'data.limit requires data.windowMs'],
-  [() => ({ events: Array(20_001).fill(event) }), 'data.events has 20001 records.'],
-  [() => ({ events: lanes }), 'data.events has 65 different values of lane.'],
   [(run) => run.rowChanges('store', 'wal'), "Service 'store' has no table 'wal'"],
   [() => JSON.parse('{'), 'The view threw an error'],
 ])('invalid data becomes an explanation (%#)', (data, message) => {
@@ -60,17 +59,74 @@ test.each<[(run: ViewRun) => unknown, string]>([
   })
 })
 
+test.each([
+  [null, 'data.events[1] must be an object, but is null.'],
+  [{ ...event, atMs: 'x' }, "data.events[1].atMs must be a finite number, but is 'x'."],
+  [{ ...event, event: -1 }, 'data.events[1].event must be an event number, but is -1.'],
+])('an invalid record is dropped with an explanation (%#)', (record, message) => {
+  const view = evaluate('windows', () => ({ events: [event, record] }))
+  expect(view).toMatchObject({ data: { events: [event] }, dropped: [message] })
+})
+
+test('a list that is too long keeps the records around the first failure', () => {
+  const events = Array.from({ length: 50_000 }, (_, i) => ({ ...event, event: i + 1 }))
+  const failed = { ...run, failures: [{ check: 'a', event: 30_000, missing: [] }] }
+  const view = evaluateView(
+    { kind: 'windows', title: '', data: () => ({ events }) },
+    failed,
+    () => false,
+  )
+  const kept = view.kind === 'windows' ? view.data.events : []
+  expect([kept[0]?.event, kept.at(-1)?.event]).toEqual([20_001, 40_000])
+  expect(view).toHaveProperty('omittedCount', 30_000)
+  expect(evaluate('windows', () => ({ events: lanes }))).toHaveProperty('omittedCount', 1)
+})
+
+const lab = {
+  scenarios: { grow: { knobs: { size: 3 } } },
+  knobs: { size: { default: 1 }, mode: { default: 'a' } },
+} as unknown as LabSpec
+
+test('a written caption applies only to the run that its key names', () => {
+  const display = { variant: 'naive', isEdited: false }
+  const original = {
+    definition: { spec: lab },
+    scenario: 'grow',
+    seed: 1,
+    faults: [],
+    withoutScenarioFaults: false,
+    display,
+  }
+  const matches = (key: string, change = {}, knobs = {}) =>
+    isCaptionedRun(key, { ...original, ...change }, { size: 3, mode: 'a', ...knobs })
+  expect([matches('grow/naive'), matches('grow/naive?mode=b', {}, { mode: 'b' })]).toEqual([
+    true,
+    true,
+  ])
+  const others = [
+    matches('grow/pattern'),
+    matches('grow/naive?mode=b'),
+    matches('grow/naive', {}, { size: 1 }),
+    matches('grow/naive', { seed: 2 }),
+    matches('grow/naive', { faults: [{}] }),
+    matches('grow/naive', { display: { ...display, isEdited: true } }),
+  ]
+  expect(others).not.toContain(true)
+})
+
 test('an invalid declaration names the view and the mistake', () => {
   const view = { kind: 'ring', title: 'Ring', data: () => ({}) }
-  const validate = (change: object) => validateViews([{ ...view, ...change }], ['grow'])
+  const validate = (change: object) => validateViews([{ ...view, ...change }], lab)
   expect(validate({ scenarios: ['grow'] })).toBe('')
   expect(validate({ title: '' })).toBe('View 1 needs a title.')
-  expect(validate({ kind: 'pie' })).toContain('needs a kind, which is one of ring, logs, windows')
+  expect(validate({ kind: 'pie' })).toContain('needs a kind, which is one of ')
   expect(validate({ data: {} })).toContain("View 'Ring' needs data, a function")
   expect(validate({ keys: [] })).toContain("has an unknown key 'keys'")
   expect(validate({ scenarios: ['shrink'] })).toContain("unknown scenario 'shrink'")
-  expect(validateViews([view, view], [])).toContain("Two views have the title 'Ring'")
-  expect(validateViews(view, [])).toContain('views must be an array')
+  expect(validate({ knob: 'speed' })).toContain("unknown parameter 'speed'")
+  expect(validate({ captions: { grow: () => [] } })).toContain('Write scenario/variant')
+  expect(validateViews([view, view], lab)).toContain("Two views have the title 'Ring'")
+  expect(validateViews(view, lab)).toContain('views must be an array')
 })
 
 test('a history keeps its violation when its operations are sorted', () => {

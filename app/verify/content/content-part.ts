@@ -15,6 +15,7 @@ import {
   type VerificationContext,
   type VerificationPart,
 } from '../verification-part.ts'
+import { verifyFigures } from './figure-findings.ts'
 import { countWords, findCoreProblems } from './lesson-core.ts'
 import { findOutlineProblems, splitLessonSections } from './lesson-sections.ts'
 import { findUndefinedTerms, findUnexplainedTerms, listKeyTermLabels } from './lesson-terms.ts'
@@ -33,6 +34,7 @@ const titles = {
   'claim-without-check': 'A claim refers to a check that does not exist',
   'comparison-fails': 'A comparison does not hold',
   'no-naive-comparison': 'The naive variant does not lose in a comparison',
+  figure: 'A figure cannot be drawn',
   'card-count': 'The lab has too few or too many cards',
   'exercise-count': 'The lab has too few exercises',
 }
@@ -55,6 +57,7 @@ export const contentPart: VerificationPart = {
     const { comparisons = [], error = null } = description.comparisons?.length
       ? await context.sweep({ mode: 'comparisons', seeds: 1 }, 1)
       : {}
+    const figures = await verifyFigures(context)
     const lessonFindings = note.ok
       ? [...verifyLesson(note.value, context), ...verifyClaims(note.value, description)]
       : createFindings('invalid-file', ...note.problems.map((problem) => `note.md: ${problem}`))
@@ -62,6 +65,7 @@ export const contentPart: VerificationPart = {
       findings: [
         ...lessonFindings,
         ...(error === null ? verifyComparisons(comparisons, description) : []),
+        ...createFindings('figure', ...figures.problems),
         ...verifyCards(lab.files['cards.md']),
         ...verifyExercises(description),
       ],
@@ -69,6 +73,9 @@ export const contentPart: VerificationPart = {
       tried: [
         ...(note.ok ? [describeLesson(note.value)] : []),
         `${pluralize(comparisons.length, 'comparison')} ran, and the cards and exercises were counted.`,
+        ...(figures.runCount > 0
+          ? [`The figures of ${pluralize(figures.runCount, 'run')} were evaluated.`]
+          : []),
       ],
       notTried: [
         ...(note.ok ? [] : ['The terms, the claims, and the outline need a valid note.md.']),

@@ -33,7 +33,7 @@ export function listDrawnRecords(view: LabView): readonly (readonly ViewRecord[]
       return [view.data.events, view.data.windows ?? [], view.data.watermarks ?? []]
     case 'history':
       return [view.data.operations, view.data.responses]
-    case 'problem':
+    default:
       return []
   }
 }

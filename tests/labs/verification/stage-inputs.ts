@@ -71,7 +71,7 @@ const evaluatorHashes = new Map(
 )
 
 function getStageOfFile(name: string): StageName {
-  if (name.endsWith('.md')) return 'lesson'
+  if (name.endsWith('.md') || name === 'views.ts') return 'lesson'
   return /^exercises(\.ts$|\/)/.test(name) ? 'exercises' : 'scenarios'
 }
 

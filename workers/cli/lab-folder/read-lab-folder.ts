@@ -25,7 +25,7 @@ import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { deriveLabId, joinFolderPath, statIfPresent } from './paths.ts'
 
-const definitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts']
+const definitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts', 'views.ts']
 const lessonFiles = ['note.md', 'cards.md']
 /** The maximum number of files and subfolders in `services/` or in one variant. */
 const maxFolderEntries = 2_000
@@ -157,7 +157,8 @@ function checkTopLevelFiles(folder: string, entries: readonly string[], warn: Wa
   )
   for (const name of strays) {
     const stem = toTypeScriptName(name).toLowerCase().replace(/\.ts$/, '')
-    const stems = missing.map((file) => file.replace(/\.ts$/, ''))
+    // A lab runs without its figures, so a name that resembles views.ts only gets a warning.
+    const stems = missing.filter((file) => file !== 'views.ts').map((file) => file.slice(0, -3))
     const intended = findClosestName(stem, stems)
     if (intended === undefined) continue
     throw new UsageError(

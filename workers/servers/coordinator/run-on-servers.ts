@@ -154,7 +154,7 @@ async function evaluate(
   const tableDefinitions = [...initialTables, ...createdTables]
   const { changes } = importer
   const views = spec.history
-    ? { views: session.evaluateViews(tables, { tableDefinitions, changes }) }
+    ? { views: session.evaluateViews(tables, { tableDefinitions, changes }, result.checks) }
     : {}
   return { result, series: outcome.series, shapes: tableDefinitions, changes, ...views }
 }

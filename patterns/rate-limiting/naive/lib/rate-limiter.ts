@@ -16,13 +16,12 @@ export function createRateLimiter() {
       currentWindow = window
       counts.clear()
       state.window = window
-      state.highestCount = 0
     }
     const count = (counts.get(user) ?? 0) + 1
-    if (count > limit) return (window + 1) * windowMs - nowMs
-    counts.set(user, count)
-    if (count > state.highestCount) state.highestCount = count
-    return 0
+    if (count <= limit) counts.set(user, count)
+    // The figure draws this value.
+    state.usage = { user, level: counts.get(user), window }
+    return count <= limit ? 0 : (window + 1) * windowMs - nowMs
   }
 
   return { tryAcquire }

@@ -31,5 +31,10 @@ export function createSlidingWindowCounter(limit: number, windowMs: number) {
     return current < limit ? (excess / previous) * windowMs : remainingMs + windowMs / limit
   }
 
-  return { tryAcquire }
+  function getLevel(user: string, nowMs: number): number {
+    const { window, previous, current } = getCounts(user, Math.floor(nowMs / windowMs))
+    return previous * (window + 1 - nowMs / windowMs) + current
+  }
+
+  return { tryAcquire, getLevel }
 }

@@ -22,5 +22,7 @@ export function createSlidingWindowLog(limit: number, windowMs: number) {
     return 0
   }
 
-  return { tryAcquire }
+  const getLevel = (user: string, nowMs: number) => listRecent(user, nowMs).length
+
+  return { tryAcquire, getLevel }
 }

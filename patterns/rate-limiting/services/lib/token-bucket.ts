@@ -28,5 +28,5 @@ export function createTokenBucket(limit: number, windowMs: number, burst: number
     return 0
   }
 
-  return { tryAcquire }
+  return { tryAcquire, getLevel: countTokens }
 }

@@ -1,0 +1,45 @@
+import {
+  eventNumber,
+  figure,
+  flag,
+  label,
+  nonNegative,
+  number,
+  object,
+  oneOf,
+  optional,
+  period,
+  positive,
+  records,
+  type ViewKind,
+} from '../view-parsers.ts'
+
+export const gate: ViewKind = {
+  parse: figure({
+    gate: label,
+    algorithm: label,
+    server: object({ name: label, capacity: label }),
+    clients: object({ subject: label, others: label }),
+    limit: optional(object({ text: label, count: nonNegative, windowMs: positive })),
+    requests: records({
+      isSubject: flag,
+      rejectedWith: optional(label),
+      admittedEvent: optional(eventNumber),
+      servedMs: optional(number),
+      finishedEvent: optional(eventNumber),
+      endEvent: optional(eventNumber),
+      latencyMs: optional(nonNegative),
+      isFailure: flag,
+    }),
+    store: optional(
+      object({
+        shape: oneOf('bucket', 'counter', 'slots'),
+        max: positive,
+        perMs: optional(number),
+      }),
+    ),
+    latencyScaleMs: optional(positive),
+    levels: optional(records({ value: number, window: optional(period) })),
+  }),
+  parts: ['limiter', 'queue', 'latency'],
+}

@@ -1,0 +1,67 @@
+import type { HistoryViewData, HistoryViewOperation } from '../../../protocol/lab-views.ts'
+import {
+  byEvent,
+  eventNumber,
+  figure,
+  integer,
+  label,
+  number,
+  optional,
+  type Parser,
+  reject,
+  unsortedRecords,
+  type ViewKind,
+} from '../view-parsers.ts'
+
+const operation = {
+  client: label,
+  label,
+  key: optional(label),
+  startMs: number,
+  endMs: optional(number),
+  endEvent: optional(eventNumber),
+}
+
+/** Keeps the indexes of a violation. Its key and state are not displayed. */
+const violation: Parser = (value, path, context) => {
+  const { index, placed } = (value ?? {}) as Record<string, unknown>
+  if (!Array.isArray(placed))
+    return reject(path, 'the violation that checkLinearizability returned', value)
+  const indexes = Array.from(placed, (item, i) => integer(item, `${path}.placed[${i}]`, context))
+  return { index: integer(index, `${path}.index`, context), placed: indexes }
+}
+
+const historyFields = figure({
+  operations: unsortedRecords(operation, 'client'),
+  violation: optional(violation),
+})
+
+const parse: Parser = (value, path, context): HistoryViewData => {
+  const { violation: declared, ...data } = historyFields(
+    value,
+    path,
+    context,
+  ) as HistoryViewData & {
+    violation?: { index: number; placed: number[] }
+  }
+  // The indexes of a violation are meaningless once an operation has been omitted.
+  const isComplete = data.operations.length === (value as HistoryViewData).operations.length
+  const violation = isComplete ? declared : undefined
+  if (violation !== undefined && data.operations[violation.index] === undefined)
+    reject(`${path}.violation.index`, `an index into ${path}.operations`, violation.index)
+  const orders = new Map(violation?.placed.map((index, at) => [index, at + 1]))
+  const operations = data.operations.map((one, index): HistoryViewOperation => {
+    if (one.endMs !== undefined)
+      eventNumber(one.endEvent, `${path}.operations[${index}].endEvent`, context)
+    const order = orders.get(index)
+    const verdict =
+      index === violation?.index ? { isViolation: true as const } : order ? { order } : {}
+    return { ...one, index, ...verdict }
+  })
+  const responses = operations.flatMap(({ endEvent: event }) =>
+    event === undefined ? [] : { event },
+  )
+  return { ...data, operations: operations.sort(byEvent), responses: responses.sort(byEvent) }
+}
+
+export const history: ViewKind = { parse, parts: [] }

@@ -1,0 +1,15 @@
+import type { ViewSpec } from '../../sdk/orrery.d.ts'
+import { gate } from './kinds/gate.ts'
+import { history } from './kinds/history.ts'
+import { logs } from './kinds/logs.ts'
+import { ring } from './kinds/ring.ts'
+import { windows } from './kinds/windows.ts'
+import type { ViewKind } from './view-parsers.ts'
+
+export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
+  gate,
+  history,
+  logs,
+  ring,
+  windows,
+}

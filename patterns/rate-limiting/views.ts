@@ -1,0 +1,206 @@
+import type { CallView, GateData, GateRequest, ViewRun, ViewSpec } from 'orrery'
+
+const getItem = ({ http }: CallView) => http?.request.json?.item ?? http?.path.split(/[/?]/)[2]
+const countOf = (run: ViewRun, load: string, status: number) =>
+  run.requests().filter(({ from, http }) => from === load && http?.status === status).length
+const listScriptRequests = (run: ViewRun) => run.requests().filter(({ from }) => from === 'script')
+
+/** Follows each request from a gateway to the API. */
+function listRequests(run: ViewRun, subject: string): GateRequest[] {
+  const visits = new Map(run.visits('api').map((visit) => [getItem(visit.call), visit]))
+  return run.visits('gateway').flatMap(({ call, event, endEvent }): GateRequest[] => {
+    if (call.http === undefined) return []
+    const visit = visits.get(getItem(call))
+    const { status } = call.http
+    const isRejected = !visit && (status === 429 || status === 503)
+    return [
+      {
+        // A rejection is decided when the gateway responds.
+        event: isRejected ? (endEvent ?? event) : event,
+        isSubject: call.from === subject,
+        rejectedWith: isRejected ? String(status) : undefined,
+        admittedEvent: visit?.event,
+        servedMs: visit?.servedMs,
+        finishedEvent: visit?.endEvent,
+        endEvent: call.lastEvent,
+        latencyMs: call.waitedMs,
+        isFailure: call.failed && !isRejected,
+      },
+    ]
+  })
+}
+
+const describeServer = ({ knobs }: ViewRun) => ({
+  name: 'api',
+  capacity: `${Math.round(1_000 / knobs.callMs)}/s`,
+})
+
+/** Reads the script's usage from `state.usage`. With several gateways, it is that of the first. */
+function describeUsage(run: ViewRun): Pick<GateData, 'algorithm' | 'store' | 'levels'> {
+  const { algorithm, burst, limit, windowMs } = run.knobs
+  const key = listScriptRequests(run)[0]?.http?.request.headers['x-api-key']
+  const all = run
+    .events('state')
+    .filter(({ name, payload }) => name === 'usage' && payload?.user === key)
+  const changes = all.filter(({ instance }) => instance === all[0]?.instance)
+  if (changes.length === 0) return { algorithm: '' }
+  const levels = changes.map(({ event, payload: { level, window } }) => ({
+    event,
+    value: level,
+    window: window >= 0 ? { fromMs: window * windowMs, toMs: (window + 1) * windowMs } : undefined,
+  }))
+  const store = { shape: 'counter', max: limit } as const
+  if (levels[0]!.window) return { algorithm: 'fixed window', store, levels }
+  if (algorithm !== 'bucket') return { algorithm: `sliding ${algorithm}`, store, levels }
+  const perMs = (limit - burst) / windowMs
+  return { algorithm: 'token bucket', store: { shape: 'bucket', max: burst, perMs }, levels }
+}
+
+function describeLimiter(run: ViewRun): GateData {
+  const { limit, windowMs, gateways } = run.knobs
+  const script = listScriptRequests(run)
+  const [fromMs, toMs] = [script[0]?.sentMs ?? 0, script.at(-1)?.sentMs ?? run.endMs]
+  const marginMs = Math.max(15, (toMs - fromMs) / 12)
+  const usage = describeUsage(run)
+  const hasLimiter = usage.store !== undefined || countOf(run, 'script', 429) > 0
+  const omissions = [
+    hasLimiter &&
+      !usage.store &&
+      'This code does not set state.usage, so only its decisions are drawn.',
+    gateways > 1 && usage.store && `The level is that of one of the ${gateways} gateways.`,
+  ]
+  return {
+    gate: 'gateway',
+    ...usage,
+    algorithm: hasLimiter ? usage.algorithm : 'no limit',
+    server: describeServer(run),
+    clients: { subject: 'script', others: 'other users' },
+    limit: hasLimiter
+      ? { text: `The limit is ${limit} requests in ${windowMs / 1_000} s.`, count: limit, windowMs }
+      : undefined,
+    requests: listRequests(run, 'script'),
+    latencyScaleMs: run.scenario === 'bursts' ? 500 : 1_000,
+    period: { fromMs: fromMs - marginMs, toMs: toMs + marginMs },
+    omissions: omissions.filter((text) => typeof text === 'string'),
+  }
+}
+
+function describeShedder(run: ViewRun): GateData {
+  const levels = run
+    .events('state')
+    .filter(({ name, instance }) => name === 'inFlight' && /^gateway(#1)?$/.test(instance))
+    .map(({ event, payload }) => ({ event, value: payload }))
+  return {
+    gate: 'gateway',
+    algorithm: 'requests in flight',
+    server: describeServer(run),
+    clients: { subject: 'shoppers', others: 'buyers' },
+    requests: listRequests(run, 'others'),
+    store: { shape: 'slots', max: run.knobs.inside },
+    levels,
+    period: { fromMs: 100, toMs: run.requests().at(-1)?.sentMs ?? run.endMs },
+  }
+}
+
+/** Returns a caption that appears once the gateway has received the script's nth request. */
+function after(run: ViewRun, nth: number, text: string) {
+  const { event } = run
+    .visits('gateway')
+    .filter(({ call }) => call.from === 'script')
+    .at(nth - 1)!
+  return { event, text }
+}
+
+const limiter = { kind: 'gate', knob: 'burst', data: describeLimiter } as const
+
+export default [
+  {
+    ...limiter,
+    title: 'Token bucket',
+    scenarios: ['bursts', 'flood', 'two-gateways'],
+    variants: { open: 'No limit', pattern: 'Token bucket' },
+    captions: {
+      'bursts/open': (run) => [
+        after(run, 20, 'The whole burst reaches the API, and other users wait behind it.'),
+      ],
+      'bursts/pattern': (run) => [
+        after(run, 1, 'Each admitted request takes one token from the script’s bucket.'),
+        after(run, 6, 'The bucket is empty, so the gateway rejects the rest of the burst.'),
+        after(
+          run,
+          46,
+          'The refill stopped when the bucket was full, so only 5 more requests pass.',
+        ),
+      ],
+      'flood/open': (run) => [
+        after(
+          run,
+          100,
+          'The script sends more than the API can serve, so the queue keeps growing.',
+        ),
+      ],
+      'flood/pattern': (run) => [
+        after(
+          run,
+          30,
+          'The script spends each token as it arrives, so the refill rate is its limit.',
+        ),
+      ],
+      'two-gateways/pattern': (run) => [
+        after(
+          run,
+          150,
+          'Each gateway has its own bucket, so the script gets about twice the limit.',
+        ),
+      ],
+    },
+  },
+  {
+    ...limiter,
+    title: 'Window boundary',
+    scenarios: ['edge'],
+    knob: 'limit',
+    variants: { naive: 'Fixed window', pattern: 'Token bucket' },
+    captions: {
+      'edge/naive': (run) => [
+        after(run, 50, 'The script has used its limit of 50, and the window is about to end.'),
+        after(
+          run,
+          51,
+          'The counter resets in the middle of the burst, so all of it reaches the API.',
+        ),
+      ],
+      'edge/pattern': (run) => [
+        after(
+          run,
+          6,
+          `The bucket runs out of tokens, so only ${countOf(run, 'script', 200)} requests pass.`,
+        ),
+      ],
+      'edge/pattern?algorithm=log': (run) => [
+        after(run, 51, 'The log still holds the first 50 requests, so it rejects the second half.'),
+      ],
+    },
+  },
+  {
+    kind: 'gate',
+    title: 'Load shedding',
+    scenarios: ['crowd'],
+    variants: { 'no-throttle': 'No shedding', pattern: 'Load shedding' },
+    data: describeShedder,
+    captions: {
+      'crowd/no-throttle': (run) => [
+        {
+          event: run.eventAt(1_000),
+          text: 'No user exceeds a limit, but together they overload the API.',
+        },
+      ],
+      'crowd/pattern': (run) => [
+        {
+          event: run.eventAt(1_000),
+          text: 'The gateway rejects a request when all slots are taken, so the queue stays short.',
+        },
+      ],
+    },
+  },
+] satisfies ViewSpec[]

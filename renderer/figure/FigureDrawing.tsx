@@ -1,0 +1,27 @@
+import type { FigureKind, Frame } from './frame.ts'
+import { StripePatterns } from './parts/shapes.tsx'
+
+/** Draws one frame of a figure. Its caption is also its accessible name. */
+export function FigureDrawing(props: {
+  kind: FigureKind<unknown>
+  data: unknown
+  frame: Frame
+  caption: string
+  scale: number
+}) {
+  const { kind, data, frame, caption, scale } = props
+  const { width, height } = frame
+  return (
+    <svg
+      className="figure-drawing"
+      role="img"
+      aria-label={caption}
+      viewBox={`0 0 ${width} ${height}`}
+      width={width * scale}
+      height={height * scale}
+    >
+      <StripePatterns />
+      <kind.Drawing data={data} frame={frame} />
+    </svg>
+  )
+}

@@ -1,0 +1,80 @@
+/** The text of figures. Labels are 13 px, so that they are still 12 px in a scaled drawing. */
+import { type Ink, inks } from './colors.ts'
+
+interface TextStyle {
+  readonly size?: number
+  readonly isBold?: boolean
+  readonly isMono?: boolean
+}
+
+/** Estimates the width of a text, generously enough to reserve space for it. */
+export function measureText(text: string, { size = 13, isBold, isMono }: TextStyle = {}): number {
+  if (isMono) return text.length * size * 0.6
+  let ems = 0
+  for (const letter of text) {
+    if (/[ilj.,:;'’!| ]/.test(letter)) ems += 0.29
+    else if (/[ftr()/-]/.test(letter)) ems += 0.39
+    else if (/[mwMW%…]/.test(letter)) ems += 0.92
+    else ems += /[A-Z\d$#]/.test(letter) ? 0.68 : 0.6
+  }
+  return ems * size * (isBold ? 1.03 : 1)
+}
+
+function shorten(text: string, maxWidth: number, style: TextStyle): string {
+  if (measureText(text, style) <= maxWidth) return text
+  let kept = text
+  while (kept !== '' && measureText(`${kept}…`, style) > maxWidth) kept = kept.slice(0, -1)
+  return `${kept.trimEnd()}…`
+}
+
+interface LabelProps extends TextStyle {
+  readonly x: number
+  /** The baseline. */
+  readonly y: number
+  readonly children: string
+  readonly ink?: Ink
+  readonly anchor?: 'start' | 'middle' | 'end'
+  /** Set this for any text that comes from a run. A longer text ends in an ellipsis. */
+  readonly maxWidth?: number
+  /** Clears the background behind the letters, for a label that lines can cross. */
+  readonly hasHalo?: boolean
+}
+
+export function Label(props: LabelProps) {
+  const { x, y, children, anchor, maxWidth, hasHalo, size = 13, isBold, isMono } = props
+  return (
+    <text
+      x={x}
+      y={y}
+      fontSize={size}
+      fontWeight={isBold ? 600 : undefined}
+      fill={inks[props.ink ?? (isBold ? 'strong' : 'normal')]}
+      textAnchor={anchor}
+      className={[isMono && 'figure-mono', hasHalo && 'figure-halo'].filter(Boolean).join(' ')}
+    >
+      {maxWidth === undefined ? children : shorten(children, maxWidth, props)}
+    </text>
+  )
+}
+
+/** The number that makes a figure's point, followed by what it counts. */
+export function BigNumber(props: {
+  x: number
+  y: number
+  value: string
+  label: string
+  isFailure?: boolean
+  anchor?: 'start' | 'middle' | 'end'
+}) {
+  const { x, y, value, label, isFailure, anchor } = props
+  return (
+    <text x={x} y={y} textAnchor={anchor} fill={isFailure ? inks.failure : inks.strong}>
+      <tspan fontSize={30} fontWeight={650}>
+        {value}
+      </tspan>
+      <tspan dx={8} fontSize={14} fill={isFailure ? inks.failure : inks.normal}>
+        {label}
+      </tspan>
+    </text>
+  )
+}

@@ -1,0 +1,141 @@
+/** Draws a lab's figures as static HTML, without building or starting the app. */
+import { renderToStaticMarkup } from 'react-dom/server'
+import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
+import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
+import { type EventLink, resolveEventLink } from '../../app/note/resolve-event-link.ts'
+import { resolveFigureCue } from '../../app/note/resolve-figure-cue.ts'
+import { resolveRunReference } from '../../app/note/resolve-run-reference.ts'
+import type { LabDescription } from '../../app/protocol/lab-description.ts'
+import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
+import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { FigureDrawing } from '../../renderer/figure/FigureDrawing.tsx'
+import { clamp, createFrame, FigureRun } from '../../renderer/figure/frame.ts'
+import { getFigureCaption, getFigurePeriod, planFigure } from '../../renderer/figure/plan-figure.ts'
+import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+
+export interface DrawingOptions {
+  readonly root: string
+  readonly lab: string
+  /** Link addresses such as `edge/naive/end`. `~MS` picks a time, and `#TITLE` is the link's title. */
+  readonly addresses: readonly string[]
+  readonly sizes: readonly (readonly [width: number, height: number])[]
+  readonly code?: Readonly<Record<string, string>>
+}
+
+export interface DrawnFigure {
+  readonly name: string
+  readonly caption: string
+  readonly notes: readonly string[]
+  /** One `<svg>` for each size. */
+  readonly drawings: readonly string[]
+}
+
+/** Draws the given moments or, by default, every moment that the lesson links to. */
+export async function drawFigures(options: DrawingOptions): Promise<DrawnFigure[]> {
+  const fork = createLabProcessForker(`${options.root}/out/workers/lab.process.js`, 'cold')
+  const supervisor = createSupervisor({
+    fork,
+    clock: systemClock,
+    spares: 0,
+    keep: 1,
+    reuseBelowMb: 2_000,
+  })
+  try {
+    const files = readLabFiles(`${options.root}/patterns`, options.lab)
+    const { lab, error } = await supervisor.describe(files)
+    if (lab === null) throw new Error(error!.message)
+    const runs = new Map<string, ReturnType<typeof execute>>()
+    const figures = new Map<string, DrawnFigure>()
+    let title: string | null = null
+    for (const { link, atMs } of listMoments(files, options.addresses)) {
+      const reference = link.run && resolveRunReference(link.run, lab)
+      if (typeof reference === 'string') throw new Error(reference)
+      if (reference === null) continue
+      const key = JSON.stringify(reference)
+      const spec = { lab: files, ...reference, code: options.code ?? {}, history: true }
+      if (!runs.has(key)) runs.set(key, execute(supervisor, spec))
+      const run = await runs.get(key)!
+      const cue = link.pane === null ? null : resolveFigureCue(link.pane, reference.scenario, lab)
+      if (typeof cue === 'string') throw new Error(cue)
+      title = cue?.title ?? title
+      const row = resolveEventLink(link, lab, run)
+      if (typeof row === 'string') throw new Error(row)
+      const query = Object.entries(reference.knobs).map((pair) => `?${pair.join('=')}`)
+      const name = `${reference.scenario}/${reference.variant}${query.join('')}/${link.selector}`
+      const figure = draw(run, lab, { title, part: cue?.part ?? null, row, atMs }, options.sizes)
+      if (figure !== null)
+        figures.set(`${key} ${title} ${row} ${atMs}`, {
+          ...figure,
+          name: `${name} at ${figure.name}`,
+        })
+    }
+    return [...figures.values()]
+  } finally {
+    supervisor.close()
+  }
+}
+
+function listMoments(
+  files: LabFiles,
+  addresses: readonly string[],
+): { link: EventLink; atMs?: number }[] {
+  const listLinks = (markdown: string): EventLink[] =>
+    [...iterateLessonLinks(parseMarkdownBlocks(markdown))].flatMap((link) =>
+      link.kind === 'instant' ? link.at : [],
+    )
+  if (addresses.length === 0)
+    return listLinks(files.files['note.md']!.replace(/^---[\s\S]*?\n---/, '')).map((link) => ({
+      link,
+    }))
+  return addresses.flatMap((text) => {
+    const [, address, ms, title] = /^([^~#]*)(?:~([\d.]+))?(?:#(.*))?$/.exec(text)!
+    const links = listLinks(`[moment](@${address}${title ? ` "${title}"` : ''})`)
+    return links.map((link) => ({ link, ...(ms && { atMs: Number(ms) }) }))
+  })
+}
+
+async function execute(supervisor: Supervisor, spec: RunSpec) {
+  const trace = new TraceReader()
+  const job = supervisor.run(
+    spec,
+    (report) => void (report.type === 'trace' && trace.append(report)),
+  )
+  const { result, views = [] } = await job.done
+  if (trace.count === 0) throw new Error(result.error?.message)
+  return { trace, result, views }
+}
+
+function draw(
+  { trace, result, views }: Awaited<ReturnType<typeof execute>>,
+  lab: LabDescription,
+  moment: { title: string | null; part: string | null; row: number; atMs: number | undefined },
+  sizes: DrawingOptions['sizes'],
+): DrawnFigure | null {
+  const run = new FigureRun(trace, result.virtualMs, lab.services)
+  const plan = planFigure(
+    views.find(({ title }) => title === moment.title) ?? views[0] ?? null,
+    run,
+  )
+  const { kind, data, notes } = plan
+  if (kind === undefined) return null
+  const period = getFigurePeriod(plan, run, moment.row)
+  const nowMs = clamp(moment.atMs ?? run.getMs(moment.row), period.fromMs, period.toMs)
+  const row = nowMs === run.getMs(moment.row) ? moment.row : trace.rowAt(nowMs * 1_000)
+  const shared = {
+    run,
+    period,
+    nowMs,
+    row,
+    coverRow: null,
+    focusEvent: moment.row,
+    part: moment.part,
+  }
+  const frames = sizes.map(([width, height]) => createFrame({ ...shared, width, height }))
+  const caption = getFigureCaption(plan, frames[0]!)
+  const drawings = frames.map((frame) =>
+    renderToStaticMarkup(<FigureDrawing {...{ kind, data, frame, caption }} scale={1} />),
+  )
+  return { name: `${Math.round(nowMs)} ms`, caption, notes, drawings }
+}
