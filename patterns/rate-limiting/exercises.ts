@@ -161,17 +161,112 @@ function findSheddingProblem(run: Run): Witness | undefined {
   )
 }
 
+/** Finds a series of one user's API calls that a full bucket and its refill cannot pay for. */
+function findUnpaidCall(run: Run): Witness | undefined {
+  const { burst } = run.knobs
+  const tokensPerMs = getTokensPerMs(run)
+  const buckets = groupBy(listRequests(run), ({ call, user }) => `${call.to} ${user}`)
+  for (const requests of buckets.values()) {
+    let full = { atMs: 0, count: 0 }
+    for (const { event, sentMs } of listApiCalls(requests)) {
+      if ((sentMs - full.atMs) * tokensPerMs >= full.count) full = { atMs: sentMs, count: 0 }
+      full.count += 1
+      const elapsedMs = sentMs - full.atMs
+      const allowed = Math.floor(burst + (elapsedMs + toleranceMs) * tokensPerMs)
+      if (full.count <= allowed) continue
+      const because = `The gateway admitted ${full.count} requests of one user within ${formatMs(elapsedMs)}, although a full bucket and its refill provide only ${allowed} tokens in that time.`
+      return { event, because }
+    }
+  }
+  return undefined
+}
+
 export default [
   exercise({
+    id: 'cap-the-bucket',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Stop the refill at the capacity',
+    task: 'This bucket keeps gaining tokens while its user is idle, so too much of the second burst reaches the API. Fix `countTokens`.',
+    checklist: [
+      { text: 'After a pause, no more than a full bucket passes at once.' },
+      { text: 'A user who has tokens is not rejected.', checks: ['no-unjustified-429'] },
+    ],
+    hint: '`Math.min` returns the smaller of two numbers.',
+    success: 'The capacity now limits every burst, however long the user was idle.',
+    question: 'Without the cap, what could a user do after an idle hour?',
+    answer:
+      'The user would have saved 32,400 tokens and could spend all of them at once. The average rate would be within the limit, but the burst would occupy the API for more than five minutes.',
+    scenario: 'bursts',
+    editable: ['lib/token-bucket.ts'],
+    check: always('No burst is larger than the bucket', findUnpaidCall, {
+      id: 'burst-fits-bucket',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'take-a-token',
+    level: 'rebuild',
+    section: 'how-it-works',
+    title: 'Admit a request only if it gets a token',
+    task: 'This gateway admits every request, so the script floods the API. Write `tryAcquire`, using `countTokens` and the map `buckets`.',
+    checklist: [
+      { text: 'Each admitted request takes one whole token.' },
+      { text: 'A rejected request takes no token.', checks: ['no-unjustified-429'] },
+      {
+        text: 'A rejection returns the time until the user has one token.',
+        checks: ['retry-after-is-correct'],
+      },
+    ],
+    constraints: ['Grading also uses other capacities and refill rates.'],
+    hint: '`countTokens` computes the refill from `updatedMs`, so store the time together with the remaining tokens.',
+    success:
+      'This is a complete token bucket, with two numbers per user and no timer for the refill.',
+    question: 'Why should a rejected request not take a token?',
+    answer:
+      'A client that keeps sending would then build up a debt and get nothing, instead of the rate that it is entitled to. Its `Retry-After` would also be wrong, because every retry would postpone the next token.',
+    scenario: 'flood',
+    editable: ['lib/token-bucket.ts'],
+    trials: [{ knobs: slowRefill, seeds: 2 }],
+    check: always('Every admitted request takes a token', findUnpaidCall, {
+      id: 'requests-take-tokens',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'hold-them',
+    alias: 'delay-excess-requests',
+    level: 'extension',
+    section: 'a-flood-from-one-client',
     title: 'Delay excess requests instead of rejecting them',
-    task: `The gateway rejects a request as soon as the user's bucket is empty, even if the next token is only a few milliseconds away. Make it hold such requests, in order of arrival for each user. Keep the bucket's capacity and refill rate, which come from the parameters.
-
-- If a token is available, forward the request immediately.
-- If the request's own token is due within 1 s, forward the request at that time, with a tolerance of 25 ms.
-- Otherwise, return 429 immediately, and do not count the request. \`Retry-After\` must be the time until the gateway would *accept* a retry, either to hold it or to forward it, rounded up to whole seconds.
-
-Keep load shedding. A successful response must keep the API's body and headers. Grading also uses other capacities and refill rates. Why must a request reserve its token before it waits?`,
+    task: 'The gateway rejects a request even if the next token is only a few milliseconds away. Make it hold such requests instead, in order of arrival for each user.',
+    checklist: [
+      {
+        text: 'A request is forwarded when its own token is due, if that is within 1 s.',
+        told: ['held for', 'never forwarded', 'it to be accepted'],
+      },
+      {
+        text: 'Any other request gets 429 immediately and is not counted.',
+        told: ['Expected status 429', 'Expected no delay'],
+      },
+      {
+        text: '`Retry-After` is the time until a retry would be held or forwarded, rounded up to whole seconds.',
+        checks: ['retry-after-is-correct', 'retry-after-format'],
+      },
+    ],
+    constraints: [
+      'If a token is available, the request is forwarded immediately. The tolerance for all times is 25 ms.',
+      'The capacity and the refill rate come from the parameters, and grading varies them.',
+      { text: 'Load shedding still applies.', checks: ['concurrency-limit'] },
+      {
+        text: "A successful response keeps the API's body and headers.",
+        checks: ['responses-match-api'],
+      },
+    ],
+    success: 'NGINX does this with `delay`. With a capacity of 1, it is a leaky bucket.',
+    question: 'Why must a request reserve its token before it waits?',
     hint: '`tryAcquire` in `lib/token-bucket.ts` already computes when the next token is due. Consider what a negative number of tokens would mean for the next request.',
     answer:
       'More requests arrive while the first one waits. Without a reservation, they all compute the time of the same token, wake up together, and reach the API as one burst. A reservation gives each request its own token, so the requests leave at the refill rate. It also tells the gateway how long a new request would wait, so the gateway can reject that request immediately. With a capacity of 1, this design is a leaky bucket. A larger capacity lets an initial burst pass without delay.',
@@ -195,23 +290,44 @@ Keep load shedding. A successful response must keep the API's body and headers. 
 
   exercise({
     id: 'one-count',
+    alias: 'share-one-bucket',
+    level: 'extension',
+    section: 'several-gateways',
     title: 'Enforce one limit across several gateways',
-    task: `Each gateway has its own bucket for each user, so a script that reaches two gateways gets about twice as many requests admitted. Make the gateways behave as if each user had one token bucket, with the configured capacity and refill rate.
-
-- The shared limit must hold for any number of gateways, including for concurrent requests. A user who reaches only one gateway must still get the full capacity and refill rate.
-- While a gateway is down or the gateways are partitioned, each running gateway must fall back to a local bucket with the same capacity and refill rate for the users whose shared bucket it cannot reach. The shared limit must apply again within 1 s after the outage ends.
-- A running gateway must respond within 500 ms, with the API's response or with 429. Only requests that are in flight during a crash can fail.
-- \`Retry-After\` must be the time until the next token in the bucket that rejected the request, rounded up to whole seconds. This also applies during an outage.
-
-Keep load shedding, which can still return 503 under overload. Grading also uses other capacities and refill rates. Why must checking for a token and taking it be one atomic operation?`,
+    task: 'Each gateway has its own buckets, so a script that reaches two gateways gets about twice its limit. Make the gateways behave as if each user had one bucket.',
+    checklist: [
+      {
+        text: 'Any number of gateways share the limit, also for concurrent requests.',
+        trials: ['main', 'more-gateways'],
+      },
+      {
+        text: 'While a gateway is down or partitioned, the others use a local bucket for the users whose shared bucket they cannot reach. The shared limit applies again within 1 s after the outage.',
+      },
+      {
+        text: '`Retry-After` is the time until the next token in the bucket that rejected the request, also during an outage.',
+        checks: ['retry-after-is-correct', 'retry-after-format'],
+      },
+    ],
+    constraints: [
+      'Shared and local buckets have the configured capacity and refill rate, which grading varies. A user who reaches only one gateway gets both in full.',
+      "A running gateway responds within 500 ms, with the API's response or with 429. Only requests that are in flight during a crash can fail.",
+      '`Retry-After` is rounded up to whole seconds.',
+      {
+        text: 'Load shedding still applies, and it can return 503 under overload.',
+        checks: ['concurrency-limit'],
+      },
+    ],
+    success:
+      'Each bucket now has one owner, and an outage loosens the limit instead of stopping the API.',
+    question: 'Why must checking for a token and taking it be one atomic operation?',
     hint: "`instances('gateway')` returns the same list on every gateway, including instances that have crashed. A gateway can register a method with `handle` in addition to `serve`, and another gateway can `call` it.",
     answer:
       'A network round trip separates the check from the update. Every request that checks during that time sees the same token, so all of them are admitted. The owner of the bucket must therefore check and decrement in one step and return only the decision. With Redis as the shared store, a Lua script provides the same atomicity.',
     scenario: 'two-gateways',
     editable: ['gateway.ts', 'lib/rate-limiter.ts', 'lib/token-bucket.ts'],
     trials: [
-      { scenario: 'edge', knobs: { gateways: 3 }, seeds: 2 },
-      { scenario: 'flood', knobs: { gateways: 2, ...slowRefill }, seeds: 1 },
+      { name: 'more-gateways', scenario: 'edge', knobs: { gateways: 3 }, seeds: 2 },
+      { name: 'more-gateways', scenario: 'flood', knobs: { gateways: 2, ...slowRefill }, seeds: 1 },
       { faults: [crash('gateway#1').at(1_500, { restartAfterMs: 2_000 })], seeds: 2 },
       { faults: [crash('gateway#2').at(1_500, { restartAfterMs: 2_000 })], seeds: 2 },
       { faults: [partition('gateway#1', 'gateway#2').from(1_500).until(3_500)], seeds: 2 },
@@ -249,15 +365,33 @@ Keep load shedding, which can still return 503 under overload. Grading also uses
 
   exercise({
     id: 'orders-first',
+    level: 'extension',
+    section: 'shed-load-when-the-server-is-full',
     title: 'Prioritize orders during load shedding',
-    task: `In *Overload from many users*, one request in five is a \`POST /orders\`, and the gateway sheds orders as often as price lookups. Change the load shedder so that it meets all of these requirements:
-
-- At least 95% of the orders succeed, and at least 90 requests per second succeed in total.
-- Every response arrives within 200 ms. It is either the API's response or a 503 with a \`Retry-After\` of one or more whole seconds.
-- The number of requests in flight to the API never exceeds the parameter \`inside\`, even if the API becomes too slow to serve the orders alone. Grading also slows the API down, with \`inside\` at 15 and at a smaller value. The success and latency targets do not apply in those runs.
-- No request is shed in the other scenarios, where \`inside\` is 500.
-
-Why should the gateway derive the priority from the route instead of from a header that the client sets?`,
+    task: 'One request in five is a `POST /orders`, and the overloaded gateway sheds orders as often as price lookups. Change the load shedder so that it prefers orders.',
+    checklist: [
+      { text: 'At least 95% of the orders succeed.', told: ['of the orders succeeded'] },
+      { text: 'At least 90 requests per second succeed in total.', told: ['The throughput was'] },
+      {
+        text: 'The requests in flight never exceed the parameter `inside`, even if the API is too slow for the orders alone.',
+        checks: ['concurrency-limit'],
+      },
+    ],
+    constraints: [
+      { text: 'Every response arrives within 200 ms.', told: ['A response took'] },
+      {
+        text: "Every response is either the API's or a 503 with a `Retry-After` of one or more whole seconds.",
+        checks: ['responses-match-api', 'retry-after-format'],
+      },
+      {
+        text: 'No request is shed in the other scenarios, where `inside` is 500.',
+        told: ['Expected one of the statuses'],
+      },
+      'Grading also slows the API down, with `inside` at 15 and at a smaller value. The success and latency targets do not apply in those runs.',
+    ],
+    success: 'The gateway now reserves capacity for the requests that matter most.',
+    question:
+      'Why should the gateway derive the priority from the route instead of from a header that the client sets?',
     hint: '`forwardOrShed` applies the same threshold to every request. Consider how many slots must be free when several orders arrive close together.',
     answer:
       'Every client benefits from marking its own requests as important, so a priority that clients choose soon stops distinguishing anything. The route identifies the operation, and the service owner can rank operations before an incident. High-priority requests still need a limit, because they can overload the API by themselves.',

@@ -128,7 +128,7 @@ export default [
         after(run, 6, 'The bucket is empty, so the gateway rejects the rest of the burst.'),
         after(
           run,
-          46,
+          41,
           'The refill stopped when the bucket was full, so only 5 more requests pass.',
         ),
       ],

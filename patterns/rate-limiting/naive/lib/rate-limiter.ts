@@ -16,9 +16,11 @@ export function createRateLimiter() {
       currentWindow = window
       counts.clear()
       state.window = window
+      state.highestCount = 0
     }
     const count = (counts.get(user) ?? 0) + 1
     if (count <= limit) counts.set(user, count)
+    if (count <= limit && count > state.highestCount) state.highestCount = count
     // The figure draws this value.
     state.usage = { user, level: counts.get(user), window }
     return count <= limit ? 0 : (window + 1) * windowMs - nowMs
