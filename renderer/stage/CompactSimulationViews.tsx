@@ -6,6 +6,7 @@ import { ReplayStatusBar } from '../replay/ReplayStatusBar.tsx'
 import { RunBranchBar } from '../run-history/RunBranchBar.tsx'
 import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
 import { panesStore, type RunView, showRunView } from '../store/visible-panes.ts'
+import { RunStatusRow } from '../viewer/checks/RunStatusRow.tsx'
 import { useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
 import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
 import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
@@ -28,6 +29,7 @@ export function StackedSimulationView() {
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
+      <RunStatusRow />
       <div className="rest">
         {tool === null ? (
           <MapWithLabViews>
@@ -65,6 +67,7 @@ export function TabbedSimulationView() {
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
+      <RunStatusRow />
       <RunBranchBar />
       <ReplayStatusBar />
       <RunTimeline />

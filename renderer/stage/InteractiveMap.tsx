@@ -5,6 +5,7 @@ import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import type { LanesByMapNode } from '../viewer/map/build-topology.ts'
+import { LoadScaleNote } from '../viewer/map/LoadGeneratorCard.tsx'
 import type { MapLayout } from '../viewer/map/layout/layout-types.ts'
 import { SystemMap } from '../viewer/map/SystemMap.tsx'
 import { openMapFaultMenu } from './MapFaultMenu.tsx'
@@ -47,20 +48,23 @@ export function InteractiveMap({ tools }: { tools?: ReactNode }) {
       onKeyDown={(event) => isMenuKey(event) && openCardMenu(event)}
     >
       <SystemMap Overlay={LinkHandles} />
-      {hasRun && (
-        <span className="map-inject" data-picture="none">
-          <IconButton
-            icon="bolt"
-            label={t('mapFaults.title')}
-            keys={formatShortcut('inject-fault')}
-            aria-haspopup="menu"
-            onClick={openFaultTargetMenu}
-          />
-          <span className="map-inject-hint">
-            {t('mapFaults.hint', { keys: formatShortcut('map-menu') ?? '' })}
+      <div className="map-footer">
+        {hasRun && (
+          <span className="map-inject" data-picture="none">
+            <IconButton
+              icon="bolt"
+              label={t('mapFaults.title')}
+              keys={formatShortcut('inject-fault')}
+              aria-haspopup="menu"
+              onClick={openFaultTargetMenu}
+            />
+            <span className="cut">
+              {t('mapFaults.hint', { keys: formatShortcut('map-menu') ?? '' })}
+            </span>
           </span>
-        </span>
-      )}
+        )}
+        <LoadScaleNote />
+      </div>
       {tools}
     </div>
   )

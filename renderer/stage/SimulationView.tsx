@@ -14,6 +14,7 @@ import { WhatIfMenu } from '../run-history/WhatIfMenu.tsx'
 import { startNextRun } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { getActiveRunView, panesStore, type RunView, showRunView } from '../store/visible-panes.ts'
+import { RunStatusRow } from '../viewer/checks/RunStatusRow.tsx'
 import { SqlConsoleToggle, useOpenSqlCommand } from '../viewer/tables/TablesPane.tsx'
 import { PlaybackControls } from '../viewer/timeline/PlaybackControls.tsx'
 import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
@@ -74,6 +75,7 @@ export function SimulationView({
     <section className="stage col" aria-label={t('stage.run')} data-pane="run">
       <SimulationToolbar />
       <RunProgressBar />
+      <RunStatusRow />
       {showsAllPanes && !isCodeMaximized && <HiddenLesson />}
       <div className="rest">
         {panes === 'all' ? (

@@ -51,6 +51,33 @@ class CpuHistory extends LevelHistory {
   readonly busyUs: number[] = []
 }
 
+/** The rows at which finished requests started. Requests finish out of order, so reads sort. */
+class StartRows {
+  readonly #rows: number[] = []
+  #isSorted = true
+
+  add(row: number): void {
+    this.#isSorted &&= row >= (this.#rows.at(-1) ?? 0)
+    this.#rows.push(row)
+  }
+
+  countUpTo(row: number): number {
+    if (!this.#isSorted) this.#rows.sort((a, b) => a - b)
+    this.#isSorted = true
+    let [low, high] = [0, this.#rows.length]
+    while (low < high) {
+      const middle = (low + high) >> 1
+      if (this.#rows[middle]! <= row) low = middle + 1
+      else high = middle
+    }
+    return low
+  }
+
+  lastUpTo(row: number): number {
+    return this.#rows[this.countUpTo(row) - 1] ?? 0
+  }
+}
+
 /** Lanes are 16-bit indexes in the trace. */
 const keyBase = 65_536
 
@@ -65,6 +92,7 @@ export class ActivityIndex {
   readonly #finished: Uint32List[] = []
   readonly #errors: Uint32List[] = []
   readonly #rejections: Uint32List[] = []
+  readonly #starts: { readonly all: StartRows; readonly failed: StartRows }[] = []
   readonly #cpus: CpuHistory[] = []
   readonly #statements: LevelHistory[] = []
   readonly #linkFaults = new Map<number, Uint32List>()
@@ -93,6 +121,21 @@ export class ActivityIndex {
       errors: countInRange(this.#errors[lane], after, row),
       rejections: countInRange(this.#rejections[lane], after, row),
     }
+  }
+
+  /**
+   * Returns the share of requests that fail, among those that started within `windowUs` of the
+   * lanes' last request up to `row`. Grouping by the start keeps a timeout, which is reported late,
+   * together with the requests that were sent at the same time.
+   */
+  getErrorShare(lanes: readonly number[], row: number, windowUs: number): number {
+    const starts = lanes.flatMap((lane) => this.#starts[lane] ?? [])
+    const last = Math.max(0, ...starts.map(({ all }) => all.lastUpTo(row)))
+    if (last === 0) return 0
+    const after = this.#trace.rowAt(this.#trace.time(last) - windowUs)
+    const count = (key: 'all' | 'failed') =>
+      starts.reduce((sum, lane) => sum + lane[key].countUpTo(last) - lane[key].countUpTo(after), 0)
+    return count('failed') / count('all')
   }
 
   /** Returns the row of a lane's last HTTP 4xx response up to `row`, or 0. */
@@ -212,6 +255,10 @@ export class ActivityIndex {
   /** `problems` holds the lists that also receive the row, or is null for a success. */
   #finish(lane: number, row: number, problems: Uint32List[] | null): void {
     appendRow(this.#finished, lane, row)
+    const startRow = findRequestRow(this.#trace, row) || row
+    this.#starts[lane] ??= { all: new StartRows(), failed: new StartRows() }
+    this.#starts[lane].all.add(startRow)
+    if (problems === this.#errors) this.#starts[lane].failed.add(startRow)
     if (problems === null) return
     appendRow(problems, lane, row)
     this.firstProblemRow ||= row

@@ -2,6 +2,10 @@
 import { EventKind } from '../format.ts'
 import type { TraceReader } from '../reader.ts'
 
+const isFault = (kind: number): boolean =>
+  kind === EventKind.crash || kind === EventKind.pause || kind === EventKind.slow
+const isWork = (kind: number): boolean => kind === EventKind.query || kind === EventKind.work
+
 /** The lane order of a growing trace. */
 export class LaneOrderIndex {
   indexedRows = 0
@@ -10,6 +14,8 @@ export class LaneOrderIndex {
   /** The first row of each lane. */
   readonly #first: number[] = []
   readonly #known = new Set<number>()
+  readonly #started = new Set<number>()
+  readonly #used = new Set<number>()
   #order: readonly number[] = []
   #orderedLanes = 0
   #orderedActive = 0
@@ -24,7 +30,10 @@ export class LaneOrderIndex {
     for (let row = this.indexedRows + 1; row <= to; row++) {
       const lane = trace.instance(row)
       this.#first[lane] ??= row
-      if (trace.kind(row) >= EventKind.query) continue
+      const kind = trace.kind(row)
+      if (kind === EventKind.ready) this.#started.add(lane)
+      else if (isFault(kind) || (isWork(kind) && this.#started.has(lane))) this.#used.add(lane)
+      if (kind >= EventKind.query) continue
       this.#markActive(lane)
       this.#markActive(trace.peer(row))
     }
@@ -34,7 +43,13 @@ export class LaneOrderIndex {
   #markActive(lane: number): void {
     if (lane === 0 || this.#known.has(lane)) return
     this.#known.add(lane)
+    this.#used.add(lane)
     this.#activeLanes.push(lane)
+  }
+
+  /** The lanes that exchanged a message, had a fault, or did work after they started. */
+  get usedLanes(): ReadonlySet<number> {
+    return this.#used
   }
 
   /** Returns a lane's first row, or 0 if it has none yet. This shows when a replica was added. */

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
@@ -20,6 +21,9 @@ export function QueueCard({ card, health, tabIndex, onFocus }: MapCardProps) {
   )
   const queues = card.topics.length > 0 ? card.topics : [card.nodeId]
   const total = queues.reduce((sum, id) => sum + (backlogs.get(id) ?? 0), 0)
+  const badges = health.conditions.length > 0 && (
+    <HealthBadges conditions={health.conditions} widthPx={0} />
+  )
   return (
     <div
       role="option"
@@ -31,29 +35,46 @@ export function QueueCard({ card, health, tabIndex, onFocus }: MapCardProps) {
       onFocus={onFocus}
     >
       {card.topics.length > 0 ? (
-        <BrokerQueueList card={card} backlogs={backlogs} />
+        <BrokerQueueList card={card} backlogs={backlogs} badges={badges} />
       ) : (
-        <>
-          <span className="cut">{card.name}</span>
-          <QueueDetails name={card.name} waiting={total} />
-        </>
+        <QueueDetails name={card.name} waiting={total} badges={badges} />
       )}
-      <HealthBadges conditions={health.conditions} widthPx={card.w} />
     </div>
   )
 }
 
-/** The details of an exchange, log, or queue, shown below its name. */
-function QueueDetails({ name, waiting }: { name: string; waiting: number }) {
+/** The name and details of an exchange, log, or queue. A queue's badges replace its slots. */
+function QueueDetails(props: { name: string; waiting: number; badges: ReactNode }) {
+  const { name, waiting, badges } = props
   const { bindings, partitions } = useRun((run) => run.indexes)
+  const title = <span className="cut">{name}</span>
+  if (partitions.countOf(name) > 0) {
+    return (
+      <>
+        <span className="map-fact map-title">
+          {title}
+          {badges}
+        </span>
+        <LogPartitionRows topic={name} />
+      </>
+    )
+  }
   const type = bindings.types.get(name)
-  if (type !== undefined) return <span>{t('map.exchange', { type })}</span>
-  if (partitions.countOf(name) > 0) return <LogPartitionRows topic={name} />
+  if (type !== undefined) {
+    return (
+      <>
+        {title}
+        <span>{t('map.exchange', { type })}</span>
+        {badges}
+      </>
+    )
+  }
   const bindingKeys = bindings.describeFilters(name)
   return (
     <>
+      {title}
       {bindingKeys !== '' && <span className="cut map-key">{bindingKeys}</span>}
-      <BacklogSlots count={waiting} />
+      {badges || <BacklogSlots count={waiting} />}
       <b className="num">{formatCount(waiting)}</b>
       <span className="hidden-text"> {t('map.waiting')}</span>
     </>
@@ -74,14 +95,18 @@ function BacklogSlots({ count }: { count: number }) {
 function BrokerQueueList(props: {
   card: MapCardProps['card']
   backlogs: ReadonlyMap<string, number>
+  badges: ReactNode
 }) {
-  const { card, backlogs } = props
+  const { card, backlogs, badges } = props
   const sorted = [...card.topics].sort((a, b) => (backlogs.get(b) ?? 0) - (backlogs.get(a) ?? 0))
   const maxLines = 3 + card.lines
   const shown = sorted.length > maxLines ? sorted.slice(0, maxLines - 1) : sorted
   return (
     <>
-      <b>{t('map.broker')}</b>
+      <span className="map-fact map-title">
+        <b>{t('map.broker')}</b>
+        {badges}
+      </span>
       {shown.map((id) => (
         <span key={id} className="map-fact">
           <span className="cut">{id.slice(getQueueNodeId('').length)}</span>

@@ -1,4 +1,3 @@
-import { useMemo } from 'react'
 import { initialServiceVersion } from '../../../app/trace/fault-target-names.ts'
 import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
@@ -11,26 +10,28 @@ import { showWindowView } from '../../store/window-view.ts'
 import { useLaneColours } from '../use-displayed-lanes.ts'
 import { getMapCardStyle } from './card-position.ts'
 import type { MapCardProps } from './card-props.ts'
-import { HealthBadges } from './HealthBadges.tsx'
+import { HealthBadges, measureBadge } from './HealthBadges.tsx'
 import type { CardHealth } from './health/card-health.ts'
-import { getHealthLevel } from './health/conditions.ts'
+import { getHealthLevel, sortByProminence } from './health/conditions.ts'
 import {
   getInstanceActivity,
   getInstanceSnapshot,
-  type InstanceActivity,
   type InstanceSnapshot,
 } from './map-state.ts'
 import { ServiceDatabasePreview } from './ServiceDatabasePreview.tsx'
-import { useSourceLineLookup } from './source-line-lookup.ts'
+
+const paddingPx = 20
+/** The width of the swatch and the gaps around the name. */
+const namePaddingPx = 22
+const nameCharPx = 7.4
 
 /** The card for one instance of a service, or for all instances if they share a card. */
 export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) {
-  const { card, health, lanes, isUnused, tabIndex, onFocus } = props
+  const { card, health, lanes, tabIndex, onFocus } = props
   const indexes = useRun((run) => run.indexes)
   const fullTrace = useRun((run) => (run.cover?.run ?? run).indexes)
   const row = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
-  const getCodeLine = useSourceLineLookup()
   const isShared = card.chips > 0
   const cardLanes = isShared ? lanes : [lanes[Math.max(0, card.replica - 1)]!]
   const instances = cardLanes
@@ -38,28 +39,38 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
     .map((lane) => getInstanceSnapshot(indexes, lane, row, fullTrace))
   const [instance] = instances
   if (instance === undefined) return null
-  const activity = getInstanceActivity(indexes, instance, row, isShared ? 0 : card.lines)
-  const line = isShared ? '' : getCodeLine(activity.executing)
+  const { executing, values } = getInstanceActivity(indexes, instance, row, isShared ? 0 : undefined)
   const { state } = isShared ? { state: 'idle' as const } : instance
   const { service, place } = indexes.trace.lane(instance.lane)
   const level = getHealthLevel(health.conditions)
-  const { utilization = 0 } = health
-  const status = isUnused
-    ? [t('map.unused')]
-    : isShared
-      ? [formatInstanceCount(instances.filter(isPresent)), ...formatLoad(health)]
-      : level === 'down'
-        ? []
-        : formatStatus(instance, health)
+  const { utilization = 0, conditions } = health
+  const version = instance.version === initialServiceVersion ? '' : ` ${instance.version}`
+  const name = isShared ? card.name : instance.name.replace('#', ' ') + version
+  const status = isShared
+    ? [formatInstanceCount(instances.filter(isPresent)), ...formatLoad(health)]
+    : level === 'down'
+      ? []
+      : formatStatus(instance, health)
+  const hasValues = !isShared && cardLanes.some((lane) => fullTrace.values.countOf(lane) > 0)
+  const besideNamePx = card.w - paddingPx - namePaddingPx - name.length * nameCharPx
+  const [mainCondition] = sortByProminence(conditions)
+  // Badges replace the status unless they need more room, or a line is free and the status matters.
+  const hasBadgeLine =
+    mainCondition !== undefined &&
+    card.lines > 0 &&
+    (measureBadge(mainCondition) > besideNamePx ||
+      (status.length > 0 && values.length < card.lines))
+  const hasBadgeInHeader = mainCondition !== undefined && !hasBadgeLine
+  const freeLines = card.lines - Number(hasBadgeLine)
   const openCode = () => {
-    showLabFile(activity.executing?.file ?? `${service}.ts`)
+    showLabFile(executing?.file ?? `${service}.ts`)
     showWindowView('code')
   }
   return (
     <div
       role="option"
       aria-selected={false}
-      className={`map-card service ${state}${isUnused ? ' apart' : ''}`}
+      className={`map-card service ${state}`}
       data-health={level}
       style={getMapCardStyle(card, colours(instance.lane))}
       onClick={openCode}
@@ -70,30 +81,28 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
       tabIndex={tabIndex}
       onFocus={onFocus}
     >
-      <div className="map-head">
+      <div className={hasValues || isShared ? 'map-head' : 'map-head centered'}>
         <header>
           <i className="swatch" />
-          <b className="cut">
-            {isShared ? card.name : instance.name.replace('#', ' ')}
-            {!isShared && instance.version !== initialServiceVersion && ` ${instance.version}`}
-          </b>
+          <b className="cut">{name}</b>
           {!isShared && place !== undefined && <span className="map-at cut">{place}</span>}
           <span className="grow" />
-          <span className="map-state map-status" title={status.join(', ')}>
-            {status.map((part, i) => (
-              <span key={part} className="cut">
-                {i === 0 ? part : `, ${part}`}
-              </span>
-            ))}
-          </span>
+          {hasBadgeInHeader ? (
+            <HealthBadges conditions={conditions} widthPx={besideNamePx} />
+          ) : (
+            <span className="map-state map-status" title={status.join(', ')}>
+              {status.map((part, i) => (
+                <span key={part} className="cut">
+                  {i === 0 ? part : `, ${part}`}
+                </span>
+              ))}
+            </span>
+          )}
         </header>
         {isShared && <ReplicaChips instances={instances} health={health} />}
-        <InstanceDetails activity={activity} line={line} availableLines={card.lines} now={row} />
-        {state === 'idle' &&
-          instances.every(({ activeHandlers }) => activeHandlers === 0) &&
-          !isUnused &&
-          level !== 'down' &&
-          activity.values.length < card.lines && <IdleHint lanes={lanes} cardLanes={cardLanes} />}
+        <StateValueRows values={values} availableLines={freeLines} now={row} />
+        {values.length < freeLines && level !== 'down' && <LastHttpResponse lanes={cardLanes} />}
+        {hasBadgeLine && <HealthBadges conditions={conditions} widthPx={card.w - paddingPx} />}
         {utilization >= minUtilization && (
           <i className="map-meter" style={{ width: `${Math.round(utilization * 100)}%` }} />
         )}
@@ -101,7 +110,6 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
       {card.disk > 0 && (
         <ServiceDatabasePreview lane={instance.lane} rows={card.disk} widthPx={card.w} />
       )}
-      <HealthBadges conditions={health.conditions} widthPx={card.w} />
     </div>
   )
 }
@@ -149,54 +157,42 @@ function formatStatus({ state, activeHandlers }: InstanceSnapshot, health: CardH
   ]
 }
 
-/** Shows the executing line, followed by as many state values as fit. */
-function InstanceDetails(props: {
-  activity: InstanceActivity
-  line: string
+/** Shows as many state values as fit, and counts the others so that a list never looks complete. */
+function StateValueRows(props: {
+  values: readonly InstanceStateValue[]
   availableLines: number
   now: number
 }) {
-  const { activity, line, availableLines, now } = props
-  const { executing, values } = activity
-  const shown = values.slice(0, availableLines - (line === '' ? 0 : 1))
+  const { values, availableLines, now } = props
+  const hasCount = values.length > availableLines && availableLines > 2
+  const shown = values.slice(0, availableLines - Number(hasCount))
   return (
     <>
-      {line !== '' && availableLines > 0 && (
-        <code className="map-line cut">
-          <span>{executing!.line}</span> {line}
-        </code>
-      )}
       {shown.map((value) => (
         <StateValueRow key={value.name} value={value} isNew={value.row === now} />
       ))}
+      {hasCount && (
+        <span className="map-fact">
+          {t('map.andMore', { count: values.length - shown.length })}
+        </span>
+      )}
     </>
   )
 }
 
-/** Shows an idle instance's last HTTP response, or the calls and messages that it waits for. */
-function IdleHint({ lanes, cardLanes }: Record<'lanes' | 'cardLanes', readonly number[]>) {
-  const indexes = useRun((run) => run.indexes)
-  const responseRow = useRun(({ indexes: { traffic }, cursorRow }) =>
-    Math.max(...cardLanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
+function LastHttpResponse({ lanes }: { lanes: readonly number[] }) {
+  const trace = useRun((run) => run.reader)
+  const row = useRun(({ indexes: { traffic }, cursorRow }) =>
+    Math.max(...lanes.map((lane) => traffic.findLastHttpResponse(lane, cursorRow))),
   )
-  const linkCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.traffic.count))
-  // The indexed trace is mutated in place, so the link count signals when to recompute.
-  const names = useMemo(() => {
-    const incoming =
-      linkCount === 0 ? [] : indexes.traffic.all.filter(({ to }) => lanes.includes(to))
-    return [...new Set(incoming.map(({ name }) => name))]
-  }, [indexes, linkCount, lanes])
-  const status = readHttpResponse(indexes.trace, responseRow)?.status
-  if (status !== undefined) {
-    return (
-      <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
-        <span className="cut">{indexes.trace.name(responseRow)}</span>
-        <b className="num">{status}</b>
-      </span>
-    )
-  }
-  if (names.length === 0) return null
-  return <span className="map-rests cut">{t('map.waitsFor', { names: names.join(', ') })}</span>
+  const status = readHttpResponse(trace, row)?.status
+  if (status === undefined) return null
+  return (
+    <span className={status >= 500 ? 'map-fact failed' : 'map-fact'}>
+      <span className="cut">{trace.name(row)}</span>
+      <b className="num">{status}</b>
+    </span>
+  )
 }
 
 function StateValueRow({ value, isNew }: { value: InstanceStateValue; isNew: boolean }) {

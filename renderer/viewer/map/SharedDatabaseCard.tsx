@@ -33,14 +33,17 @@ export function SharedDatabaseCard({ card, health, tabIndex, onFocus }: MapCardP
       <header>
         <b className="cut">{name}</b>
         <span className="grow" />
-        <span className="map-state">{t('map.database')}</span>
+        {health.conditions.length > 0 ? (
+          <HealthBadges conditions={health.conditions} widthPx={card.w / 2} />
+        ) : (
+          <span className="map-state">{t('map.database')}</span>
+        )}
       </header>
       <DatabaseTablePreviews
         owners={getDatabaseTableOwners(indexes, name)}
         rows={card.disk}
         widthPx={card.w}
       />
-      <HealthBadges conditions={health.conditions} widthPx={card.w} />
     </div>
   )
 }

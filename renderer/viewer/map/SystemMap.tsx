@@ -4,19 +4,16 @@ import { useElementSize } from '../../controls/use-element-size.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
-import { findUnusedMapNodes, groupLanesByNode, type LanesByMapNode } from './build-topology.ts'
-import { FailedCheckCallout } from './FailedCheckCallout.tsx'
+import { groupLanesByNode, type LanesByMapNode } from './build-topology.ts'
 import { getPartitionEffects } from './health/partitions.ts'
 import { InFlightMessageMarkers } from './InFlightMessageMarkers.tsx'
 import { LinkFaultMarkers } from './LinkFaultMarkers.tsx'
-import { LoadGeneratorCallLabels } from './LoadGeneratorCallLabels.tsx'
 import type { MapLayout } from './layout/layout-types.ts'
 import { findMapCuts } from './link-faults.ts'
 import { RegionFrames } from './RegionFrames.tsx'
 import { SystemMapCards } from './SystemMapCards.tsx'
 import { SystemMapEdges } from './SystemMapEdges.tsx'
 import { UnsentMessageMarkers } from './UnsentMessageMarkers.tsx'
-import { useFailedCheck } from './use-failed-check.ts'
 import { useSystemMapLayout } from './use-map-layout.ts'
 import './map.css'
 import './health.css'
@@ -48,8 +45,6 @@ export function SystemMap({ Overlay }: { Overlay?: MapOverlay }) {
   )
 }
 
-const emptySet: ReadonlySet<string> = new Set()
-
 function MapContent({ map, Overlay }: { map: MapLayout; Overlay: MapOverlay | undefined }) {
   const indexes = useRun((run) => run.indexes)
   const laneCount = useRun((run) => (run.rows === 0 ? 0 : run.indexes.lanes.visibleLanes.length))
@@ -58,38 +53,22 @@ function MapContent({ map, Overlay }: { map: MapLayout; Overlay: MapOverlay | un
     (): LanesByMapNode => (laneCount === 0 ? new Map() : groupLanesByNode(indexes)),
     [indexes, laneCount],
   )
-  const fullTrace = useRun(({ phase, cover, indexes }) =>
-    phase === 'done' ? (cover?.run.indexes ?? indexes) : null,
-  )
-  const linkCount = useRun(() => fullTrace?.traffic.count ?? 0)
-  const unusedNodes = useMemo(
-    () => (fullTrace === null || linkCount === 0 ? emptySet : findUnusedMapNodes(fullTrace)),
-    [fullTrace, linkCount],
-  )
   const uncovered = useRun((run) => (run.cover?.run ?? run).indexes)
   const partitions = useRun(({ cursorRow }) => getPartitionEffects(uncovered, cursorRow))
   const cuts = useMemo(
     () => findMapCuts(map, uncovered, lanes, partitions),
     [map, uncovered, lanes, partitions],
   )
-  const failure = useFailedCheck(map, lanes)
   const { width, height, scale } = map
   return (
     <div className="map-sheet" style={{ width, height, zoom: scale }}>
       <RegionFrames map={map} lanes={lanes} />
       <SystemMapEdges map={map} lanes={lanes} cuts={cuts} />
-      <LoadGeneratorCallLabels map={map} lanes={lanes} />
       {Overlay && <Overlay map={map} lanes={lanes} />}
-      <SystemMapCards
-        map={map}
-        lanes={lanes}
-        unusedNodes={unusedNodes}
-        failedCard={failure?.card}
-      />
+      <SystemMapCards map={map} lanes={lanes} />
       <InFlightMessageMarkers map={map} lanes={lanes} isPartitioned={cuts.markers.length > 0} />
       <UnsentMessageMarkers map={map} lanes={lanes} />
       <LinkFaultMarkers map={map} lanes={lanes} cuts={cuts} />
-      {failure && <FailedCheckCallout map={map} failure={failure} unusedNodes={unusedNodes} />}
     </div>
   )
 }

@@ -3,7 +3,6 @@ import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import type { LanesByMapNode } from './build-topology.ts'
 import type { MapCardProps } from './card-props.ts'
-import type { CardHealth } from './health/card-health.ts'
 import { getHealthLevel } from './health/conditions.ts'
 import { LoadGeneratorCard } from './LoadGeneratorCard.tsx'
 import type { MapCardLayout, MapLayout } from './layout/layout-types.ts'
@@ -13,14 +12,7 @@ import { ServiceCard } from './ServiceCard.tsx'
 import { SharedDatabaseCard } from './SharedDatabaseCard.tsx'
 
 /** Renders all map cards as a list that supports arrow-key navigation. */
-export function SystemMapCards(props: {
-  map: MapLayout
-  lanes: LanesByMapNode
-  unusedNodes: ReadonlySet<string>
-  /** The card on which the displayed check failed. */
-  failedCard: MapCardLayout | undefined
-}) {
-  const { map, lanes, unusedNodes, failedCard } = props
+export function SystemMapCards({ map, lanes }: { map: MapLayout; lanes: LanesByMapNode }) {
   const [focusedIndex, setFocusedIndex] = useState(0)
   const list = useRef<HTMLDivElement>(null)
   const indexes = useRun((run) => run.indexes)
@@ -28,9 +20,7 @@ export function SystemMapCards(props: {
   const row = useRun((run) => run.cursorRow)
   const context = createHealthContext(indexes, row, fullTrace)
   const healths = measureMapHealth(context, map.cards, lanes, fullTrace)
-  const failedIndex = failedCard
-    ? map.cards.indexOf(failedCard)
-    : healths.findIndex(({ conditions }) => getHealthLevel(conditions) === 'down')
+  const failedIndex = healths.findIndex(({ conditions }) => getHealthLevel(conditions) === 'down')
   // A large map scrolls in a small pane, where a failure could otherwise be out of view.
   useEffect(() => {
     const card = map.cards[failedIndex]
@@ -53,8 +43,7 @@ export function SystemMapCards(props: {
       {map.cards.map((card, i) => {
         const cardProps = {
           card,
-          health: card === failedCard ? addFailedCheck(healths[i]!) : healths[i]!,
-          isUnused: unusedNodes.has(card.nodeId),
+          health: healths[i]!,
           tabIndex: i === Math.min(focusedIndex, map.cards.length - 1) ? 0 : -1,
           onFocus: () => setFocusedIndex(i),
         }
@@ -68,11 +57,6 @@ export function SystemMapCards(props: {
     </div>
   )
 }
-
-const addFailedCheck = (health: CardHealth): CardHealth => ({
-  ...health,
-  conditions: [...health.conditions, { kind: 'failedCheck' }],
-})
 
 /** Centers a card in the pane unless it is already visible. */
 function scrollToCard(pane: Element, { x, y, w, h }: MapCardLayout, scale: number): void {

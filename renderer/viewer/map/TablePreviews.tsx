@@ -9,6 +9,7 @@ import { mapDimensionsPx } from './layout/constants.ts'
 import {
   countExtraTablePreviewLines,
   distributeTablePreviewLines,
+  hasReadableKeys,
 } from './table-preview-line-counts.ts'
 import {
   buildTablePreview,
@@ -20,7 +21,7 @@ import {
 const inlineLabelPx = 116
 const paddingPx = 22
 
-/** Previews a database's tables at the cursor, with one token per row. */
+/** Previews a database's tables at the cursor, with a token for each row that has a readable key. */
 export function DatabaseTablePreviews(props: {
   /** The services or instances that own the tables. */
   owners: ReadonlySet<string>
@@ -41,28 +42,28 @@ export function DatabaseTablePreviews(props: {
   const missingKeys = isEnd ? missing.map(({ value }) => value) : []
   const request = row === 0 ? 0 : reader.request(row)
   const ownedTables = tables?.seek(row).filter(({ service }) => owners.has(service)) ?? []
+  const readable = shapes.filter(
+    (shape) => owners.has(shape.service) && hasReadableKeys(shape, changes),
+  )
   // The name and the rows each get a line, or share one if space is limited.
-  const hasSeparateLines = rows >= 2 * ownedTables.length
-  const availablePx = widthPx - paddingPx - (hasSeparateLines ? 0 : inlineLabelPx)
-  const wantedLines = countExtraTablePreviewLines({
-    shapes: shapes.filter(({ service }) => owners.has(service)),
-    changes,
-  })
-  const lines = distributeTablePreviewLines(wantedLines, rows - 2 * ownedTables.length)
+  const spareRows = rows - ownedTables.length - readable.length
+  const wantedLines = countExtraTablePreviewLines({ shapes: readable, changes })
+  const linesByTable = spareRows < 0 ? [] : distributeTablePreviewLines(wantedLines, spareRows)
   const follows = (event: number) =>
     request !== 0 && event !== 0 && reader.request(event) === request
   const services = listServicesInColorOrder(reader)
-  return ownedTables.slice(0, hasSeparateLines ? ownedTables.length : rows).map((table, i) => {
+  return ownedTables.slice(0, rows).map((table, i) => {
     const { service, table: name } = table
     const isSame = (candidate: { service: string; table: string }) =>
       candidate.service === service && candidate.table === name
     const context = { row, follows, missing: missing.filter(isSame), isEnd, missingKeys }
-    const preview = buildTablePreview(
-      table,
-      shapes.find(isSame),
-      { widthPx: availablePx, lines: lines[i] ?? 1 },
-      context,
-    )
+    const lines = linesByTable[readable.findIndex(isSame)] ?? 0
+    const showsTokens = readable.some(isSame) || context.missing.length > 0
+    const availablePx = widthPx - paddingPx - (lines > 0 ? 0 : inlineLabelPx)
+    const size = { widthPx: availablePx, lines: Math.max(1, lines) }
+    const preview = showsTokens
+      ? buildTablePreview(table, shapes.find(isSame), size, context)
+      : { table: name, count: table.count, omittedRows: table.count, tokens: [] }
     return (
       <div
         key={`${service} ${name}`}
@@ -74,7 +75,7 @@ export function DatabaseTablePreviews(props: {
       >
         <TablePreviewRows
           preview={preview}
-          lines={hasSeparateLines ? (lines[i] ?? 1) : 0}
+          lines={lines}
           faultLabel={i === 0 && ails}
         />
       </div>

@@ -11,8 +11,8 @@ import type { MapEndpoint } from './layout/message-path.ts'
 import type { MapNode, MapNodeLink, SystemTopology } from './layout/topology.ts'
 import type { RunTableData } from './table-preview-line-counts.ts'
 
-/** The maximum number of state values on a card, in addition to the executing line. */
-const maxValues = 4
+/** The maximum number of state values on a card. */
+const maxValues = 8
 /** The maximum number of partitions listed on a log's card. */
 export const maxDisplayedPartitions = 8
 
@@ -41,24 +41,24 @@ export function groupLanesByNode(indexes: IndexedTrace): LanesByMapNode {
   return groups
 }
 
-/**
- * Returns the nodes that sent and received nothing in the whole run, because the variant does not
- * use them.
- */
-export function findUnusedMapNodes(indexes: IndexedTrace): ReadonlySet<string> {
-  const ends = indexes.traffic.all.flatMap(({ from, to }) => [from, to])
-  const activeIds = new Set(ends.map((lane) => getLaneNodeId(indexes.trace.lane(lane))))
-  return new Set([...groupLanesByNode(indexes).keys()].filter((id) => !activeIds.has(id)))
+/** Omits the nodes in which no replica takes part in the run, unless that would omit all nodes. */
+export function groupUsedLanesByNode(indexes: IndexedTrace): LanesByMapNode {
+  const all = groupLanesByNode(indexes)
+  const used = [...all].filter(([, lanes]) => lanes.some((n) => indexes.lanes.usedLanes.has(n)))
+  return used.length > 0 ? new Map(used) : all
 }
 
 /** Builds the topology from the trace so far. `tables` are the tables that the services created. */
 export function buildSystemTopology(indexes: IndexedTrace, tables: RunTableData): SystemTopology {
-  const lanes = groupLanesByNode(indexes)
+  const lanes = groupUsedLanesByNode(indexes)
   const messages = buildLinks(indexes, lanes)
   const queues = [...new Set(messages.flatMap(({ from, to }) => [from, to]))].filter(
     (id) => !lanes.has(id),
   )
-  const disks = findSharedDatabases(indexes, lanes, tables)
+  // A database keeps its own card if an unused service owns some of its tables.
+  const disks = findSharedDatabases(indexes, groupLanesByNode(indexes), tables)
+    .map((disk) => ({ ...disk, users: new Map([...disk.users].filter(([id]) => lanes.has(id))) }))
+    .filter(({ users }) => users.size > 0)
   const nodes = new Map<string, MapNode>()
   for (const [id, nodeLanes] of lanes) {
     const { service, kind, place } = indexes.trace.lane(nodeLanes[0]!)
@@ -68,7 +68,8 @@ export function buildSystemTopology(indexes: IndexedTrace, tables: RunTableData)
       const values = Math.max(...nodeLanes.map((lane) => indexes.values.countOf(lane)))
       const isShared = disks.some(({ users }) => users.has(id))
       const rows = isShared ? { disk: 0 } : getDatabasePreviewRows(indexes, nodeLanes[0]!, tables)
-      const lines = 1 + Math.min(maxValues, values)
+      // A card without values has one line for the badges that do not fit next to its name.
+      const lines = Math.max(1, Math.min(maxValues, values))
       nodes.set(id, { id, name, kind, place, replicas: nodeLanes.length, lines, ...rows })
     }
   }

@@ -5,8 +5,6 @@ import type { MapCardLayout } from './layout/layout-types.ts'
 export interface MapCardProps {
   readonly card: MapCardLayout
   readonly health: CardHealth
-  /** True if the node is unused in this run. */
-  readonly isUnused: boolean
   readonly tabIndex: number
   readonly onFocus: () => void
 }

@@ -4,7 +4,7 @@
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { MapNode, MapNodeLink } from './layout/topology.ts'
-import { countExtraTablePreviewLines, type RunTableData } from './table-preview-line-counts.ts'
+import { countExtraTablePreviewLines, hasReadableKeys, type RunTableData } from './table-preview-line-counts.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */
@@ -93,11 +93,12 @@ export function getDatabasePreviewRows(
 type Rows = Pick<MapNode, 'disk' | 'spare'>
 
 /**
- * Each table needs one row for its name and one for its tokens. Spare rows are requested only if
- * all tables fit.
+ * Each table needs one row for its name and, if its keys are readable, one for its tokens. Spare
+ * rows are requested only if all tables fit.
  */
-function computePreferredRows(tables: RunTableData): Rows {
-  const disk = 2 * tables.shapes.length
-  const spare = countExtraTablePreviewLines(tables).reduce((sum, lines) => sum + lines, 0)
+function computePreferredRows({ shapes, changes }: RunTableData): Rows {
+  const readable = shapes.filter((shape) => hasReadableKeys(shape, changes))
+  const disk = shapes.length + readable.length
+  const spare = countExtraTablePreviewLines({ shapes: readable, changes }).reduce((sum, lines) => sum + lines, 0)
   return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

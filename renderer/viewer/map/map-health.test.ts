@@ -4,8 +4,6 @@ import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { parseTestTraceToWriter } from '../../../tests/fixtures/trace.ts'
 import { locateFaults } from '../../current-run/locate-failed-checks.ts'
 import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
-import { listCalloutSizes } from './callout-sizes.ts'
-import { placeCallout } from './free-space.ts'
 import { formatCondition } from './health/format-condition.ts'
 import { getPartitionEffects } from './health/partitions.ts'
 import { computeMapLayout } from './layout/layout.ts'
@@ -146,28 +144,27 @@ test('reports a growing backlog, a broker crash, and database and message faults
   expect(listMarkers()).toMatchObject([{ kind: 'drop', count: 1 }])
 })
 
-test('places a callout where it covers no card', () => {
-  const { map } = createMap('load users · service api\n0 users send →api get')
-  const { x, y, w, h } = placeCallout(map, [{ w: 160, h: 44, penalty: 0 }], map.cards[0])
-  const covered = map.cards.filter(
-    (card) => card.x < x + w && x < card.x + card.w && card.y < y + h && y < card.y + card.h,
-  )
-  expect(covered).toEqual([])
-})
-
-test('shortens a callout only if the map has no room for its text', () => {
-  const { map } = createMap('load users · service api\n0 users send →api get')
-  const sizes = listCalloutSizes({
-    heading: 'Check failed:',
-    name: 'Every profile can be read',
-    message: 'The profile of customer 39 was not found. Expected 200.',
-  })
-  const place = (width: number, height: number) =>
-    placeCallout({ ...map, cards: [], lines: [], width, height }, sizes, undefined)
-  expect(place(800, 300)).toMatchObject({ showsName: true, lines: 2 })
-  expect(place(800, 40)).toMatchObject({ showsName: false, lines: 1 })
-  expect(place(150, 100)).toMatchObject({ showsName: false, lines: 5 })
-  expect(place(150, 60)).toMatchObject({ showsName: false, lines: 2 })
+test('counts a timeout among the requests that were sent at the same time', () => {
+  // One of two requests fails in the first second, and one of five after that.
+  const { listBadges } = createMap(`
+    load users · service api
+    0        users send   →api get
+    100000   users send   →api get
+    110000   users resume →api get =2
+    1200000  users send   →api get
+    1300000  users send   →api get
+    1400000  users send   →api get
+    1500000  users send   →api get
+    1600000  users send   →api get
+    1610000  users resume →api get =5
+    1620000  users resume →api get =6
+    1630000  users resume →api get =7
+    1640000  users resume →api get =8
+    2000000  users reject →api get =1 {"code":"timeout"}
+    3200000  users reject →api get =4 {"code":"timeout"}
+  `)
+  expect(listBadges(13)).toContain('users: 20% errors')
+  expect(listBadges(14)).toContain('users: 20% errors')
 })
 
 test("resolves a load's scale from the run, the scenario, or the parameter's default", () => {

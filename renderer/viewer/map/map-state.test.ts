@@ -54,10 +54,24 @@ test('groups replicas into one node and omits an unused broker', () => {
   })
 })
 
+test('omits a service that only starts, but keeps one that works or has a fault', () => {
+  const trace = indexTrace(`
+    load shop · service api · service idle · service cron · service spare
+    0  idle   query  create
+    0  idle   ready
+    0  cron   ready
+    1  shop   send   →api get
+    2  cron   query  select
+    3  spare  crash  'at 3'
+  `)
+  const { parties } = buildSystemTopology(trace, { shapes: [], changes: [] })
+  expect(parties.map(({ name }) => name)).toEqual(['shop', 'api', 'cron', 'spare'])
+})
+
 test('shows a shared database as one node with a link from each user, and tracks its state', () => {
   const shared = indexTrace(`
     service checkout · service reports#1 · service reports#2 · database database/shop
-    1  checkout       ready
+    1  checkout       send →reports#1 get
     2  database/shop  crash   'at 2'
     4  database/shop  restart
     5  database/shop  slow    =4
@@ -74,6 +88,7 @@ test('shows a shared database as one node with a link from each user, and tracks
     ['disk:shop', 2],
   ])
   expect(links).toEqual([
+    { from: 'service:checkout', to: 'service:reports', between: [[1, 1]] },
     { from: 'service:checkout', to: 'disk:shop', between: [[1, 1]] },
     {
       from: 'service:reports',
@@ -109,7 +124,7 @@ test('places a topic between its producer and consumer, and links it to its dead
     'queue:created',
     'queue:created.dead',
   ])
-  expect(parties[1]).toMatchObject({ lines: 2, disk: 2 })
+  expect(parties[1]).toMatchObject({ lines: 1, disk: 2 })
   expect(links.map(({ from, to }) => `${from} → ${to}`)).toEqual([
     'service:order → queue:created',
     'queue:created → service:shipping',

@@ -108,7 +108,7 @@ export function getInstanceActivity(
   indexes: IndexedTrace,
   { lane, state }: InstanceSnapshot,
   row: number,
-  maxValues: number,
+  maxValues = Number.POSITIVE_INFINITY,
 ): InstanceActivity {
   const isInactive = ['idle', 'absent', 'starting', 'gone'].includes(state)
   const values = indexes.values.at(lane, row, maxValues)

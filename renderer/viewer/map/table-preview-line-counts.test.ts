@@ -4,6 +4,7 @@ import { TableHistory } from '../../../app/trace/indexes/table-history.ts'
 import {
   countExtraTablePreviewLines,
   distributeTablePreviewLines,
+  hasReadableKeys,
 } from './table-preview-line-counts.ts'
 import { buildTablePreview, type TablePreviewContext } from './table-previews.ts'
 
@@ -23,6 +24,16 @@ const inserts = (table: string, count: number, prefix = 'o-'): TableRowChange[] 
     before: null,
     after: [`${prefix}${index + 10}`],
   }))
+
+test.each([
+  ['o-', true],
+  ['account:', true],
+  ['', false],
+  ['9f86d081884c', false],
+  ['123e4567-e89b-12d3-a456-4266141740', false],
+])('decides whether keys that start with "%s" are readable', (prefix, expected) => {
+  expect(hasReadableKeys(createShape('orders'), inserts('orders', 3, prefix))).toBe(expected)
+})
 
 test("requests lines for each table's peak size and distributes the spare lines", () => {
   const transientChanges = inserts('queue', 40).flatMap((change): TableRowChange[] => [

@@ -34,6 +34,28 @@ function computePeakGrowth(changes: RunTableData['changes']): ReadonlyMap<string
   return peak
 }
 
+/** Matches a number, a hexadecimal hash, or a UUID. */
+const opaqueKeyPattern = /^(-?\d+|(\\x)?(?=.*\d)[\da-f-]{8,})$/i
+const sampledRows = 20
+const readableKeysCache = new WeakMap<TableDefinition, boolean>()
+
+/** Returns false if a table's keys are only hashes or serial numbers, which tell a reader nothing. */
+export function hasReadableKeys(shape: TableDefinition, changes: RunTableData['changes']): boolean {
+  const cached = readableKeysCache.get(shape)
+  if (cached !== undefined) return cached
+  const rows = shape.rows.slice(0, sampledRows)
+  for (const { service, table, after } of changes) {
+    if (rows.length >= 2 * sampledRows) break
+    if (after !== null && service === shape.service && table === shape.table) rows.push(after)
+  }
+  const columns = shape.key.length === 0 ? [0] : shape.key
+  const isReadable =
+    rows.length === 0 ||
+    rows.some((cells) => columns.some((column) => !opaqueKeyPattern.test(cells[column] ?? '0')))
+  readableKeysCache.set(shape, isReadable)
+  return isReadable
+}
+
 /** Returns how many lines beyond the first each table could fill at its peak size. */
 export function countExtraTablePreviewLines({ shapes, changes }: RunTableData): readonly number[] {
   const growth = computePeakGrowth(changes)

@@ -2,14 +2,14 @@ import { useEffect, useMemo, useState } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
-import { buildSystemTopology, groupLanesByNode } from './build-topology.ts'
+import { buildSystemTopology, groupUsedLanesByNode } from './build-topology.ts'
 import type { MapLayout } from './layout/layout-types.ts'
 import type { SystemTopology } from './layout/topology.ts'
 import { getCachedMapLayout, requestMapLayout, roundMapViewport } from './layout-cache.ts'
 
-/** Returns a count that increases with each link, binding, and partition. */
-const countLinks = ({ traffic, bindings, partitions }: IndexedTrace): number =>
-  traffic.count + bindings.all.length + partitions.count
+/** Returns a count that increases with each link, binding, partition, and used lane. */
+const countLinks = ({ traffic, bindings, partitions, lanes }: IndexedTrace): number =>
+  traffic.count + bindings.all.length + partitions.count + lanes.usedLanes.size
 
 /** The topology of the last finished run of each lab and variant. */
 const systems = new Map<string, SystemTopology>()
@@ -41,7 +41,7 @@ function useTopology(): SystemTopology | null {
     const cached = systems.get(key) ?? null
     if (isEmpty || lanes + traffic === 0) return cached
     const cachedIds = new Set(cached?.parties.map(({ id }) => id))
-    if (!isDone && [...groupLanesByNode(indexes).keys()].every((id) => cachedIds.has(id)))
+    if (!isDone && [...groupUsedLanesByNode(indexes).keys()].every((id) => cachedIds.has(id)))
       return cached
     const system = buildSystemTopology(indexes, { shapes, changes })
     if (isDone) systems.set(key, system)

@@ -4,7 +4,7 @@ import type { IndexedTrace } from '../../../../app/trace/indexes/indexed-trace.t
 import type { Outage } from '../../../../app/trace/indexes/outages.ts'
 import type { HealthCondition, InstanceFault } from './conditions.ts'
 import type { PartitionEffects } from './partitions.ts'
-import type { RecentWindow } from './recent-window.ts'
+import { type RecentWindow, recentWindowUs } from './recent-window.ts'
 
 /** The inputs that all cards share at one row. */
 export interface HealthContext {
@@ -59,7 +59,7 @@ export function findInstanceFault(context: HealthContext, lane: number): Instanc
   return hasOutage(context, lane, 'slow') ? 'slow' : undefined
 }
 
-/** Returns the shares of errors and rejections among the requests that finished recently. */
+/** Returns the shares of errors and rejections, if any request ended with one recently. */
 export function findOutcomeConditions(
   { indexes: { activity, trace }, window }: HealthContext,
   lanes: readonly number[],
@@ -69,7 +69,11 @@ export function findOutcomeConditions(
   const errors = sumOver(counts, (count) => count.errors)
   const rejections = sumOver(counts, (count) => count.rejections)
   const conditions: HealthCondition[] = []
-  if (errors > 0) conditions.push({ kind: 'errors', share: errors / total })
+  if (errors > 0) {
+    const share = activity.getErrorShare(lanes, window.row, recentWindowUs)
+    // If all newer requests succeed, the errors belong to older ones and have no current rate.
+    conditions.push(share > 0 ? { kind: 'errors', share } : { kind: 'lateErrors', count: errors })
+  }
   if (rejections > 0) {
     const row = Math.max(...lanes.map((lane) => activity.findLastRejection(lane, window.row)))
     const status = readHttpResponse(trace, row)?.status ?? 400

@@ -12,10 +12,10 @@ export type InstanceFault =
 export type HealthCondition =
   /** `count` of the card's `total` instances have the fault. */
   | { readonly kind: InstanceFault; readonly count: number; readonly total: number }
-  | { readonly kind: 'brokerDown' | 'failedCheck' }
+  | { readonly kind: 'brokerDown' }
   /** A problem of a database that has no card of its own. */
   | { readonly kind: 'database'; readonly state: 'crashed' | 'frozen' | 'slow' | 'saturated' }
-  | { readonly kind: 'saturated' | 'deadLetters'; readonly count: number }
+  | { readonly kind: 'saturated' | 'deadLetters' | 'lateErrors'; readonly count: number }
   | { readonly kind: 'backlog'; readonly isGrowing: boolean }
   | { readonly kind: 'errors'; readonly share: number }
   | { readonly kind: 'rejections'; readonly share: number; readonly status: number }
@@ -44,6 +44,12 @@ export function getConditionLevel(condition: HealthCondition): HealthLevel {
     default:
       return 'degraded'
   }
+}
+
+/** Moves minor conditions to the end, so that they do not displace a more serious one. */
+export function sortByProminence(conditions: readonly HealthCondition[]): HealthCondition[] {
+  const rank = (condition: HealthCondition) => Number(getConditionLevel(condition) === 'minor')
+  return [...conditions].sort((a, b) => rank(a) - rank(b))
 }
 
 /** Returns the most prominent level of the conditions, or undefined if there are none. */

@@ -4,13 +4,19 @@ import type { HealthCondition } from './conditions.ts'
 /** Converts a share to a percentage, without rounding a small share down to zero. */
 const toPercent = (share: number): number => Math.max(1, Math.round(share * 100))
 
+/** Returns the text for a card that has room for only about 12 characters. */
+export const formatConditionBriefly = (condition: HealthCondition): string =>
+  condition.kind === 'rejections'
+    ? t('map.rejectionShare', { percent: toPercent(condition.share) })
+    : formatCondition(condition)
+
 /** Returns the text of a condition's badge. */
 export function formatCondition(condition: HealthCondition): string {
   switch (condition.kind) {
     case 'brokerDown':
       return t('map.brokerDown')
-    case 'failedCheck':
-      return t('map.checkFailedHere')
+    case 'lateErrors':
+      return t('map.errorCount', { count: condition.count })
     case 'database':
       return t('map.databaseState', { state: t('map.state', { state: condition.state }) })
     case 'saturated':

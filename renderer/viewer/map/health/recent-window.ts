@@ -1,6 +1,6 @@
 import type { TraceReader } from '../../../../app/trace/reader.ts'
 
-const windowUs = 1_000_000
+export const recentWindowUs = 1_000_000
 
 /**
  * The second of virtual time that ends at a row. It depends only on the row, so seeking and playing
@@ -25,10 +25,10 @@ export function getRecentWindow(trace: TraceReader, row: number): RecentWindow {
   return {
     row,
     endUs,
-    startUs: Math.max(0, endUs - windowUs),
-    startRow: findRow(windowUs),
-    halfRow: findRow(windowUs / 2),
-    quarterRow: findRow(windowUs / 4),
-    quarterUs: Math.max(0, endUs - windowUs / 4),
+    startUs: Math.max(0, endUs - recentWindowUs),
+    startRow: findRow(recentWindowUs),
+    halfRow: findRow(recentWindowUs / 2),
+    quarterRow: findRow(recentWindowUs / 4),
+    quarterUs: Math.max(0, endUs - recentWindowUs / 4),
   }
 }

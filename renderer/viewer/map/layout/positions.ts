@@ -30,7 +30,7 @@ const penaltyNames = Object.keys(layoutPenalties) as (keyof LayoutPenaltyCounts)
 
 /** Returns the width that a load's name needs. */
 export const getLoadGeneratorCardWidth = ({ mapNode }: LayoutNode): number =>
-  Math.max(76, Math.round(mapNode.name.length * 6.9 + 18))
+  Math.max(84, Math.round(mapNode.name.length * 6.9 + 18))
 /** Returns the total width of the loads attached to a card. */
 export const getAttachedLoadGeneratorsWidth = ({ attachedLoads: loads }: LayoutNode): number =>
   loads.reduce((sum, load) => sum + getLoadGeneratorCardWidth(load) + 8, -8)
