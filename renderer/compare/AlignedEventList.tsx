@@ -23,7 +23,6 @@ import { t } from '../i18n/translate.ts'
 import { getLaneColor } from '../theme/colours.ts'
 import { runComparison } from './comparison-store.ts'
 import type { RunDiff } from './compute-comparison.ts'
-import { alignedEventListStore } from './event-list-visibility.ts'
 import { filterRunDiffLines } from './filter-aligned-lines.ts'
 import type { ComparedRunNames } from './run-labels.ts'
 
@@ -51,10 +50,6 @@ export function AlignedEventList(props: {
   const [onlyDifferences, setOnlyDifferences] = useState(false)
   const request = useRun((run) => run.filter.request)
   const showsTimers = useStore(runComparison.store, (state) => state.showsTimers)
-  useEffect(() => {
-    alignedEventListStore.set({ isVisible: true })
-    return () => alignedEventListStore.set({ isVisible: false })
-  }, [])
   const { alignment, timerLines } = diff
   const lines = useMemo(
     () => filterRunDiffLines(alignment, { onlyDifferences, showsTimers, request }),

@@ -3,6 +3,7 @@ import type { TraceLane } from '../../app/trace/format.ts'
 import { listServicesInColorOrder } from '../current-run/service-order.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { getLaneColor } from '../theme/colours.ts'
+import { selectInstanceColors } from './ring-owner-colors.ts'
 
 /** A lane that is displayed, with its color. */
 export interface DisplayedLane {
@@ -12,10 +13,11 @@ export interface DisplayedLane {
   readonly colour: string
 }
 
-/** Returns the run's lanes in display order. */
-export function useDisplayedLanes(): readonly DisplayedLane[] {
-  const indexes = useRun((run) => run.indexes)
+/** Returns the run's lanes in display order, optionally with those that a prediction covers. */
+export function useDisplayedLanes(includesCovered = false): readonly DisplayedLane[] {
+  const indexes = useRun((run) => ((includesCovered && run.cover?.run) || run).indexes)
   const rows = useRun((run) => run.rows)
+  const instanceColors = useRun(selectInstanceColors)
   // `order` keeps its identity until a lane joins, so the result does too.
   const { order } = indexes.lanes
   const laneCount = indexes.lanes.visibleLanes.length
@@ -24,9 +26,9 @@ export function useDisplayedLanes(): readonly DisplayedLane[] {
     const services = listServicesInColorOrder(indexes.trace)
     return indexes.lanes.visibleLanes.map((number) => {
       const lane = indexes.trace.lane(number)
-      return { number, lane, colour: getLaneColor(services, lane) }
+      return { number, lane, colour: instanceColors.get(lane.name) ?? getLaneColor(services, lane) }
     })
-  }, [indexes, order, laneCount, rows === 0])
+  }, [indexes, order, laneCount, instanceColors, rows === 0])
 }
 
 /** Returns a function that maps a lane number to its color. */
@@ -34,10 +36,13 @@ export function useLaneColours(): (lane: number) => string {
   const reader = useRun((run) => run.reader)
   const rows = useRun((run) => run.rows)
   const lanes = reader.lanes.length
+  const instanceColors = useRun(selectInstanceColors)
   // The trace is mutated in place, so the lane count signals when to recompute.
   return useMemo(() => {
     const services = listServicesInColorOrder(reader)
-    const colours = reader.lanes.map((lane) => getLaneColor(services, lane))
+    const colours = reader.lanes.map(
+      (lane) => instanceColors.get(lane.name) ?? getLaneColor(services, lane),
+    )
     return (lane) => colours[lane] ?? 'var(--s0)'
-  }, [reader, lanes, rows === 0])
+  }, [reader, lanes, instanceColors, rows === 0])
 }

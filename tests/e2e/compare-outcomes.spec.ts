@@ -41,6 +41,7 @@ test('opens on outcomes, folds timers, pairs the charts, and ends with a button'
 
   await test.step('each run has its own plot, with the same distinct colors', async () => {
     await panes.show('Charts')
+    await expect(panes.timeBar.locator('.lane-name', { hasText: 'router' })).toHaveCount(2)
     const chart = page.getByRole('figure').filter({ hasText: 'Orders in each shard' })
     await expect(chart.getByRole('listitem')).toHaveText([1, 2, 3, 4, 5].map((n) => `shard ${n}`))
     const lines = chart.locator('.recharts-line-curve')

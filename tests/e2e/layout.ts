@@ -1,5 +1,5 @@
 /** Detects clipped elements and text that is too small. */
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 
 /**
  * Lists the controls and headings that a pane or the viewport clips, and reports a page that
@@ -53,6 +53,39 @@ export function findClippedElements(page: Page): Promise<string[]> {
     if (page.scrollHeight > page.clientHeight)
       found.push(`the page is ${page.scrollHeight} px high`)
     return found
+  })
+}
+
+/** Lists the visible texts in a container that overlap. Messages in flight may pass each other. */
+export function findOverlappingText(container: Locator): Promise<string[]> {
+  return container.evaluate((root) => {
+    const tolerancePx = 3
+    const boxes: { text: string; left: number; right: number; top: number; bottom: number }[] = []
+    const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
+    while (texts.nextNode()) {
+      const text = texts.currentNode.textContent!.trim()
+      let up = texts.currentNode.parentElement
+      if (text === '' || up?.closest('.hidden-text, .map-pill')) continue
+      const range = document.createRange()
+      range.selectNode(texts.currentNode)
+      const rects = [range.getBoundingClientRect()]
+      for (; up && up !== root; up = up.parentElement)
+        if (getComputedStyle(up).overflow !== 'visible') rects.push(up.getBoundingClientRect())
+      boxes.push({
+        text,
+        left: Math.max(...rects.map(({ left }) => left)),
+        right: Math.min(...rects.map(({ right }) => right)),
+        top: Math.max(...rects.map(({ top }) => top)),
+        bottom: Math.min(...rects.map(({ bottom }) => bottom)),
+      })
+    }
+    return boxes.flatMap((a, i) =>
+      boxes
+        .slice(0, i)
+        .filter((b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > tolerancePx)
+        .filter((b) => Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > tolerancePx)
+        .map((b) => `"${a.text}" overlaps "${b.text}"`),
+    )
   })
 }
 

@@ -1,7 +1,7 @@
-/** Tests that the map shows faults, saturation, failed checks, and scaled rates. */
+/** Tests that the map, the timeline, the charts, and the trace show what failed in a run. */
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
-import { findTinyText } from './layout.ts'
+import { findOverlappingText, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('the map shows what has failed at the playhead', async ({ orrery }) => {
@@ -12,22 +12,21 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
   const panes = new AppPageObject(page)
   const map = page.locator('.map')
   const getCard = (name: string) => map.getByRole('option', { name: new RegExp(`^${name}`) })
-  const callout = map.getByRole('button', { name: /^Check failed/ })
+  const status = page.locator('.run-status')
   const answerAndSeekToFailure = async () => {
     const question = panes.note.locator('section.question').first()
     await question.getByRole('listitem').first().getByRole('button').click()
     await expect(question).toHaveClass(/judged/)
     await page.keyboard.press('Home')
     await expect(map.locator('[data-health]')).toHaveCount(0)
-    await expect(callout).toHaveCount(0)
-    await page.keyboard.press('F8')
+    await status.getByRole('button', { name: 'Go to the violation' }).click()
   }
 
   await test.step('an unanswered prediction hides the failed check', async () => {
     await expect(getCard('gate 1')).toBeVisible()
     await page.keyboard.press('End')
     await panes.waitForRender()
-    await expect(callout).toHaveCount(0)
+    await expect(status).toContainText('The result is hidden')
   })
 
   await test.step('a partitioned region is down, and the others stay calm', async () => {
@@ -38,24 +37,46 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
     await expect(getCard('server america')).toContainText(/\d+% CPU/)
     await expect(getCard('server america')).not.toHaveAttribute('data-health')
     await expect(map.getByRole('img', { name: /gate#1: partitioned/ }).first()).toBeVisible()
-    await expect(callout).toBeInViewport()
+    await expect(status).toContainText('Failed check:')
+    expect(await findOverlappingText(map)).toEqual([])
     expect(await findAxeViolations(page, { within: '.map' })).toEqual([])
     expect(await findTinyText(page)).toEqual([])
   })
 
-  await test.step('the callout opens the checks and can be hidden', async () => {
-    await panes.show('Sequence')
-    await callout.press('Enter')
-    await expect(panes.checks).toBeVisible()
-    await map.getByRole('button', { name: 'Hide this message' }).click()
-    await expect(callout).toHaveCount(0)
-  })
-
   await test.step('a scaled load shows the full rate, and the bottleneck stands out', async () => {
     await page.evaluate(() => location.assign('#shop-evolution'))
-    await expect(getCard('customers')).toContainText('scale 1:1,000')
+    await expect(page.locator('.map-scale')).toContainText('represents 1,000 real requests')
     await answerAndSeekToFailure()
     await expect(getCard('customers')).toContainText(/≈\d+,000\/s/)
     await expect(getCard('shop')).toContainText('database saturated')
+    expect(await findOverlappingText(map)).toEqual([])
+  })
+
+  await test.step('the map and the timeline show every replica', async () => {
+    await page.evaluate(() => location.assign('#load-balancer'))
+    await expect(getCard('server 5')).toBeVisible()
+    await answerAndSeekToFailure()
+    await expect(getCard('balancer')).toContainText(/2[0-2]% errors/)
+    await expect(panes.timeBar.locator('.lane-name', { hasText: /^server \d/ })).toHaveCount(5)
+    expect(await findOverlappingText(map)).toEqual([])
+  })
+
+  await test.step('a chart shows its values, and its legend hides a line', async () => {
+    await panes.show('Charts')
+    const chart = page.getByRole('figure').filter({ hasText: 'CPU utilization' })
+    await chart.locator('.chart-now').hover()
+    await expect(chart.getByRole('tooltip')).toContainText(/server 1\d+(\.\d+)? %/)
+    await chart.getByRole('button', { name: 'server 1' }).click()
+    await expect(chart.locator('.recharts-line-curve')).toHaveCount(4)
+  })
+
+  await test.step('the trace finds the slowest failed request', async () => {
+    await panes.show('Trace')
+    await page.getByRole('button', { name: /^Failed \d+/ }).click()
+    await page.getByRole('button', { name: 'Duration' }).click()
+    const requests = page.getByRole('listbox', { name: 'Client requests' })
+    await expect(requests.getByRole('option', { selected: true })).toContainText(/failed1(\.\d+)? s/)
+    await expect(page.getByRole('listbox', { name: 'Spans of the request' })).toContainText('✕')
+    expect(await findAxeViolations(page, { within: '.trace-pane' })).toEqual([])
   })
 })

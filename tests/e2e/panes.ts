@@ -121,7 +121,7 @@ export class AppPageObject {
     const box = (await this.timeBar.boundingBox())!
     const y = box.y + box.height / 2
     // The lane names occupy the left edge of the timeline.
-    const x = (at: number) => box.x + 92 + at * (box.width - 108)
+    const x = (at: number) => box.x + 112 + at * (box.width - 128)
     await this.page.mouse.move(x(0.9), y)
     await this.page.mouse.down()
     await this.page.mouse.move(x(fraction), y, { steps: 8 })

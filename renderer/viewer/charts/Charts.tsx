@@ -10,11 +10,12 @@ import { Button } from '../../controls/Button.tsx'
 import { EmptyState } from '../../controls/EmptyState.tsx'
 import { useStore } from '../../create-store.ts'
 import { listServicesInColorOrder } from '../../current-run/service-order.ts'
-import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { MeasuredOnMachineLabel } from '../../run-settings/ExecutionHostMenu.tsx'
 import { labStore } from '../../store/lab.ts'
 import { panesStore } from '../../store/visible-panes.ts'
+import { selectInstanceColors } from '../ring-owner-colors.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
 import {
   buildMetricCharts,
@@ -22,10 +23,12 @@ import {
   type MetricChart,
   pairComparedCharts,
 } from './build-charts.ts'
+import { ChartLegend } from './ChartLegend.tsx'
+import { ChartPointerLayer } from './ChartPointerLayer.tsx'
 import { ChartDataTable } from './ChartTable.tsx'
 import { LatencyDistributionCharts } from './Distributions.tsx'
 import { limitChartToCursor } from './limit-chart-to-cursor.ts'
-import { assignLineStyles, type ChartLineStyle } from './line-styles.ts'
+import { assignLineStyles } from './line-styles.ts'
 import { chartPlotInsets, MetricLineChart } from './MetricLineChart.tsx'
 import { StateTimelineChart } from './StateTimelineChart.tsx'
 import './charts.css'
@@ -113,7 +116,9 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
           <StateTimelineChart />
         </>
       )}
-      <LatencyDistributionCharts />
+      <LatencyDistributionCharts
+        request={chartRequest?.name === 'histogram' ? chartRequest : null}
+      />
     </section>
   )
 }
@@ -151,27 +156,41 @@ function ChartView(props: {
   const [asTable, setAsTable] = useState(false)
   const endMs = Math.max(useRun(getRunEndUs) / 1_000, diff?.b.result.virtualMs ?? 0)
   const isCovered = useRun(({ cover }) => Boolean(cover))
-  const styles = useMemo(() => assignLineStyles(fullChart.lines, services), [fullChart, services])
+  const instanceColors = useRun(selectInstanceColors)
+  const styles = useMemo(
+    () => assignLineStyles(fullChart.lines, services, instanceColors),
+    [fullChart, services, instanceColors],
+  )
+  const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set())
+  const toggleLine = (label: string) => {
+    const next = new Set(hidden)
+    if (!next.delete(label)) next.add(label)
+    setHidden(next)
+  }
   const renderPlot = (side: 'a' | 'b') => (
     <div className="chart-plot">
       <MetricLineChart
         chart={chart}
         fullChart={fullChart}
         styles={styles}
+        hidden={hidden}
         side={side}
         endMs={endMs}
       />
       <CrashOverlay endMs={endMs} compared={side === 'b' ? diff?.b.indexes : undefined} />
-      <Playhead endMs={endMs} />
+      <ChartPointerLayer chart={chart} styles={styles} hidden={hidden} side={side} endMs={endMs} />
     </div>
   )
-  if (fullChart.lines.every(({ points, other = [] }) => points.length + other.length === 0)) {
+  const isEmpty = fullChart.lines.every(({ points, other = [] }) => !points[0] && !other[0])
+  // While a prediction covers the data, the main chart shows its axes, and the others are omitted.
+  if (isEmpty && isCovered && !isMain) return null
+  if (isEmpty && !isCovered) {
     return (
       <figure className="chart">
         <figcaption>
           <b className="cut">{chart.title}</b>
         </figcaption>
-        <p className="dim">{isCovered ? t('charts.noDataYet') : t('charts.noData')}</p>
+        <p className="dim">{t('charts.noData')}</p>
       </figure>
     )
   }
@@ -183,7 +202,7 @@ function ChartView(props: {
         <b className="cut" title={chart.title}>
           {chart.title}
         </b>
-        <span className="dim">{chart.unit}</span>
+        {asTable && <span className="dim">{chart.unit}</span>}
         <span className="grow" />
         <Button weight="quiet" data-picture="none" onClick={() => setAsTable(!asTable)}>
           {asTable ? t('charts.chart') : t('charts.table')}
@@ -208,36 +227,10 @@ function ChartView(props: {
           ))}
         </div>
       )}
-      <Legend chart={chart} styles={styles} />
+      <ChartLegend chart={chart} styles={styles} hidden={hidden} onToggle={toggleLine} />
     </figure>
   )
 }
-
-const Legend = memo(function Legend(props: {
-  chart: MetricChart
-  styles: readonly ChartLineStyle[]
-}) {
-  const { chart, styles } = props
-  const omitted = chart.allLines.length - chart.lines.length
-  return (
-    <ul className="chart-legend">
-      {chart.lines.map(({ label, metric }, i) => (
-        <li key={i} title={metric}>
-          <svg width="24" height="8" aria-hidden="true">
-            <path
-              d="M0 4H24"
-              stroke={styles[i]!.colour}
-              strokeWidth={2.5}
-              strokeDasharray={styles[i]!.dash || undefined}
-            />
-          </svg>
-          {label}
-        </li>
-      ))}
-      {omitted > 0 && <li className="dim">{t('charts.smallerCount', { count: omitted })}</li>}
-    </ul>
-  )
-})
 
 const maxCrashes = 50
 
@@ -268,28 +261,3 @@ const CrashOverlay = memo(function CrashOverlay(props: {
     </div>
   )
 })
-
-/**
- * The playhead over the plot. It is a separate element so that seeking does not render the chart
- * again.
- */
-function Playhead({ endMs }: { endMs: number }) {
-  const nowMs = useRun((run) => run.nowUs) / 1_000
-  const store = useRunStore()
-  const share = endMs === 0 ? 0 : Math.min(1, nowMs / endMs)
-  return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the timeline provides keyboard access
-    // biome-ignore lint/a11y/noStaticElementInteractions: this is only a shortcut for mouse users
-    <div
-      className="chart-now"
-      style={chartPlotInsets}
-      onClick={(event) => {
-        const { left, width } = event.currentTarget.getBoundingClientRect()
-        store.pause()
-        store.seekTime(((event.clientX - left) / width) * endMs * 1_000)
-      }}
-    >
-      <i style={{ left: `${share * 100}%` }} />
-    </div>
-  )
-}

@@ -1,26 +1,31 @@
-import { memo, useMemo } from 'react'
+import { memo, useEffect, useMemo, useRef, useState } from 'react'
 import { formatDuration } from '../../../app/trace/text/format-value.ts'
+import { Button } from '../../controls/Button.tsx'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import {
+  chooseHistogramScale,
   computeLatencyDistributions,
   computeLatencyHistogram,
   computePercentileCurve,
   getSortedQuantile,
+  type HistogramScale,
   type RequestLatencyDistribution,
 } from './latency-distribution.ts'
+import { PlotFrame } from './PlotFrame.tsx'
 
-const bucketCount = 36
-const size = { width: 320, height: 112 } as const
 const markedQuantiles = [0.5, 0.95, 0.99] as const
 
 /** The width that a percentile label needs. */
-const labelPx = 24
+const labelPx = 26
 
-const formatLatency = (ms: number) => formatDuration(ms * 1_000)
+const formatLatency = (ms: number) => (ms === 0 ? '0' : formatDuration(ms * 1_000))
 
 /** Shows a latency histogram and a percentile curve for the most frequent request types. */
-export const LatencyDistributionCharts = memo(function Distributions() {
+export const LatencyDistributionCharts = memo(function Distributions(props: {
+  /** Each new request of the lesson scrolls the first histogram into view. */
+  request: object | null
+}) {
   const indexes = useRun((run) => run.indexes)
   const isDone = useRun(({ result }) => result !== null)
   const rows = useRun((run) => run.rows)
@@ -28,129 +33,129 @@ export const LatencyDistributionCharts = memo(function Distributions() {
     () => (isDone && rows === indexes.trace.count ? computeLatencyDistributions(indexes) : []),
     [indexes, isDone, rows],
   )
-  return distributions.flatMap((distribution) => [
-    <Histogram key={`${distribution.name} histogram`} distribution={distribution} />,
+  return distributions.flatMap((distribution, i) => [
+    <Histogram
+      key={`${distribution.name} histogram`}
+      distribution={distribution}
+      request={i === 0 ? props.request : null}
+    />,
     <Percentiles key={`${distribution.name} percentiles`} distribution={distribution} />,
   ])
 })
 
-function Histogram({ distribution }: { distribution: RequestLatencyDistribution }) {
-  const { name, latenciesMs } = distribution
-  const bars = computeLatencyHistogram(distribution, bucketCount)
-  const maxCount = Math.max(...bars.map(({ count }) => count))
-  const width = size.width / bucketCount
-  const [minMs, maxMs] = [bars[0]!.fromMs, bars.at(-1)!.toMs]
-  // Zero latencies are placed in the first bucket, as they are in the bars.
-  const x = (ms: number) =>
-    (Math.log(Math.max(minMs, ms) / minMs) / Math.log(maxMs / minMs)) * size.width
-  const descriptions = markedQuantiles.map((share) =>
-    t('charts.within', {
-      share: share * 100,
-      ms: formatLatency(getSortedQuantile(latenciesMs, share)),
-    }),
+function Histogram(props: { distribution: RequestLatencyDistribution; request: object | null }) {
+  const { name, latenciesMs } = props.distribution
+  const [chosenScale, setScale] = useState<HistogramScale | null>(null)
+  const scale = chosenScale ?? chooseHistogramScale(latenciesMs)
+  const otherScale = scale === 'linear' ? 'logarithmic' : 'linear'
+  const { buckets, ticksMs, getPosition } = useMemo(
+    () => computeLatencyHistogram(latenciesMs, scale),
+    [latenciesMs, scale],
   )
+  const ref = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (props.request) ref.current?.scrollIntoView({ block: 'nearest' })
+  }, [props.request])
+  const marks = markedQuantiles.map((share) => ({
+    share,
+    ms: getSortedQuantile(latenciesMs, share),
+  }))
   return (
-    <figure className="chart">
+    <figure ref={ref} className={props.request ? 'chart meant' : 'chart'}>
       <figcaption>
         <b className="cut">{t('charts.latencyDistribution', { name })}</b>
-        <span className="dim">{t('charts.responseCount', { count: latenciesMs.length })}</span>
+        <span className="grow" />
+        <Button weight="quiet" data-picture="none" onClick={() => setScale(otherScale)}>
+          {t('charts.useScale', { scale: otherScale })}
+        </Button>
       </figcaption>
-      <svg
-        className="chart-own"
-        viewBox={`0 0 ${size.width} ${size.height + 18}`}
-        role="img"
-        aria-label={descriptions.join(', ')}
+      <PlotFrame
+        description={marks.map(describeQuantile).join(', ')}
+        xLabel={t('charts.latencyAxis', { scale, count: latenciesMs.length })}
+        xTicks={ticksMs.map((ms) => ({ position: getPosition(ms), label: formatLatency(ms) }))}
+        yLabel={t('charts.responses')}
+        maxValue={Math.max(...buckets.map(({ count }) => count))}
       >
-        {bars.map(({ fromMs, toMs, count }, i) => (
-          <rect
-            key={fromMs}
-            className="histogram-bar"
-            x={i * width + 0.5}
-            width={width - 1}
-            y={
-              size.height -
-              (count === 0 ? 0 : Math.max(1.5, (count / maxCount) * (size.height - 14)))
-            }
-            height={count === 0 ? 0 : Math.max(1.5, (count / maxCount) * (size.height - 14))}
-          >
-            <title>
-              {t('charts.histogramBucket', {
-                count,
-                fromMs: formatLatency(fromMs),
-                toMs: formatLatency(toMs),
-              })}
-            </title>
-          </rect>
-        ))}
-        {markedQuantiles.map((share, i) => {
-          const markX = x(getSortedQuantile(latenciesMs, share))
-          const previousX =
-            i === 0 ? -99 : x(getSortedQuantile(latenciesMs, markedQuantiles[i - 1]!))
-          return (
-            <g key={share}>
-              <path className="histogram-mark" d={`M${markX} 12V${size.height}`} />
-              {markX - previousX >= labelPx && (
-                <text x={markX} y={9} className="chart-word">
-                  P{share * 100}
-                </text>
-              )}
-            </g>
-          )
-        })}
-        <path className="chart-axis" d={`M0 ${size.height}H${size.width}`} />
-        <text x={0} y={size.height + 13} className="chart-word start">
-          {formatLatency(minMs)}
-        </text>
-        <text x={size.width} y={size.height + 13} className="chart-word end">
-          {formatLatency(maxMs)}
-        </text>
-      </svg>
+        {({ x, y }) => (
+          <>
+            {buckets.map(({ fromMs, toMs, count }, i) => {
+              const height = count === 0 ? 0 : Math.max(1.5, y(0) - y(count))
+              return (
+                <rect
+                  key={fromMs}
+                  className="histogram-bar"
+                  x={x(i / buckets.length) + 0.5}
+                  width={Math.max(1, x(1 / buckets.length) - x(0) - 1)}
+                  y={y(0) - height}
+                  height={height}
+                >
+                  <title>
+                    {t('charts.histogramBucket', {
+                      count,
+                      fromMs: formatLatency(fromMs),
+                      toMs: formatLatency(toMs),
+                    })}
+                  </title>
+                </rect>
+              )
+            })}
+            {marks.map(({ share, ms }, i) => {
+              const markX = x(getPosition(ms))
+              if (i > 0 && markX - x(getPosition(marks[i - 1]!.ms)) < labelPx) return null
+              return (
+                <g key={share}>
+                  <path className="histogram-mark" d={`M${markX} 13V${y(0)}`} />
+                  <text x={markX} y={10} className="chart-word">
+                    P{share * 100}
+                  </text>
+                </g>
+              )
+            })}
+          </>
+        )}
+      </PlotFrame>
     </figure>
   )
 }
 
-function Percentiles({
-  distribution: { name, latenciesMs },
-}: {
-  distribution: RequestLatencyDistribution
-}) {
-  const maxMs = latenciesMs.at(-1)!
-  const points = computePercentileCurve(latenciesMs, size.width, size.height)
-  const path = points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x} ${y}`).join('')
+const describeQuantile = ({ share, ms }: { share: number; ms: number }): string =>
+  t('charts.within', { share: share * 100, ms: formatLatency(ms) })
+
+function Percentiles({ distribution }: { distribution: RequestLatencyDistribution }) {
+  const { name, latenciesMs } = distribution
+  const points = computePercentileCurve(latenciesMs)
   return (
     <figure className="chart">
       <figcaption>
         <b className="cut">{t('charts.tailLatency', { name })}</b>
-        <span className="dim">{t('charts.percentile')}</span>
       </figcaption>
-      <svg
-        className="chart-own"
-        viewBox={`0 0 ${size.width} ${size.height + 18}`}
-        role="img"
-        aria-label={points
-          .map(({ share, ms }) => `${share * 100}%: ${formatLatency(ms)}`)
-          .join(', ')}
+      <PlotFrame
+        description={points.map(describeQuantile).join(', ')}
+        xLabel={t('charts.percentile')}
+        xTicks={points.map(({ share, position }) => ({ position, label: String(share * 100) }))}
+        yLabel="ms"
+        maxValue={latenciesMs.at(-1)!}
       >
-        <path className="chart-axis" d={`M0 ${size.height}H${size.width}`} />
-        <path className="percentile-line" d={path} />
-        {points.map(({ share, x, y, ms }, i) => (
-          <g key={share}>
-            <circle className="percentile-dot" cx={x} cy={y} r={2.4}>
-              <title>{t('charts.within', { share: share * 100, ms: formatLatency(ms) })}</title>
-            </circle>
-            <text
-              x={x}
-              y={size.height + 13}
-              className={`chart-word ${i === 0 ? 'start' : i === points.length - 1 ? 'end' : ''}`}
-            >
-              {share * 100}
-            </text>
-          </g>
-        ))}
-        <text x={size.width} y={9} className="chart-word end">
-          {formatLatency(maxMs)}
-        </text>
-      </svg>
+        {({ x, y }) => (
+          <>
+            <path
+              className="percentile-line"
+              d={`M${points.map(({ position, ms }) => `${x(position)} ${y(ms)}`).join('L')}`}
+            />
+            {points.map((point) => (
+              <circle
+                key={point.share}
+                className="percentile-dot"
+                cx={x(point.position)}
+                cy={y(point.ms)}
+                r={3}
+              >
+                <title>{describeQuantile(point)}</title>
+              </circle>
+            ))}
+          </>
+        )}
+      </PlotFrame>
     </figure>
   )
 }

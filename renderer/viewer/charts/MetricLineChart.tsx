@@ -1,13 +1,14 @@
 import { memo, useMemo } from 'react'
 import { CartesianGrid, Line, LineChart, ResponsiveContainer, XAxis, YAxis } from 'recharts'
+import { t } from '../../i18n/translate.ts'
 import { roundUpToTickStep } from '../timeline/ticks.ts'
 import { computeAxisTicks } from './axis-ticks.ts'
 import type { MetricChart } from './build-charts.ts'
 import type { ChartLineStyle } from './line-styles.ts'
 
-const axisPx = 44
-const marginPx = { top: 6, right: 12, bottom: 0, left: 0 }
-const axisHeightPx = 18
+const axisPx = 58
+const marginPx = { top: 8, right: 16, bottom: 0, left: 0 }
+const axisHeightPx = 34
 
 /** The insets of the plot area, for positioning overlays. */
 export const chartPlotInsets = {
@@ -32,16 +33,19 @@ export const MetricLineChart = memo(function LineDrawing(props: {
   chart: MetricChart
   fullChart: MetricChart
   styles: readonly ChartLineStyle[]
+  /** The labels of the lines that the user has turned off. */
+  hidden: ReadonlySet<string>
   /** The run to draw: `a` for the current run and `b` for the compared run. */
   side: 'a' | 'b'
   endMs: number
 }) {
-  const { chart, fullChart, styles, side, endMs } = props
+  const { chart, fullChart, styles, hidden, side, endMs } = props
   const isWindowed = chart.windowMs !== undefined
   const type = isWindowed ? 'stepAfter' : 'linear'
   const data = useMemo(() => mergePointsByTime(chart, side), [chart, side])
   const ticks = useMemo(() => computeTimeTicks(endMs), [endMs])
-  const valueTicks = useMemo(() => computeValueTicks(fullChart), [fullChart])
+  const valueTicks = useMemo(() => computeValueTicks(fullChart, hidden), [fullChart, hidden])
+  const timeLabel = isWindowed ? t('charts.eventTime') : t('charts.time')
   return (
     <ResponsiveContainer width="100%" height="100%" debounce={50}>
       <LineChart data={data} margin={marginPx} accessibilityLayer={false}>
@@ -60,6 +64,7 @@ export const MetricLineChart = memo(function LineDrawing(props: {
           }
           ticks={ticks}
           minTickGap={24}
+          label={{ value: timeLabel, position: 'insideBottom', offset: 2, className: 'chart-word' }}
         />
         <YAxis
           width={axisPx}
@@ -68,11 +73,21 @@ export const MetricLineChart = memo(function LineDrawing(props: {
           axisLine={false}
           tickFormatter={formatAxisNumber}
           ticks={valueTicks}
+          allowDataOverflow
+          label={{
+            value: formatUnit(chart.unit),
+            angle: -90,
+            position: 'insideLeft',
+            offset: 8,
+            className: 'chart-word',
+            style: { textAnchor: 'middle' },
+          }}
           domain={[valueTicks[0]!, valueTicks.at(-1)!]}
         />
         {styles.map(({ colour, dash }, i) => (
           <Line
             key={i}
+            hide={hidden.has(chart.lines[i]!.label)}
             dataKey={`l${i}`}
             stroke={colour}
             strokeWidth={1.75}
@@ -96,6 +111,8 @@ function mergePointsByTime({ lines }: MetricChart, side: 'a' | 'b'): Record<stri
       byTime.set(atMs, entry)
     }
   }
+  // Recharts draws no axes without data.
+  if (byTime.size === 0) return [{ atMs: 0 }]
   return [...byTime.values()].sort((a, b) => a.atMs! - b.atMs!)
 }
 
@@ -106,12 +123,16 @@ function computeTimeTicks(endMs: number): number[] {
 }
 
 /** Returns round y-axis ticks that cover both runs, so that compared plots have the same scale. */
-function computeValueTicks({ lines }: MetricChart): number[] {
-  const values = lines.flatMap(({ points, other = [] }) => [...points, ...other])
+function computeValueTicks({ lines }: MetricChart, hidden: ReadonlySet<string>): number[] {
+  const values = lines
+    .filter(({ label }) => !hidden.has(label))
+    .flatMap(({ points, other = [] }) => [...points, ...other])
   const min = values.reduce((low, { value }) => Math.min(low, value), 0)
   const max = values.reduce((high, { value }) => Math.max(high, value), 0)
   return computeAxisTicks(max, min)
 }
+
+const formatUnit = (unit: string): string => (unit === '1/s' ? t('charts.perSecond') : unit)
 
 /** Formats a number compactly for an axis, such as `15k` or `0.25`. */
 export function formatAxisNumber(value: number): string {

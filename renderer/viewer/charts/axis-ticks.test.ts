@@ -15,7 +15,7 @@ test('produces at most six round ticks from 0 that cover the maximum', () => {
 
 test('finds a chart by title or by topic', () => {
   const chart = (id: string, title: string, unit: string) =>
-    ({ id, title, unit, lines: [], allLines: [] }) satisfies MetricChart
+    ({ id, title, unit, lines: [], allLines: [], omittedCount: 0 }) satisfies MetricChart
   const charts = [
     chart('lab-Parcels', 'Parcels', 'in total'),
     chart('lab-What clients wait', 'What clients wait', 'ms'),

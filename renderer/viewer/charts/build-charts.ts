@@ -40,6 +40,8 @@ export interface MetricChart {
   readonly lines: readonly LabeledChartLine[]
   /** All lines, including those that are not drawn. */
   readonly allLines: readonly ChartLine[]
+  /** The number of lines that are not drawn because there are too many. */
+  readonly omittedCount: number
   /** The window size of an event-time chart. Other charts omit it. */
   readonly windowMs?: number
 }
@@ -232,9 +234,24 @@ function createChart(
   unit: string,
   lines: readonly ChartLine[],
 ): MetricChart {
-  const highest = [...lines].sort((a, b) => getPeak(b) - getPeak(a)).slice(0, maxChartLines)
-  const visible = lines.filter((line) => highest.includes(line))
-  return { id, title, unit, lines: labelLines(visible), allLines: lines }
+  const distinct = lines.filter((line) => !coincidesWithP95(line, lines))
+  const highest = [...distinct].sort((a, b) => getPeak(b) - getPeak(a)).slice(0, maxChartLines)
+  const visible = distinct.filter((line) => highest.includes(line))
+  const omittedCount = distinct.length - visible.length
+  return { id, title, unit, lines: labelLines(visible), allLines: lines, omittedCount }
+}
+
+/** Lines that are closer than this share of their peak look like one line. */
+const coincidenceShare = 0.02
+
+/** With fewer than 20 samples in a step, P95 and P99 are both the maximum. */
+function coincidesWithP95(line: ChartLine, lines: readonly ChartLine[]): boolean {
+  const p95 = lines.find(({ metric, percentile }) => metric === line.metric && percentile === 'P95')
+  if (line.percentile !== 'P99' || p95 === undefined) return false
+  const tolerance = getPeak(line) * coincidenceShare
+  const isClose = (a: ChartLine['points'] = [], b: ChartLine['points'] = []) =>
+    a.length === b.length && a.every(({ value }, i) => Math.abs(value - b[i]!.value) <= tolerance)
+  return isClose(line.points, p95.points) && isClose(line.other, p95.other)
 }
 
 function getPeak({ points, other = [] }: ChartLine): number {

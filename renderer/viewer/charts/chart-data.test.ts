@@ -5,13 +5,14 @@ import { formatMetricLabel, formatSeriesLabels } from '../../current-run/metric-
 import { computeAxisTicks } from './axis-ticks.ts'
 import { buildMetricCharts } from './build-charts.ts'
 import {
+  chooseHistogramScale,
   computeLatencyDistributions,
   computeLatencyHistogram,
-  computePercentileCurve,
   getSortedQuantile,
 } from './latency-distribution.ts'
 import { assignLineStyles } from './line-styles.ts'
 import { buildStateTimelines } from './state-timelines.ts'
+import { findValuesAtTime } from './values-at-time.ts'
 
 function indexTrace(text: string): IndexedTrace {
   const indexes = new IndexedTrace()
@@ -63,10 +64,50 @@ test('measures the latency of external requests and excludes rejected ones', () 
   expect(
     [0.5, 0.95, 1].map((share) => getSortedQuantile(distribution!.latenciesMs, share)),
   ).toEqual([20, 38, 40])
-  const columns = computeLatencyHistogram(distribution!, 10)
-  expect(columns.reduce((sum, { count }) => sum + count, 0)).toBe(40)
-  expect(columns[0]!.fromMs).toBe(1)
-  expect(columns.at(-1)!.toMs).toBeCloseTo(40)
+})
+
+test('uses a linear histogram unless the tail would squeeze it, and labels round latencies', () => {
+  const skewed = Float64Array.from([4, 12, 14, 40, 164])
+  expect(chooseHistogramScale(skewed)).toBe('linear')
+  expect(chooseHistogramScale(Float64Array.from([4, 5, 6, 1_000]))).toBe('logarithmic')
+  const linear = computeLatencyHistogram(skewed, 'linear')
+  expect(linear.ticksMs).toEqual([0, 50, 100, 150, 200])
+  expect(linear.buckets[2]).toEqual({ fromMs: 10, toMs: 15, count: 2 })
+  expect(computeLatencyHistogram(skewed, 'logarithmic').ticksMs).toEqual([1, 10, 100, 1_000])
+})
+
+test('omits P99 only if it coincides with P95', () => {
+  const getLabels = (p99: number) => {
+    const points = [{ atMs: 10, value: 3, p50: 10, p95: 100, p99 }]
+    const series = { name: 'shop.buy', kind: 'latency' as const, stepMs: 10, points }
+    const { lines, omittedCount } = buildMetricCharts([series], [], []).at(-1)!
+    return [...lines.map(({ label }) => label), omittedCount]
+  }
+  expect(getLabels(101)).toEqual(['P50', 'P95', 0])
+  expect(getLabels(120)).toEqual(['P50', 'P95', 'P99', 0])
+})
+
+test('reads the values of the closest measurement, or of the current step', () => {
+  const createLine = (...times: number[]) => times.map((atMs) => ({ atMs, value: atMs * 2 }))
+  const lines = [createLine(10, 20, 30), createLine(10, 30), createLine(30)]
+  expect(findValuesAtTime(lines, 18, false)).toEqual({ atMs: 20, values: [40, 40, undefined] })
+  expect(findValuesAtTime(lines, 18, true)?.atMs).toBe(10)
+  expect(findValuesAtTime(lines, 5, true)).toBeNull()
+})
+
+test("gives the line of a ring's owner the color that it has on the ring", () => {
+  const lines = ['shard.shard#5', 'shard#2.utilisation'].map((metric) => ({
+    service: 'shard',
+    metric,
+  }))
+  const colors = new Map([
+    ['shard#2', 'gold'],
+    ['shard#5', 'violet'],
+  ])
+  expect(assignLineStyles(lines, ['shard'], colors).map(({ colour }) => colour)).toEqual([
+    'violet',
+    'gold',
+  ])
 })
 
 test('gives each percentile in a shared chart its own label', () => {
@@ -130,9 +171,11 @@ test('uses service colors only if they tell the lines apart', () => {
   }
 })
 
-test.each([[[]], [[0, 0, 0]], [[5, 5, 5]]])('draws a finite percentile curve for %j', (values) => {
-  const curve = computePercentileCurve(Float64Array.from(values), 320, 112)
-  expect(curve.filter(({ x, y }) => Number.isFinite(x) && Number.isFinite(y))).toHaveLength(9)
+test.each(['linear', 'logarithmic'] as const)('counts equal latencies on a %s scale', (scale) => {
+  for (const ms of [0, 5]) {
+    const { buckets } = computeLatencyHistogram(Float64Array.from([ms, ms, ms]), scale)
+    expect(buckets.map(({ count }) => count).filter(Boolean)).toEqual([3])
+  }
 })
 
 test('extends the value axis below 0 for negative values', () => {

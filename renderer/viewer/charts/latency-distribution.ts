@@ -3,6 +3,7 @@
 import { EventKind } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { findRequestRow } from '../../../app/trace/message-endpoints.ts'
+import { computeAxisTicks } from './axis-ticks.ts'
 
 /** The latencies of the successful requests of one type. */
 export interface RequestLatencyDistribution {
@@ -52,21 +53,16 @@ export function getSortedQuantile(sorted: Float64Array, fraction: number): numbe
 
 /** The quantiles on the percentile curve. The tail gets most of the width. */
 const curveQuantiles = [0, 0.25, 0.5, 0.75, 0.9, 0.95, 0.99, 0.999, 1]
-/** The space above the curve for the label of the maximum. */
-const curveLabelPx = 12
 
-/** Lays out the percentile curve. If all latencies are 0, the curve follows the x-axis. */
+/** Returns the points of the percentile curve. `position` ranges from 0 to 1. */
 export function computePercentileCurve(
   sorted: Float64Array,
-  width: number,
-  height: number,
-): { share: number; ms: number; x: number; y: number }[] {
-  const scaleMs = sorted.at(-1) || 1
-  return curveQuantiles.map((share, i) => {
-    const ms = getSortedQuantile(sorted, share)
-    const x = (i * width) / (curveQuantiles.length - 1)
-    return { share, ms, x, y: height - (ms / scaleMs) * (height - curveLabelPx) }
-  })
+): { share: number; ms: number; position: number }[] {
+  return curveQuantiles.map((share, i) => ({
+    share,
+    ms: getSortedQuantile(sorted, share),
+    position: i / (curveQuantiles.length - 1),
+  }))
 }
 
 export interface LatencyHistogramBucket {
@@ -75,25 +71,47 @@ export interface LatencyHistogramBucket {
   readonly count: number
 }
 
-/**
- * Builds a histogram with logarithmic buckets, because slow requests are often many times slower
- * than typical ones.
- */
+export type HistogramScale = 'linear' | 'logarithmic'
+
+export interface LatencyHistogram {
+  readonly buckets: readonly LatencyHistogramBucket[]
+  readonly ticksMs: readonly number[]
+  /** Returns the position of a latency on the axis, from 0 to 1. */
+  readonly getPosition: (ms: number) => number
+}
+
+/** Beyond this ratio of the maximum to the median, half of the requests would share one bar. */
+const maxLinearRatio = 30
+
+/** Prefers a linear scale, because a logarithmic one hides how skewed a distribution is. */
+export const chooseHistogramScale = (sorted: Float64Array): HistogramScale =>
+  sorted.at(-1)! > maxLinearRatio * getSortedQuantile(sorted, 0.5) ? 'logarithmic' : 'linear'
+
+/** Builds a histogram whose axis starts and ends at round values. */
 export function computeLatencyHistogram(
-  { latenciesMs }: RequestLatencyDistribution,
-  bucketCount: number,
-): LatencyHistogramBucket[] {
-  const minMs = Math.max(0.01, latenciesMs[0]!)
-  const maxMs = Math.max(minMs * 1.2, latenciesMs.at(-1)!)
-  const ratio = (maxMs / minMs) ** (1 / bucketCount)
-  const counts = new Array<number>(bucketCount).fill(0)
-  for (const ms of latenciesMs) {
-    const bucket = Math.floor(Math.log(Math.max(minMs, ms) / minMs) / Math.log(ratio) + 1e-9)
-    counts[Math.min(bucketCount - 1, bucket)]!++
-  }
-  return counts.map((count, i) => ({
-    fromMs: minMs * ratio ** i,
-    toMs: minMs * ratio ** (i + 1),
+  sorted: Float64Array,
+  scale: HistogramScale,
+): LatencyHistogram {
+  const isLinear = scale === 'linear'
+  const ticksMs = isLinear ? computeAxisTicks(sorted.at(-1)!) : listPowersOfTen(sorted)
+  const [minMs, maxMs] = [ticksMs[0]!, ticksMs.at(-1)!]
+  const getPosition = (ms: number) =>
+    isLinear ? ms / maxMs : Math.log(Math.max(minMs, ms) / minMs) / Math.log(maxMs / minMs)
+  const getMs = (position: number) =>
+    isLinear ? position * maxMs : minMs * (maxMs / minMs) ** position
+  const counts = new Array<number>((ticksMs.length - 1) * 10).fill(0)
+  for (const ms of sorted)
+    counts[Math.min(counts.length - 1, Math.floor(getPosition(ms) * counts.length + 1e-9))]!++
+  const buckets = counts.map((count, i) => ({
+    fromMs: getMs(i / counts.length),
+    toMs: getMs((i + 1) / counts.length),
     count,
   }))
+  return { buckets, ticksMs, getPosition }
+}
+
+function listPowersOfTen(sorted: Float64Array): number[] {
+  const first = Math.floor(Math.log10(Math.max(0.01, sorted[0]!)))
+  const last = Math.max(first + 1, Math.ceil(Math.log10(sorted.at(-1)!)))
+  return Array.from({ length: last - first + 1 }, (_, i) => 10 ** (first + i))
 }

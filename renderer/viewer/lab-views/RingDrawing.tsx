@@ -2,10 +2,9 @@ import { useMemo } from 'react'
 import type { RingData } from '../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../app/trace/text/format-value.ts'
 import { t } from '../../i18n/translate.ts'
-import { getServiceColorByName } from '../../theme/colours.ts'
+import { getRingOwnerColors } from '../ring-owner-colors.ts'
 import type { DrawingProps } from './drawing-props.ts'
 import { computeRingState, type RingArc, type RingState } from './ring-state.ts'
-import { sortNames } from './view-records.ts'
 
 const tableWidthPx = 164
 const summaryHeightPx = 24
@@ -16,10 +15,8 @@ const toPercent = (fraction: number) => Math.round(fraction * 100)
 
 /** Draws the token ranges as a ring, and each owner's keys on a separate track inside it. */
 export function RingDrawing({ data, row, widthPx, heightPx }: DrawingProps<RingData>) {
-  const names = useMemo(
-    () => sortNames([...(data.tokens ?? []), ...(data.keys ?? [])].map(({ owner }) => owner)),
-    [data],
-  )
+  const colors = getRingOwnerColors(data)
+  const names = [...colors.keys()]
   const ring = useMemo(() => computeRingState(data, row), [data, row])
   const { arcs, movedArcs, owners, keyCount, movedCount } = ring
   const hasKeys = (data.keys?.length ?? 0) > 0
@@ -31,7 +28,7 @@ export function RingDrawing({ data, row, widthPx, heightPx }: DrawingProps<RingD
   const percent = toPercent(moved)
   return (
     <div className="ring-view" data-failed={isFailure} style={{ minHeight: heightPx }}>
-      <Ring ring={ring} names={names} sizePx={sizePx} percent={percent} />
+      <Ring ring={ring} colors={colors} sizePx={sizePx} percent={percent} />
       <table className="num">
         <thead>
           <tr>
@@ -46,10 +43,7 @@ export function RingDrawing({ data, row, widthPx, heightPx }: DrawingProps<RingD
             .map((name) => (
               <tr key={name}>
                 <th scope="row" className="cut">
-                  <i
-                    className="swatch"
-                    style={{ background: getServiceColorByName(names, name) }}
-                  />
+                  <i className="swatch" style={{ background: colors.get(name) }} />
                   {name}
                 </th>
                 <td>{t('labViews.percent', { percent: toPercent(owners.get(name)!.share) })}</td>
@@ -68,8 +62,14 @@ export function RingDrawing({ data, row, widthPx, heightPx }: DrawingProps<RingD
   )
 }
 
-function Ring(props: { ring: RingState; names: string[]; sizePx: number; percent: number }) {
-  const { ring, names, sizePx, percent } = props
+function Ring(props: {
+  ring: RingState
+  colors: ReadonlyMap<string, string>
+  sizePx: number
+  percent: number
+}) {
+  const { ring, colors, sizePx, percent } = props
+  const names = [...colors.keys()]
   const radius = sizePx / 2 - 10
   const outerTrack = ring.arcs.length > 0 ? radius - 7 : radius + 6
   const trackPx = Math.min(10, (outerTrack - 25) / names.length)
@@ -84,7 +84,7 @@ function Ring(props: { ring: RingState; names: string[]; sizePx: number; percent
           const arcs = ring.arcs.filter((arc) => arc.owner === name)
           const track = outerTrack - (i + 0.5) * trackPx
           return (
-            <g key={name} style={{ stroke: getServiceColorByName(names, name) }}>
+            <g key={name} style={{ stroke: colors.get(name) }}>
               <path strokeWidth={8} d={traceArcs(arcs, radius)} />
               {ring.keyCount > 0 && <circle r={track} strokeWidth={0.5} />}
               <path d={traceTicks(owner.keptKeys, track, trackPx * 0.45)} />
@@ -103,7 +103,7 @@ function Ring(props: { ring: RingState; names: string[]; sizePx: number; percent
               className="ring-token"
               r={5}
               transform={`translate(${formatPoint(to, radius)})`}
-              style={{ fill: getServiceColorByName(names, owner) }}
+              style={{ fill: colors.get(owner) }}
             />
           ))}
         <text className="ring-total" y={1} textAnchor="middle">

@@ -14,6 +14,7 @@ const footerPx = 36
 /** Boundaries that are closer together than this are omitted. */
 const minWindowPx = 6
 const minLabelPx = 44
+const digitPx = 7
 
 interface TimeAxis {
   readonly widthPx: number
@@ -171,25 +172,36 @@ function Lane(props: {
           <path className="window-watermark" d={traceLine(watermarkMs)} />
         )}
         <Playhead axis={axis} plotPx={plotPx} />
-        {windows.map(({ fromMs, toMs, count }) => {
-          const [left, right] = [Math.max(0, getX(fromMs)), Math.min(widthPx, getX(toMs))]
-          const isNarrow = right - left < minLabelPx
-          if (isNarrow && windows.length > widthPx / 24) return null
-          return (
-            <text
-              key={`${fromMs} ${toMs}`}
-              className={count > limit ? 'window-count over' : 'window-count'}
-              x={isNarrow ? right + 4 : (left + right) / 2}
-              y={11}
-              textAnchor={isNarrow ? 'start' : 'middle'}
-            >
-              {limit === Infinity ? count : `${count}/${limit}`}
-            </text>
-          )
-        })}
+        {placeCountLabels(windows, axis, limit).map(({ x, text, count }) => (
+          <text
+            key={x}
+            className={count > limit ? 'window-count over' : 'window-count'}
+            x={x}
+            y={11}
+          >
+            {text}
+          </text>
+        ))}
       </svg>
     </li>
   )
+}
+
+/** Centers each count in its window, or puts it after a narrow one. Higher counts are placed first. */
+function placeCountLabels(windows: WindowLane['windows'], axis: TimeAxis, limit: number) {
+  const labels: { x: number; endX: number; text: string; count: number }[] = []
+  for (const { fromMs, toMs, count } of [...windows].sort((a, b) => b.count - a.count)) {
+    const [left, right] = [Math.max(0, axis.getX(fromMs)), Math.min(axis.widthPx, axis.getX(toMs))]
+    const isNarrow = right - left < minLabelPx
+    if (isNarrow && windows.length > axis.widthPx / 24) continue
+    const text = limit === Infinity ? String(count) : `${count}/${limit}`
+    const widthPx = text.length * digitPx
+    const x = Math.min(axis.widthPx - widthPx, isNarrow ? right + 4 : (left + right - widthPx) / 2)
+    const endX = x + widthPx + 4
+    if (labels.every((other) => endX <= other.x || x >= other.endX))
+      labels.push({ x, endX, text, count })
+  }
+  return labels
 }
 
 /** Accepted events rise from the baseline, and rejected events hang below it. */

@@ -12,8 +12,11 @@ import { resolveLoadScale, scaleRate } from './load-scale.ts'
 
 const useLabDescription = () => useStore(labStore, ({ contents }) => contents?.summary.description)
 
-const getScale = (lab: LabDescription | null | undefined, { runRequest }: RunState, load: string) =>
-  lab && runRequest?.lab === lab.id ? resolveLoadScale(lab, runRequest, load) : 1
+const getScale = (
+  lab: LabDescription | null | undefined,
+  { runRequest }: RunState,
+  load: string,
+) => (lab && runRequest?.lab === lab.id ? resolveLoadScale(lab, runRequest, load) : 1)
 
 /** The card for an external client, with its failures and, if there is room, its request rate. */
 export function LoadGeneratorCard(props: MapCardProps & { lanes: readonly number[] }) {

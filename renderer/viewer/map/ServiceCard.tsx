@@ -13,11 +13,7 @@ import type { MapCardProps } from './card-props.ts'
 import { HealthBadges, measureBadge } from './HealthBadges.tsx'
 import type { CardHealth } from './health/card-health.ts'
 import { getHealthLevel, sortByProminence } from './health/conditions.ts'
-import {
-  getInstanceActivity,
-  getInstanceSnapshot,
-  type InstanceSnapshot,
-} from './map-state.ts'
+import { getInstanceActivity, getInstanceSnapshot, type InstanceSnapshot } from './map-state.ts'
 import { ServiceDatabasePreview } from './ServiceDatabasePreview.tsx'
 
 const paddingPx = 20
@@ -39,7 +35,12 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
     .map((lane) => getInstanceSnapshot(indexes, lane, row, fullTrace))
   const [instance] = instances
   if (instance === undefined) return null
-  const { executing, values } = getInstanceActivity(indexes, instance, row, isShared ? 0 : undefined)
+  const { executing, values } = getInstanceActivity(
+    indexes,
+    instance,
+    row,
+    isShared ? 0 : undefined,
+  )
   const { state } = isShared ? { state: 'idle' as const } : instance
   const { service, place } = indexes.trace.lane(instance.lane)
   const level = getHealthLevel(health.conditions)

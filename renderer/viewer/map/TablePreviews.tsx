@@ -73,11 +73,7 @@ export function DatabaseTablePreviews(props: {
         }
         title={t('map.tableOfService', { name, service })}
       >
-        <TablePreviewRows
-          preview={preview}
-          lines={lines}
-          faultLabel={i === 0 && ails}
-        />
+        <TablePreviewRows preview={preview} lines={lines} faultLabel={i === 0 && ails} />
       </div>
     )
   })

@@ -4,7 +4,11 @@
  */
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import type { MapNode, MapNodeLink } from './layout/topology.ts'
-import { countExtraTablePreviewLines, hasReadableKeys, type RunTableData } from './table-preview-line-counts.ts'
+import {
+  countExtraTablePreviewLines,
+  hasReadableKeys,
+  type RunTableData,
+} from './table-preview-line-counts.ts'
 
 const maxRows = 6
 /** With more replicas than this, the replicas share one card and the database appears below it. */
@@ -99,6 +103,9 @@ type Rows = Pick<MapNode, 'disk' | 'spare'>
 function computePreferredRows({ shapes, changes }: RunTableData): Rows {
   const readable = shapes.filter((shape) => hasReadableKeys(shape, changes))
   const disk = shapes.length + readable.length
-  const spare = countExtraTablePreviewLines({ shapes: readable, changes }).reduce((sum, lines) => sum + lines, 0)
+  const spare = countExtraTablePreviewLines({ shapes: readable, changes }).reduce(
+    (sum, lines) => sum + lines,
+    0,
+  )
   return disk > maxRows || spare === 0 ? { disk: Math.min(maxRows, disk) } : { disk, spare }
 }

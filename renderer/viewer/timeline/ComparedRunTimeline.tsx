@@ -1,14 +1,11 @@
 import { useEffect, useState } from 'react'
 import { ComparedRunHeader } from '../../compare/ComparedRunHeader.tsx'
 import type { RunDiff } from '../../compare/compute-comparison.ts'
-import { alignedEventListStore } from '../../compare/event-list-visibility.ts'
-import { useStore } from '../../create-store.ts'
 import { browserFrameScheduler } from '../../current-run/frame-scheduler.ts'
 import { RunStore } from '../../current-run/run-store.ts'
 import { RunContext, useRun } from '../../current-run/use-run.ts'
-import { labStore } from '../../store/lab.ts'
 import { getRpcClient } from '../../store/rpc-client-and-notices.ts'
-import { layOutTimelineLanes, minimapHeightPx, timeToTimelineX } from './dimensions.ts'
+import { minimapHeightPx, timeToTimelineX } from './dimensions.ts'
 import { TimelineLanes } from './Lanes.tsx'
 import type { TimelineWindow } from './use-time-window.ts'
 import { useTimelineTracks } from './use-timeline-tracks.ts'
@@ -21,10 +18,7 @@ interface Props {
   readonly widthPx: number
 }
 
-/**
- * Shows the compared run on the same time axis and playhead as the current run. Its lanes appear
- * only next to a comparison of events or code, because other views need the space.
- */
+/** Shows the compared run on the same time axis and playhead as the current run. */
 export function ComparedRunTimeline({ diff, ...props }: Props & { diff: RunDiff }) {
   const [store] = useState(
     () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
@@ -33,41 +27,27 @@ export function ComparedRunTimeline({ diff, ...props }: Props & { diff: RunDiff 
     store.show(diff.b, diff.b.indexes.trace.count)
     return () => store.clear()
   }, [store, diff])
-  const comparesEvents = useStore(alignedEventListStore, ({ isVisible }) => isVisible)
-  const comparesCode = useStore(labStore, ({ comparedVariant }) => comparedVariant !== null)
   return (
     <>
       <ComparedRunHeader diff={diff} side="b" />
-      {(comparesEvents || comparesCode) && (
-        <div className="compared-lanes">
-          <RunContext.Provider value={store}>
-            <ComparedLanes {...props} />
-          </RunContext.Provider>
-        </div>
-      )}
+      <RunContext.Provider value={store}>
+        <ComparedLanes {...props} />
+      </RunContext.Provider>
     </>
   )
 }
 
 function ComparedLanes({ time, nowUs, lanesPx, widthPx }: Props) {
   const rows = useRun((run) => run.rows)
-  const { tracks, trackOf } = useTimelineTracks()
-  const { top, height } = layOutTimelineLanes(tracks.length)
+  const layout = useTimelineTracks(true)
+  const { top, height } = layout
   const { fromUs, toUs } = time.span
   const x = timeToTimelineX(time.map, nowUs, lanesPx)
   // The time axis is cropped because the current run's axis above also applies.
   const viewBox = `0 ${top} ${widthPx} ${height - top}`
   return (
     <svg width={widthPx} height={height - top} viewBox={viewBox} aria-hidden="true">
-      {rows > 0 && (
-        <TimelineLanes
-          map={time.map}
-          widthPx={lanesPx}
-          rows={rows}
-          tracks={tracks}
-          trackOf={trackOf}
-        />
-      )}
+      {rows > 0 && <TimelineLanes map={time.map} widthPx={lanesPx} rows={rows} layout={layout} />}
       {nowUs >= fromUs && nowUs <= toUs && (
         <path className="playhead" d={`M${x} ${minimapHeightPx}V${height}`} />
       )}

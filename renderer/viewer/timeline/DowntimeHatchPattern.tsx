@@ -8,7 +8,7 @@ export function DowntimeHatchPattern() {
       patternUnits="userSpaceOnUse"
       patternTransform="rotate(45)"
     >
-      <line x1="0" y1="0" x2="0" y2="6" stroke="var(--fail)" strokeWidth="1.6" opacity=".55" />
+      <line x1="0" y1="0" x2="0" y2="6" stroke="var(--fail)" strokeWidth="1.6" opacity=".3" />
     </pattern>
   )
 }

@@ -1,45 +1,46 @@
 import { memo, useMemo } from 'react'
-import { formatDuration } from '../../../app/trace/text/format-value.ts'
+import { formatDuration, formatTime } from '../../../app/trace/text/format-value.ts'
 import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import {
-  layOutTimelineLanes,
   minimapHeightPx,
+  playheadFlagPx,
   timelineMarginsPx,
   timeToTimelineX,
 } from './dimensions.ts'
 import { buildDensityStripPath, smoothDensityCounts } from './event-density-strips.ts'
 import { getTimelineActivityInRange, type TimelineActivity } from './lane-activity.ts'
 import { computeTimelineTicks } from './ticks.ts'
-import type { TimelineTrack } from './use-timeline-tracks.ts'
+import type { TimelineLayout } from './use-timeline-tracks.ts'
 
 interface Props {
   readonly map: TimelineScale
   readonly widthPx: number
   readonly rows: number
-  readonly tracks: readonly TimelineTrack[]
-  readonly trackOf: (lane: number) => number
+  readonly layout: TimelineLayout
 }
 
 const columnPx = 4
 const maxOutages = 300
 /** The width of one character in an outage's duration label. */
 const charWidthPx = 6.7
+const maxNameLength = 13
+/** With less room than this for each message, the lines would hide the lanes that they cross. */
+const minPxPerMessage = 9
 
 /**
- * Draws the activity in the visible range. Bars are work, lines are messages, and hatching is
- * downtime.
+ * Draws the activity in the visible range. Bars are work, lines are messages, crosses are failures,
+ * and hatching is downtime.
  */
 export const TimelineLanes = memo(function Lanes(props: Props) {
-  const { tracks } = props
-  const { pitch, top } = layOutTimelineLanes(tracks.length)
+  const { tracks, pitch, top } = props.layout
   const middle = (track: number) => top + (track + 0.5) * pitch
   return (
     <>
       <Ticks {...props} />
-      {tracks.map(({ name, colour }, index) => (
-        <g key={name}>
+      {tracks.map(({ name, suffix, colour, lanes }, index) => (
+        <g key={lanes[0]}>
           <line
             className="lane"
             x1={timelineMarginsPx.left}
@@ -48,8 +49,12 @@ export const TimelineLanes = memo(function Lanes(props: Props) {
             y2={middle(index)}
           />
           <rect x={16} y={middle(index) - 4} width={8} height={8} rx={2} fill={colour} />
-          <text className="lane-name" x={29} y={middle(index) + 4}>
-            {name.length > 10 ? `${name.slice(0, 9)}…` : name}
+          <text
+            className={pitch > 15 ? 'lane-name roomy' : 'lane-name'}
+            x={29}
+            y={middle(index) + 4}
+          >
+            {formatTrackName(name, suffix)}
           </text>
         </g>
       ))}
@@ -59,17 +64,22 @@ export const TimelineLanes = memo(function Lanes(props: Props) {
   )
 })
 
+function formatTrackName(name: string, suffix: string): string {
+  const room = maxNameLength - (suffix === '' ? 0 : suffix.length + 1)
+  return `${name.length > room ? `${name.slice(0, room - 1)}…` : name} ${suffix}`.trim()
+}
+
 /** Draws individual work and messages, or their density if there are too many. */
-function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
+function Activity({ map, widthPx, rows, layout }: Props) {
   const indexes = useRun((run) => run.indexes)
-  const { pitch, top } = layOutTimelineLanes(tracks.length)
+  const { tracks, trackOf, pitch, top } = layout
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   // The indexed trace is mutated in place, so the row count signals when to recompute.
   const paths = useMemo(() => {
     const x = (us: number) => Math.round(timeToTimelineX(map, us, widthPx) * 10) / 10
     const y = (track: number) => top + (track + 0.5) * pitch
     const activity = getTimelineActivityInRange(indexes, { fromUs, toUs }, rows, trackOf)
-    if (activity) return buildPaths(activity, tracks.length, x, y, pitch)
+    if (activity) return buildPaths(activity, layout, widthPx, x, y)
     const bars = tracks.map(({ lanes }, index) => {
       const strips = indexes.density.strips(lanes, map, Math.max(1, widthPx / columnPx))
       const sum = strips[0]!.counts.map((_, i) =>
@@ -83,15 +93,17 @@ function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
         pitch * 0.72,
       )
     })
-    return { bars, hops: '', refusals: '' }
-  }, [indexes, rows, map, widthPx, tracks, trackOf, fromUs, toUs, pitch, top])
+    return { bars, hops: '', ticks: '', crosses: '' }
+  }, [indexes, rows, map, widthPx, layout, tracks, trackOf, fromUs, toUs, pitch, top])
   return (
     <>
       <path className="hop" d={paths.hops} />
+      <path className="sent" d={paths.ticks} />
       {paths.bars.map((path, index) => (
-        <path key={tracks[index]!.name} d={path} fill={tracks[index]!.colour} />
+        <path key={tracks[index]!.lanes[0]} d={path} fill={tracks[index]!.colour} />
       ))}
-      <path className="refused" d={paths.refusals} />
+      <path className="refused-outline" d={paths.crosses} />
+      <path className="refused" d={paths.crosses} />
     </>
   )
 }
@@ -101,32 +113,39 @@ function Activity({ map, widthPx, rows, tracks, trackOf }: Props) {
  * whole frame.
  */
 function buildPaths(
-  { bars, hops, refusals }: TimelineActivity,
-  count: number,
+  { bars, hops, refusals, failures }: TimelineActivity,
+  { tracks, pitch }: TimelineLayout,
+  widthPx: number,
   x: (us: number) => number,
   y: (track: number) => number,
-  pitch: number,
 ) {
   const half = Math.min(5, pitch * 0.34)
-  const paths = Array.from({ length: count }, () => '')
+  const paths = tracks.map(() => '')
   for (const { track, fromUs, toUs } of bars) {
     const [from, to] = [x(fromUs), x(toUs)]
     paths[track] += `M${from} ${y(track) - half}h${Math.max(2, to - from)}v${2 * half}H${from}z`
   }
-  const lines = hops.map(
+  const messages = [
+    ...hops,
+    ...refusals.map(({ atUs, from, to }) => ({ from, to, fromUs: atUs, toUs: atUs })),
+  ]
+  const lines = (messages.length * minPxPerMessage > widthPx ? [] : messages).map(
     ({ from, to, fromUs, toUs }) => `M${x(fromUs)} ${y(from)}L${x(toUs)} ${y(to)}`,
   )
-  const crosses = refusals.map(({ atUs, from, to }) => {
-    const end = y(to) + (from < to ? -half - 4 : half + 4)
-    return `M${x(atUs)} ${y(from)}V${end}m-3 -3l6 6m0 -6l-6 6`
-  })
-  return { bars: paths, hops: lines.join(''), refusals: crosses.join('') }
+  // Loads and the broker run no handlers, so their lanes have a tick for each message.
+  const tick = (track: number, us: number) =>
+    tracks[track]!.isService ? '' : `M${x(us)} ${y(track) - half}v${2 * half}`
+  const ticks = messages.map(({ from, to, fromUs, toUs }) => tick(from, fromUs) + tick(to, toUs))
+  const crosses = [...failures, ...refusals.map(({ atUs, from }) => ({ atUs, track: from }))].map(
+    ({ atUs, track }) => `M${x(atUs) - 2.5} ${y(track) - 2.5}l5 5m0 -5l-5 5`,
+  )
+  return { bars: paths, hops: lines.join(''), ticks: ticks.join(''), crosses: crosses.join('') }
 }
 
 /** Draws the periods in which instances were down, paused, or slow. */
-function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
+function Outages({ map, widthPx, rows, layout }: Props) {
   const { outages, trace } = useRun((run) => run.indexes)
-  const { pitch, top } = layOutTimelineLanes(tracks.length)
+  const { tracks, trackOf, pitch, top } = layout
   const [fromUs, toUs] = [map.segments[0]?.fromUs ?? 0, map.segments.at(-1)?.toUs ?? 0]
   const getTimeUs = (row: number) => (row > rows ? toUs : trace.time(Math.max(1, row)))
   const visible = outages.all
@@ -139,13 +158,14 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
     const width = Math.max(3, timeToTimelineX(map, getTimeUs(to), widthPx) - x)
     const y = top + (track + 0.5) * pitch
     // The band is thinner on a track with replicas, because only one of them is affected.
-    const half = Math.min(8, pitch * 0.4) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
+    const half = Math.min(8, pitch / 2 - 0.5) / (tracks[track]!.lanes.length > 1 ? 3 : 1)
     const isDown = kind === 'crash'
     const isAway = kind === 'gone' || kind === 'starting'
-    // Short outages have no room for a label.
-    const hasLabel = isDown && tracks[track]!.lanes.length === 1 && pitch > 14 && width > 60
-    const duration = formatDuration(getTimeUs(to) - getTimeUs(from))
-    const label = hasLabel ? t('time.down', { lasting: duration }) : ''
+    const hasLabel = isDown && tracks[track]!.lanes.length === 1
+    const label =
+      to > rows
+        ? t('time.downSince', { time: formatTime(getTimeUs(from)) })
+        : t('time.down', { lasting: formatDuration(getTimeUs(to) - getTimeUs(from)) })
     return (
       <g key={`${kind} ${lane} ${from}`}>
         <rect
@@ -154,9 +174,10 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
           y={y - half}
           width={width}
           height={2 * half}
+          rx={2}
         />
-        {hasLabel && width > label.length * charWidthPx && (
-          <text className="down-text" x={x + width / 2} y={y + 4}>
+        {hasLabel && width > label.length * charWidthPx + 12 && (
+          <text className="down-text" x={x + 12} y={y + 4}>
             {label}
           </text>
         )}
@@ -168,8 +189,23 @@ function Outages({ map, widthPx, rows, tracks, trackOf }: Props) {
   })
 }
 
-function Ticks({ map, widthPx, tracks }: Props) {
-  const { height } = layOutTimelineLanes(tracks.length)
+/** A label is omitted while the playhead's flag would cover a part of it. */
+function TickLabel(props: Pick<Props, 'map' | 'widthPx'> & { x: number; label: string }) {
+  const { map, widthPx, x, label } = props
+  const isCovered = useRun(({ nowUs }) => {
+    const distancePx = Math.abs(timeToTimelineX(map, nowUs, widthPx) - x)
+    const isInRange = nowUs >= map.timeOf(0) && nowUs <= map.timeOf(1)
+    return isInRange && distancePx < (playheadFlagPx + label.length * charWidthPx) / 2 + 4
+  })
+  if (isCovered) return null
+  return (
+    <text className="tick-text" x={x} y={minimapHeightPx + 11.5}>
+      {label}
+    </text>
+  )
+}
+
+function Ticks({ map, widthPx, layout: { height } }: Props) {
   return (
     <>
       {computeTimelineTicks(map, widthPx)
@@ -179,9 +215,7 @@ function Ticks({ map, widthPx, tracks }: Props) {
           return (
             <g key={position}>
               <path className="tick" d={`M${x} ${minimapHeightPx + 15}V${height}`} />
-              <text className="tick-text" x={x} y={minimapHeightPx + 11.5}>
-                {label}
-              </text>
+              <TickLabel map={map} widthPx={widthPx} x={x} label={label} />
             </g>
           )
         })}

@@ -9,7 +9,7 @@ import { t } from '../../i18n/translate.ts'
 import { ComparedRunTimeline } from './ComparedRunTimeline.tsx'
 import { DowntimeHatchPattern } from './DowntimeHatchPattern.tsx'
 import {
-  layOutTimelineLanes,
+  playheadFlagPx as flagPx,
   minimapHeightPx,
   timelineMarginsPx,
   timeToTimelineX,
@@ -44,8 +44,8 @@ export function RunTimeline() {
   // Idle time is not collapsed during a comparison, because one run may be active while the other
   // is idle.
   const time = useTimeWindow(lanesPx, diff === null)
-  const { tracks, trackOf } = useTimelineTracks()
-  const { height } = layOutTimelineLanes(tracks.length)
+  const layout = useTimelineTracks(diff !== null)
+  const { height } = layout
   const bar = useRef<HTMLDivElement>(null)
   useWheel(bar, time, lanesPx)
   const dragHandlers = useDrag(store, time, lanesPx)
@@ -75,13 +75,7 @@ export function RunTimeline() {
                   <DowntimeHatchPattern />
                 </defs>
                 <TimelineMinimap time={time} widthPx={lanesPx} rows={rows} />
-                <TimelineLanes
-                  map={time.map}
-                  widthPx={lanesPx}
-                  rows={rows}
-                  tracks={tracks}
-                  trackOf={trackOf}
-                />
+                <TimelineLanes map={time.map} widthPx={lanesPx} rows={rows} layout={layout} />
                 <CoveredTime time={time} widthPx={lanesPx} height={height} />
                 <Playhead time={time} nowUs={nowUs} widthPx={lanesPx} height={height} />
               </>
@@ -265,8 +259,6 @@ function CoveredTime(props: { time: TimelineWindow; widthPx: number; height: num
     </>
   )
 }
-
-const flagPx = 84
 
 function Playhead(props: { time: TimelineWindow; nowUs: number; widthPx: number; height: number }) {
   const { time, nowUs, widthPx, height } = props

@@ -1,19 +1,30 @@
 import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 
 /** The margins on either side of the lanes. The left margin holds the lane names. */
-export const timelineMarginsPx = { left: 92, right: 16 } as const
+export const timelineMarginsPx = { left: 112, right: 16 } as const
 /** The height of the overview strip, including the padding above it. */
 export const minimapHeightPx = 24
 /** The height of the time axis below the overview. */
 const ticksPx = 17
-const pitchPx = 21
-const maxLanesHeightPx = 170
+const maxPitchPx = 20
+/** The names of closer lanes would overlap. */
+const minPitchPx = 13
+/** The width of the label that shows the time of the playhead. */
+export const playheadFlagPx = 72
 
-/** Divides the available height among the lanes. Up to eight lanes get 21 px each. */
-export function layOutTimelineLanes(lanes: number): { pitch: number; top: number; height: number } {
-  const pitch = Math.min(pitchPx, maxLanesHeightPx / Math.max(1, lanes))
+export interface TimelineLaneGeometry {
+  /** The distance between two lanes. */
+  readonly pitch: number
+  readonly top: number
+  readonly height: number
+}
+
+/** Divides the preferred height among the lanes. */
+export function layOutTimelineLanes(lanes: number, preferredPx: number): TimelineLaneGeometry {
+  const count = Math.max(1, lanes)
+  const pitch = Math.max(minPitchPx, Math.min(maxPitchPx, Math.floor(preferredPx / count)))
   const top = minimapHeightPx + ticksPx
-  return { pitch, top, height: Math.round(top + pitch * Math.max(1, lanes) + 5) }
+  return { pitch, top, height: top + pitch * count + 8 }
 }
 
 /** Converts a virtual time to an x coordinate. */

@@ -1,4 +1,4 @@
-/** Extracts each track's activity in a range of the run: work, messages, and refused calls. */
+/** Extracts each track's activity in a range of the run: work, messages, and failed calls. */
 
 import { EventKind, terminatesInstance } from '../../../app/trace/format.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
@@ -25,11 +25,17 @@ export interface TimelineRefusedCall {
   readonly from: number
   readonly to: number
 }
+/** A handler that threw an error, or a call that got no response. */
+export interface TimelineFailure {
+  readonly atUs: number
+  readonly track: number
+}
 /** The activity in a range of the run. */
 export interface TimelineActivity {
   readonly bars: readonly TimelineHandlerBar[]
   readonly hops: readonly TimelineMessageLine[]
   readonly refusals: readonly TimelineRefusedCall[]
+  readonly failures: readonly TimelineFailure[]
 }
 
 /** With more rows than this, the bars would overlap, so density is shown instead. */
@@ -59,6 +65,7 @@ export function getTimelineActivityInRange(
     bars: activity.bars.filter(isVisible),
     hops: activity.hops.filter(isVisible),
     refusals: activity.refusals.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs),
+    failures: activity.failures.filter(({ atUs }) => atUs >= fromUs && atUs <= toUs),
   }
 }
 
@@ -80,6 +87,7 @@ export function scanTimelineActivity(
     })
   const hops: TimelineMessageLine[] = []
   const refusals: TimelineRefusedCall[] = []
+  const failures: TimelineFailure[] = []
   const addMessage = (first: number, row: number, ends = getMessageEndpoints(trace, first)) => {
     const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
     if (a < 0 || b < 0 || a === b) return
@@ -109,7 +117,14 @@ export function scanTimelineActivity(
       const ends = getMessageEndpoints(trace, findRequestRow(trace, row) || row)
       const [a, b] = [getTrack(ends.from), getTrack(ends.to)]
       if (a >= 0 && b >= 0) refusals.push({ atUs: trace.time(row), from: a, to: b })
-    }
+    } else if (isFailure(trace, row) && getTrack(trace.instance(row)) >= 0)
+      failures.push({ atUs: trace.time(row), track: getTrack(trace.instance(row)) })
   }
-  return { bars: [...bars.values()].filter(({ track }) => track >= 0), hops, refusals }
+  return { bars: [...bars.values()].filter(({ track }) => track >= 0), hops, refusals, failures }
+}
+
+function isFailure(trace: IndexedTrace['trace'], row: number): boolean {
+  const kind = trace.kind(row)
+  if (kind === EventKind.reject) return ['timeout', 'lost'].includes(getRejectionCode(trace, row))
+  return kind === EventKind.fail || kind === EventKind.nack
 }

@@ -1,36 +1,36 @@
 import { useMemo } from 'react'
-import { type DisplayedLane, useDisplayedLanes } from '../use-displayed-lanes.ts'
+import { useRun } from '../../current-run/use-run.ts'
+import { useDisplayedLanes } from '../use-displayed-lanes.ts'
+import { layOutTimelineLanes, type TimelineLaneGeometry } from './dimensions.ts'
+import { buildTimelineTracks, type TimelineTrack } from './timeline-tracks.ts'
 
-/** A row of the timeline, which combines all replicas of a service or load. */
-export interface TimelineTrack {
-  readonly name: string
-  readonly colour: string
-  /** The lane numbers in the trace. */
-  readonly lanes: readonly number[]
+export interface TimelineLayout extends TimelineLaneGeometry {
+  readonly tracks: readonly TimelineTrack[]
+  /** Returns the index of a lane's track, or -1 if it has none. */
+  readonly trackOf: (lane: number) => number
 }
 
-/** Returns the run's tracks, and a function that maps a lane to its track index. */
-export function useTimelineTracks(): {
-  tracks: readonly TimelineTrack[]
-  trackOf: (lane: number) => number
-} {
-  const lanes = useDisplayedLanes()
+/** The limits of a single run, and of each run in a comparison. */
+const limits = {
+  single: { tracks: 12, heightPx: 160 },
+  compared: { tracks: 8, heightPx: 84 },
+} as const
+
+/** Lays out a track for each lane that takes part in the run. */
+export function useTimelineTracks(isCompared: boolean): TimelineLayout {
+  // A covered run uses its full trace, so that no track appears when the answer is revealed.
+  const lanes = useDisplayedLanes(true)
+  const order = useRun((run) => (run.cover?.run ?? run).indexes.lanes)
+  const usedCount = useRun(() => order.usedLanes.size)
+  // The index is mutated in place, so the number of used lanes signals when to recompute.
   return useMemo(() => {
-    const tracks = groupIntoTracks(lanes)
+    const limit = limits[isCompared ? 'compared' : 'single']
+    const used = lanes.filter(({ number }) => usedCount === 0 || order.usedLanes.has(number))
+    const tracks = buildTimelineTracks(used, limit.tracks)
     const trackByLane = new Map(
       tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
     )
-    return { tracks, trackOf: (lane) => trackByLane.get(lane) ?? -1 }
-  }, [lanes])
-}
-
-function groupIntoTracks(lanes: readonly DisplayedLane[]): TimelineTrack[] {
-  const tracks = new Map<string, { name: string; colour: string; lanes: number[] }>()
-  for (const { number, lane, colour } of lanes) {
-    const key = `${lane.kind} ${lane.service}`
-    const track = tracks.get(key) ?? { name: lane.service, colour, lanes: [] }
-    track.lanes.push(number)
-    tracks.set(key, track)
-  }
-  return [...tracks.values()]
+    const trackOf = (lane: number) => trackByLane.get(lane) ?? -1
+    return { tracks, trackOf, ...layOutTimelineLanes(tracks.length, limit.heightPx) }
+  }, [lanes, order, usedCount, isCompared])
 }

@@ -7,35 +7,29 @@ import {
   type RequestSpan,
 } from '../../../app/trace/spans.ts'
 import { formatDuration, formatSqlStatement } from '../../../app/trace/text/format-value.ts'
-import { Button } from '../../controls/Button.tsx'
+import { Button, IconButton } from '../../controls/Button.tsx'
 import { EmptyState } from '../../controls/EmptyState.tsx'
+import { useElementSize } from '../../controls/use-element-size.ts'
 import { useVirtualList } from '../../controls/use-virtual-list.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
 import { createWhatIfMenuHandler } from '../../run-history/branch-run.ts'
 import { EmptyRunHint } from '../EmptyRunHint.tsx'
 import { findOwningRequest } from '../sequence/event-marks.ts'
+import { roundUpToTickStep } from '../timeline/ticks.ts'
 import { useLaneColours } from '../use-displayed-lanes.ts'
+import { RequestList } from './RequestList.tsx'
 import './waterfall.css'
 
 const rowPx = 22
 
-/** Shows the request that the event at the cursor belongs to as a waterfall of spans. */
+/** Lists the run's requests next to a waterfall of the one that the cursor is in. */
 export function RequestWaterfall() {
-  const store = useRunStore()
-  const indexes = useRun((run) => run.indexes)
-  const rows = useRun((run) => run.rows)
-  const cursorRow = useRun((run) => run.cursorRow)
-  const filteredRequest = useRun((run) => run.filter.request)
-  const request = filteredRequest || findOwningRequest(indexes.trace, cursorRow)
-  const { spans, isTruncated } = useMemo(
-    () =>
-      request === 0 || rows === 0
-        ? { spans: [], isTruncated: false }
-        : buildRequestSpans(indexes.trace, indexes.handlers, indexes.outages, request),
-    [indexes, rows, request],
+  const isEmpty = useRun((run) => run.rows === 0)
+  const request = useRun(
+    (run) => run.filter.request || findOwningRequest(run.reader, run.cursorRow),
   )
-  if (rows === 0) {
+  if (isEmpty) {
     return (
       <EmptyState>
         <p>{t('waterfall.empty')}</p>
@@ -43,31 +37,74 @@ export function RequestWaterfall() {
       </EmptyState>
     )
   }
+  return (
+    <div className="trace-pane">
+      <div className="trace-split">
+        <RequestList selected={request} />
+        <RequestSpans request={request} />
+      </div>
+    </div>
+  )
+}
+
+function RequestSpans({ request }: { request: number }) {
+  const store = useRunStore()
+  const indexes = useRun((run) => run.indexes)
+  const rows = useRun((run) => run.rows)
+  const filteredRequest = useRun((run) => run.filter.request)
+  const { spans, isTruncated } = useMemo(
+    () =>
+      request === 0 || rows === 0
+        ? { spans: [], isTruncated: false }
+        : buildRequestSpans(indexes.trace, indexes.handlers, indexes.outages, request),
+    [indexes, rows, request],
+  )
   if (spans.length === 0) return <NoRequest />
   return (
     <div className="col">
       <div className="log-bar">
         <b className="num">{t('waterfall.request', { request })}</b>
-        <span className="dim num">
+        <span className="dim num cut">
           {formatDuration(getTimeExtent(spans).toUs - getTimeExtent(spans).fromUs)},{' '}
           {t('waterfall.spanCount', { count: spans.length })}
           {isTruncated && ` ${t('waterfall.truncatedAt', { spans: maxSpansPerRequest })}`}
         </span>
-        <span className="dim critical-key">
-          <i className="span-critical" /> {t('waterfall.criticalPathLegend')}
-        </span>
         <span className="grow" />
-        <Button
-          weight="quiet"
+        <IconButton
           icon="filter"
+          label={
+            filteredRequest === 0 ? t('waterfall.filterToRequest') : t('waterfall.showAllRequests')
+          }
           data-picture="none"
           aria-pressed={filteredRequest !== 0}
           onClick={() => store.setFilter({ request: filteredRequest === 0 ? request : 0 })}
-        >
-          {filteredRequest === 0 ? t('waterfall.filterToRequest') : t('waterfall.showAllRequests')}
-        </Button>
+        />
       </div>
+      <TimeAxis {...getTimeExtent(spans)} />
       <SpanList spans={spans} />
+      <p className="dim cut critical-key">
+        <i className="span-critical" /> {t('waterfall.criticalPathLegend')}
+      </p>
+    </div>
+  )
+}
+
+const minTickSpacingPx = 52
+
+/** Labels the time since the start of the request. */
+function TimeAxis({ fromUs, toUs }: { fromUs: number; toUs: number }) {
+  const { ref, widthPx } = useElementSize<HTMLSpanElement>()
+  const spanUs = toUs - fromUs
+  const stepUs = roundUpToTickStep((spanUs * minTickSpacingPx) / Math.max(1, widthPx))
+  return (
+    <div className="span-axis num" aria-hidden="true">
+      <span ref={ref}>
+        {Array.from({ length: Math.floor(spanUs / stepUs) + 1 }, (_, i) => (
+          <span key={i} className="span-tick" style={{ left: `${((i * stepUs) / spanUs) * 100}%` }}>
+            {i === 0 ? '0' : formatDuration(i * stepUs)}
+          </span>
+        ))}
+      </span>
     </div>
   )
 }
