@@ -61,7 +61,7 @@ export function LoadScaleNote() {
     Object.keys(lab?.loadScale ?? {})
       .map((name) => ({ name, scale: getScale(lab, run, name) }))
       .filter(({ scale }) => scale !== 1)
-      .map((load) => t('map.scaleHint', load))
+      .map(({ name, scale }) => t('map.scaleHint', { name, scale }))
       .join(' '),
   )
   if (note === '') return null
