@@ -252,7 +252,10 @@ export class ReferenceSimulator {
     const { instance, name } = replica
     if (!instance.alive) this.bounce(call, name, 'refused')
     else if (instance.pauses.length > 0) {
-      instance.deferred.push({ owner: null, task: () => this.#receive(call, replica), call })
+      // The paused process has accepted the connection, so a crash breaks it.
+      const task = () =>
+        instance.alive ? this.#receive(call, replica) : this.bounce(call, name, 'lost')
+      instance.deferred.push({ owner: null, task, call })
     } else {
       this.write('receive', name, call.method)
       instance.receive(call)

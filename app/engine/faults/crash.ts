@@ -7,6 +7,7 @@ import { replicaMatchesTarget } from '../instances/deployment.ts'
 import type { Replica, ServiceInstance } from '../instances/instance.ts'
 import { markReplicaStopped, notifyReplicaRequesters } from '../instances/shutdown.ts'
 import { msToUs } from '../instances/timers.ts'
+import { closeConnectionsOfClient } from '../rpc/client-disconnect.ts'
 import { abandonPendingRequest } from '../rpc/request-retransmission.ts'
 import { listUnsettledCalls, notifyCallFailure, type RpcContext } from '../rpc/send-request.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
@@ -180,7 +181,11 @@ export function cleanUpExitedInstance(
   for (const call of instance.attempts)
     abandonPendingRequest(sim, call, 'its sender died before it got through')
   const message = `${instance.name} ${exitReason}: connection lost`
-  for (const call of listUnsettledCalls(instance)) notifyCallFailure(sim, call, 'lost', message)
+  const reset = { code: 'lost', message } as const
+  // The operating system resets a connection only if the process left data unread.
+  for (const call of listUnsettledCalls(instance))
+    notifyCallFailure(sim, call, call.at === null ? reset : { ...reset, isClosedByCallee: true })
+  closeConnectionsOfClient(sim, instance)
   instance.deferredEvents.length = 0
   // Reset the call count and CPU usage that charts show.
   instance.callCount = 0

@@ -150,6 +150,10 @@ export class ServiceInstance {
   /** Whether the instance is connected to a database. */
   connected = false
   alive = true
+  /** The time at which the process started, which is the origin of `performance.now()`. */
+  startedUs = 0
+  /** Set by `serve`. It receives the second argument of the handler whose client has gone. */
+  onClientDisconnect: ((caller: object) => void) | null = null
   /** Whether the instance is shutting down. */
   isLeaving = false
   ready = false
@@ -225,6 +229,10 @@ export class RpcCall implements OperationWithDeadline {
   untracedIndex = 0
   /** The retransmission state, if the request did not get through immediately. */
   attempt: RequestRetransmission | null = null
+  /** The time at which an HTTP server learns that the caller has gone, or −1. */
+  closesAt = -1
+  /** The second argument of the HTTP handler, once it has started. */
+  httpCaller: object | null = null
   /** Whether the caller knows the outcome. */
   settled = false
   /** Whether the callee has responded. */

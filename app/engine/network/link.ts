@@ -1,6 +1,7 @@
 import type { SeededRandom } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
 import {
+  connectionTimeoutUs,
   type NetworkConnectionMode,
   type NetworkPartitionInterval,
   type NetworkSendOutcome,
@@ -101,6 +102,16 @@ export class NetworkLink {
    */
   sendNotification(now: number, random: SeededRandom, out: NetworkSendOutcome): NetworkSendOutcome {
     return this.#computeOutcome(now, 'open', 0, random, out, undefined)
+  }
+
+  /** Returns when the receiver learns of a closed connection. The link's state does not change. */
+  computeCloseArrival(now: number): number {
+    const { low, spread, mean } = this.#model
+    const meanLatencyUs = low + Math.round(spread / 2) + mean
+    const partition = this.transmission.findPartitionAt(now)
+    if (partition === null) return now + meanLatencyUs
+    const brokenAt = Math.max(now, partition.from + connectionTimeoutUs)
+    return Math.min(partition.until + meanLatencyUs, brokenAt)
   }
 
   #computeOutcome(

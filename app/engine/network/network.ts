@@ -92,6 +92,12 @@ export class SimulatedNetwork {
     return this.#deliverAfter(now, us)
   }
 
+  /** Computes when `to` learns that `from` has closed a connection, without a random draw. */
+  computeCloseArrival(now: number, from: number, to: number): number {
+    const us = this.#constantLinks.latencyUs(from, to)
+    return us < 0 ? this.link(from, to).computeCloseArrival(now) : now + us
+  }
+
   #deliverAfter(now: number, us: number): NetworkSendOutcome {
     const outcome = this.#outcome
     outcome.arrival = now + us

@@ -40,6 +40,8 @@ export class RpcCallObjectPool {
     call.failure = null
     call.result = undefined
     call.attempt = null
+    call.closesAt = -1
+    call.httpCaller = null
     call.untracedIndex = 0
     call.settled = false
     call.hasResponded = false

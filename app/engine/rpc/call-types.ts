@@ -10,6 +10,8 @@ export interface CallFailure {
   readonly code: RpcFailureCode
   readonly message: string
   readonly cause?: { name: string; message: string }
+  /** Set if the callee exited after reading the request, which closes the connection normally. */
+  readonly isClosedByCallee?: true
 }
 
 /** The state of a request that is being retransmitted. A duplicate of the request shares it. */

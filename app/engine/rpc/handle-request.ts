@@ -6,22 +6,26 @@ import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { withSourceLocation } from '../source-locations.ts'
 import { attachCallToInstance } from './call-object-pool.ts'
+import { watchClientConnection } from './client-disconnect.ts'
 import { startCoroutine } from './coroutines.ts'
 import { finishRetransmission } from './request-retransmission.ts'
 import { notifyCallFailure, type RpcContext } from './send-request.ts'
 import { failRpcCall, finishRpcCall } from './send-response.ts'
 
-/** Handles a request's arrival at its replica. */
+/**
+ * Handles a request's arrival at its replica. If a pause has deferred the request, the event's
+ * value is the instance that accepted the connection.
+ */
 export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as RpcCall
   if (call.attempt !== null && !finishRetransmission(call)) return false
-  const { instance } = call.to!
+  const instance = (event.value as ServiceInstance | null) ?? call.to!.instance
   if (instance.alive && instance.paused) {
     const { span, request } = event
     instance.deferredEvents.push({
       action: ScheduledActionCode.receive,
       subject: call,
-      value: null,
+      value: instance,
       span,
       request,
     })
@@ -29,7 +33,14 @@ export function onRequestReceived(sim: RpcContext, event: ScheduledEvent): boole
   }
   sim.enter(instance, event.span, event.request)
   if (!instance.alive) {
-    notifyCallFailure(sim, call, 'refused', `${instance.name} is down: connection refused`)
+    const exit = instance.isLeaving ? 'was stopped' : 'crashed'
+    notifyCallFailure(
+      sim,
+      call,
+      event.value === null
+        ? { code: 'refused', message: `${instance.name} is down: connection refused` }
+        : { code: 'lost', message: `${instance.name} ${exit}: connection lost` },
+    )
     return false
   }
   const { lane } = instance
@@ -116,6 +127,7 @@ function run(sim: RpcContext, call: RpcCall, handler: RpcMethodHandler): boolean
   let result: unknown
   try {
     const from = handler.takesCallerInfo ? createCallerInfo(sim, call) : undefined
+    if (from !== undefined) watchClientConnection(sim, call, from)
     const { run } = handler
     result = run(call.payload, from)
   } catch (error) {

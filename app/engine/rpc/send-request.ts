@@ -7,7 +7,8 @@ import type { MessageLog } from '../network/message-log.ts'
 import { connectionTimeoutUs } from '../network/retransmission.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { RpcCallObjectPool } from './call-object-pool.ts'
-import type { CallFailure, RpcFailureCode } from './call-types.ts'
+import type { CallFailure } from './call-types.ts'
+import { closeClientConnection } from './client-disconnect.ts'
 import { startRetransmission } from './request-retransmission.ts'
 import type { CoroutineContext } from './resume-continuation.ts'
 
@@ -33,7 +34,8 @@ export function sendRpcRequest(
   if (timeoutUs >= 0) scheduleCallTimeout(sim, call, timeoutUs)
   const { to, fromLane, name, sentRow, request } = call
   if (to === null) {
-    notifyCallFailure(sim, call, 'refused', `no instance of ${target} is up: connection refused`)
+    const message = `no instance of ${target} is up: connection refused`
+    notifyCallFailure(sim, call, { code: 'refused', message })
     return
   }
   const outcome = sim.sendMessage(fromLane, to.lane, bytes, name, sentRow, request, 'own')
@@ -67,6 +69,7 @@ export function scheduleCallTimeout(sim: RpcContext, call: RpcCall, timeoutUs: n
 /** Marks the outcome as known to the caller and cancels the timeout. */
 export function markCallSettled(sim: RpcContext, call: RpcCall): void {
   call.settled = true
+  if (!call.hasResponded) closeClientConnection(sim, call)
   if (sim.scheduler.cancelDeadline(call)) call.pending--
   if (call.onSettled === null) return
   call.onSettled()
@@ -91,12 +94,7 @@ function duplicateCall(sim: RpcContext, call: RpcCall): RpcCall {
 /**
  * Fails a call when the failure notification reaches the caller, or when its connection times out.
  */
-export function notifyCallFailure(
-  sim: RpcContext,
-  call: RpcCall,
-  code: RpcFailureCode,
-  message: string,
-): void {
+export function notifyCallFailure(sim: RpcContext, call: RpcCall, failure: CallFailure): void {
   const { fromLane } = call
   const { arrival, brokenAt } = sim.network.sendNotification(
     sim.now,
@@ -104,7 +102,7 @@ export function notifyCallFailure(
     fromLane,
   )
   if (arrival < 0) failCallAsLost(sim, call, brokenAt)
-  else failAt(sim, call, arrival, { code, message })
+  else failAt(sim, call, arrival, failure)
 }
 
 /** Fails a call with `lost` at the given time. The caller never learns whether it had an effect. */

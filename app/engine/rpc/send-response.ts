@@ -69,11 +69,10 @@ export function failRpcCall(sim: RpcContext, call: RpcCall, error: unknown): voi
   if (instance === null || !instance.alive || call.hasResponded) return
   const cause = sim.thrown(error, instance, call.method)
   if (call.handler?.method === httpHandlerMethod && isHttpRequest(call.payload)) {
-    sendServerError(sim, call, instance, cause, {
-      protocol: httpProtocol,
-      status: 500,
-      headers: {},
-    })
+    // As `@hono/node-server` does, the server reports a timeout as 504 Gateway Timeout.
+    const names = [cause.name, (error as Error | null)?.constructor?.name]
+    const status = names.includes('TimeoutError') ? 504 : 500
+    sendServerError(sim, call, instance, cause, { protocol: httpProtocol, status, headers: {} })
   } else sendFailure(sim, call, instance, cause)
 }
 

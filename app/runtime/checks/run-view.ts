@@ -51,6 +51,10 @@ class EventRecord implements EventView {
   get payload(): unknown {
     return this.#reader.payload(this.event)
   }
+  /** `JSON.stringify` would otherwise omit the getter. */
+  toJSON(): object {
+    return { ...this, payload: this.payload }
+  }
 }
 
 /** The metrics of a run, by name. */

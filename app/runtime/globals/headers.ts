@@ -39,6 +39,8 @@ function listPairs(init: unknown): Pair[] {
 /** Makes headers read-only, as those of a response from `fetch` are. */
 export let makeHeadersImmutable: (headers: Headers) => void
 export let areHeadersImmutable: (headers: Headers) => boolean
+/** Lists the names in the order in which they were added, which is the order on the wire. */
+export let listHeaderNames: (headers: Headers) => string[]
 
 export class Headers {
   readonly #values = new Map<string, readonly string[]>()
@@ -53,6 +55,7 @@ export class Headers {
       headers.#isImmutable = true
     }
     areHeadersImmutable = (headers) => headers.#isImmutable
+    listHeaderNames = (headers) => [...headers.#values.keys()]
   }
 
   #assertMutable(): void {

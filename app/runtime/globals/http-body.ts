@@ -1,4 +1,6 @@
 /** The body of a `Request` or a `Response`. A body is always held in memory as a whole. */
+import type { AbortSignal } from './abort.ts'
+import { DOMException } from './event-target.ts'
 import type { Headers } from './headers.ts'
 import { encodeUtf8, installedGlobals } from './installed-globals.ts'
 import { toUint8Array } from './text-encoding.ts'
@@ -23,8 +25,23 @@ function toText(content: BodyContent): string {
   return content.startsWith('\uFEFF') ? content.slice(1) : content
 }
 
+/** The `fetch` that received a body, which can still fail until the body has been read. */
+export interface BodyTransfer {
+  readonly signal: AbortSignal | null
+  /** Set if the body cannot be received. It resolves with the error, or when `signal` aborts. */
+  readonly failure: Promise<unknown> | null
+}
+
+/** Waits for the rest of a body, and rejects if it does not arrive. */
+async function finishTransfer({ signal, failure }: BodyTransfer): Promise<void> {
+  const error = await failure
+  signal?.throwIfAborted()
+  if (failure !== null) throw error
+}
+
 interface StreamState {
   readonly content: BodyContent
+  readonly transfer: BodyTransfer | null
   isUsed: boolean
   isLocked: boolean
 }
@@ -37,8 +54,8 @@ let getState: (stream: BodyStream) => StreamState
 export class BodyStream {
   readonly #state: StreamState
 
-  constructor(content: BodyContent) {
-    this.#state = { content, isUsed: false, isLocked: false }
+  constructor(content: BodyContent, transfer: BodyTransfer | null = null) {
+    this.#state = { content, transfer, isUsed: false, isLocked: false }
   }
   static {
     getState = (stream) => stream.#state
@@ -49,7 +66,8 @@ export class BodyStream {
   cancel(): Promise<void> {
     if (this.locked) return Promise.reject(new TypeError('Invalid state: ReadableStream is locked'))
     this.#state.isUsed = true
-    return Promise.resolve()
+    const signal = this.#state.transfer?.signal
+    return signal?.aborted ? Promise.reject(signal.reason) : Promise.resolve()
   }
   getReader() {
     const state = this.#state
@@ -59,6 +77,7 @@ export class BodyStream {
       read: async () => {
         const done = state.isUsed || state.content.length === 0
         state.isUsed = true
+        if (state.transfer !== null) await finishTransfer(state.transfer)
         return { value: done ? undefined : toBytes(state.content), done }
       },
       cancel: async () => {
@@ -95,17 +114,21 @@ function getUsableState(stream: BodyStream): StreamState {
   throw new TypeError('Body is unusable: Body has already been read')
 }
 
-/** Returns the content of a body and marks it as used. Throws if it was already used. */
+/** Returns the content of a body and marks it as used. Throws if it was used or aborted. */
 export function consumeBody(stream: BodyStream): BodyContent {
   const state = getUsableState(stream)
+  state.transfer?.signal?.throwIfAborted()
   state.isUsed = true
   state.isLocked = true
   return state.content
 }
 
 /** Copies a body without using it. Throws if it was already used. */
-export const cloneBody = (stream: BodyStream | null): BodyStream | null =>
-  stream && new BodyStream(getUsableState(stream).content)
+export function cloneBody(stream: BodyStream | null): BodyStream | null {
+  if (stream === null) return null
+  const { content, transfer } = getUsableState(stream)
+  return new BodyStream(content, transfer)
+}
 
 /** Converts the `body` argument of a constructor, and sets its default content type. */
 export function createBody(init: unknown, headers: Headers): BodyStream | null {
@@ -128,46 +151,62 @@ export function createBody(init: unknown, headers: Headers): BodyStream | null {
   return new BodyStream(String(init).replace(/[\uD800-\uDFFF]/gu, '\uFFFD'))
 }
 
+/** Whether any member that concerns the body has been used. */
+export let wasBodyAccessed: (owner: HttpBodyOwner) => boolean
+
 /** The members that `Request` and `Response` share. */
 export class HttpBodyOwner {
   readonly #headers: Headers
   readonly #body: BodyStream | null
+  #wasAccessed = false
 
   constructor(headers: Headers, body: BodyStream | null) {
     this.#headers = headers
     this.#body = body
   }
+  static {
+    wasBodyAccessed = (owner) => owner.#wasAccessed
+  }
   get headers(): Headers {
     return this.#headers
   }
   get body(): BodyStream | null {
+    this.#wasAccessed = true
     return this.#body
   }
   get bodyUsed(): boolean {
     return this.#body !== null && getState(this.#body).isUsed
   }
-  #consume(): BodyContent {
-    return this.#body === null ? '' : consumeBody(this.#body)
+  async #read<Value>(convert: (content: BodyContent) => Value): Promise<Value> {
+    this.#wasAccessed = true
+    if (this.#body === null) return convert('')
+    const { transfer } = getState(this.#body)
+    if (transfer?.signal?.aborted)
+      throw new DOMException('The operation was aborted.', 'AbortError')
+    const content = consumeBody(this.#body)
+    if (transfer !== null) await finishTransfer(transfer)
+    return convert(content)
   }
-  async text(): Promise<string> {
-    return toText(this.#consume())
+  text(): Promise<string> {
+    return this.#read(toText)
   }
-  async json(): Promise<unknown> {
-    return JSON.parse(toText(this.#consume()))
+  json(): Promise<unknown> {
+    return this.#read((content) => JSON.parse(toText(content)))
   }
-  async bytes(): Promise<Uint8Array> {
-    return toBytes(this.#consume())
+  bytes(): Promise<Uint8Array> {
+    return this.#read(toBytes)
   }
-  async arrayBuffer(): Promise<ArrayBufferLike> {
-    return toBytes(this.#consume()).buffer
+  arrayBuffer(): Promise<ArrayBufferLike> {
+    return this.#read((content) => toBytes(content).buffer)
   }
   /** Supports only URL-encoded forms. `URLSearchParams` has the same methods as `FormData`. */
-  async formData(): Promise<URLSearchParams> {
+  formData(): Promise<URLSearchParams> {
     const type = this.#headers.get('content-type') ?? ''
     if (type.toLowerCase().startsWith(formContentType)) {
-      return new URLSearchParams(toText(this.#consume()))
+      return this.#read((content) => new URLSearchParams(toText(content)))
     }
-    throw new TypeError(`formData() supports only ${formContentType}, but the type is '${type}'.`)
+    const problem = `formData() supports only ${formContentType}, but the type is '${type}'.`
+    return Promise.reject(new TypeError(problem))
   }
   async blob(): Promise<never> {
     throw createUnsupportedError('blob()')

@@ -4,10 +4,12 @@ import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
 import { msToUs, startTimer } from '../../engine/instances/timers.ts'
 import { readWallClockUs } from '../../engine/instances/wall-clock.ts'
 import { SeededRandom } from '../../engine/random.ts'
+import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { locateLine } from '../../engine/source-locations.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
 import { toTimerDelay } from '../sdk/timer-delay.ts'
+import { installAsyncGeneratorMethods } from './async-generators.ts'
 import {
   hasModifiedBuiltins,
   installBuiltinIsolation,
@@ -93,7 +95,24 @@ function nowMs(): number {
   return runEpochMs + Math.floor(readWallClockUs(clock, readVirtualClockUs(running)) / 1000)
 }
 
-const sinceMs = () => (running === null ? 0 : readVirtualClockUs(running) / 1000)
+/** Outside an instance, `performance.now()` counts from the start of the run. */
+const getOriginUs = (): number => running?.current?.startedUs ?? 0
+const sinceMs = () => (running === null ? 0 : (readVirtualClockUs(running) - getOriginUs()) / 1000)
+const getOriginMs = (): number => runEpochMs + getOriginUs() / 1000
+
+/**
+ * Resolves in a later turn of the event loop, as the work of Node.js's thread pool does. The turn
+ * takes no virtual time and has no trace row.
+ */
+export function completeOnThreadPool<Value>(value: Value): Value | Promise<Value> {
+  const sim = running
+  if (!sim?.current) return value
+  const { current, now, span, request } = sim
+  return new Promise((resolve) => {
+    const complete = () => resolve(value)
+    sim.scheduler.add(now, ScheduledActionCode.callback, current, complete, null, span, request)
+  })
+}
 
 /**
  * The original `then`, before {@link installDeterministicGlobals} wraps it, for use by the engine.
@@ -101,9 +120,14 @@ const sinceMs = () => (running === null ? 0 : readVirtualClockUs(running) / 1000
 export const nativePromiseThen = Promise.prototype.then
 
 /** Runs a task in the current instance after a delay in virtual milliseconds. */
-function scheduleTimeout(ms: number, task: () => void): void {
+function scheduleTimeout(ms: number, callback: () => void): void {
   const sim = running
   if (!sim?.current?.alive) return
+  const { store } = asyncContext
+  const task = () => {
+    asyncContext.store = store
+    callback()
+  }
   const timer = { task, args: [], everyUs: 0, exclusive: false, running: false, stopped: false }
   const delayMs = toTimerDelay(
     { sim, instance: sim.current, name: 'AbortSignal.timeout', line: 0 },
@@ -127,8 +151,16 @@ export function installDeterministicGlobals(
   removeUnlistedBuiltins(realm)
   installDate(realm)
   Math.random = () => getRandom().float()
-  installWebGlobals(realm, { platform, getRandom, scheduleTimeout, sinceMs })
+  installWebGlobals(realm, {
+    platform,
+    getRandom,
+    scheduleTimeout,
+    completeOnThreadPool,
+    sinceMs,
+    getOriginMs,
+  })
   installThen()
+  installAsyncGeneratorMethods()
   installStackTraceFormatter()
   const engineBuiltins = [
     Array,

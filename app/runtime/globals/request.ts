@@ -54,15 +54,21 @@ function normalizeMethod(given: unknown): string {
   return /^(delete|get|head|options|post|put)$/i.test(method) ? method.toUpperCase() : method
 }
 
-/** Returns the signal that a request was given, without creating one. */
+/** Returns the signal of a request, or null if nothing can abort it. */
 export let getRequestSignal: (request: Request) => AbortSignal | null
+/** Whether the body came from a stream, so that its length is unknown and it can be sent once. */
+export let hasStreamedBody: (request: Request) => boolean
+/** Makes a server's request get its signal from `createSignal` when it first needs one. */
+export let setSignalFactory: (request: Request, createSignal: () => AbortSignal) => void
 
 export class Request extends HttpBodyOwner {
   readonly #url: string
   readonly #method: string
   readonly #redirect: RedirectMode
   readonly #browserOptions: Record<BrowserOption, unknown>
-  readonly #signal: AbortSignal | null
+  #isStreamed: boolean
+  #signal: AbortSignal | null
+  #createSignal: (() => AbortSignal) | undefined
   #idleSignal: AbortSignal | undefined
 
   constructor(input: unknown, options?: RequestOptions | null) {
@@ -94,13 +100,21 @@ export class Request extends HttpBodyOwner {
     this.#method = method
     this.#redirect = redirect
     this.#signal = signal
+    this.#isStreamed = inherited === null ? init.body instanceof BodyStream : base!.#isStreamed
     this.#browserOptions = { ...(base === null ? browserOptionDefaults : base.#browserOptions) }
     for (const name of browserOptionNames) {
       if (init[name] !== undefined) this.#browserOptions[name] = init[name]
     }
   }
   static {
-    getRequestSignal = (request) => request.#signal
+    getRequestSignal = (request) => {
+      request.#signal ??= request.#createSignal?.() ?? null
+      return request.#signal
+    }
+    hasStreamedBody = (request) => request.#isStreamed
+    setSignalFactory = (request, createSignal) => {
+      request.#createSignal = createSignal
+    }
     for (const name of browserOptionNames) {
       const get = function (this: Request) {
         return this.#browserOptions[name]
@@ -118,7 +132,8 @@ export class Request extends HttpBodyOwner {
     return this.#redirect
   }
   get signal(): AbortSignal {
-    if (this.#signal !== null) return this.#signal
+    const signal = getRequestSignal(this)
+    if (signal !== null) return signal
     this.#idleSignal ??= new AbortController().signal
     return this.#idleSignal
   }
@@ -126,7 +141,9 @@ export class Request extends HttpBodyOwner {
     return 'half'
   }
   clone(): Request {
-    return new Request(this, { body: cloneBody(this.body), duplex: 'half' })
+    const copy = new Request(this, { body: cloneBody(this.body), duplex: 'half' })
+    copy.#isStreamed = this.#isStreamed
+    return copy
   }
   get [Symbol.toStringTag](): string {
     return 'Request'

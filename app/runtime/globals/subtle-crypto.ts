@@ -7,6 +7,8 @@ import { toUint8Array } from './text-encoding.ts'
 
 type Algorithm = string | { readonly name: string; readonly hash?: Algorithm; length?: number }
 type BufferSource = ArrayBuffer | ArrayBufferView
+/** Delivers a result as if Node.js had computed it on its thread pool. */
+export type ThreadPool = <Value>(value: Value) => Value | Promise<Value>
 
 interface JsonWebKey {
   readonly kty?: string
@@ -134,6 +136,7 @@ function assertKeyFormat(format: string): void {
 export function createSubtleCrypto(
   platform: HostFunctions,
   fillRandom: (bytes: Uint8Array) => void,
+  complete: ThreadPool,
 ): object {
   const computeDigest = (name: string, bytes: Uint8Array): Uint8Array => {
     const digest = new Uint8Array(maxDigestBytes)
@@ -164,7 +167,7 @@ export function createSubtleCrypto(
   return Object.freeze({
     async digest(algorithm: Algorithm, data: BufferSource) {
       const name = typeof algorithm === 'string' ? algorithm : algorithm.name
-      return computeDigest(name, toUint8Array(data)).buffer
+      return complete(computeDigest(name, toUint8Array(data)).buffer)
     },
     async importKey(
       format: string,
@@ -190,7 +193,7 @@ export function createSubtleCrypto(
       }
       const secret = new Uint8Array(bits / 8)
       fillRandom(secret)
-      return createKey(secret, hash, extractable, usages)
+      return complete(createKey(secret, hash, extractable, usages))
     },
     async exportKey(format: string, key: unknown) {
       const { secret, hash, extractable, usages } = getMaterial(key)
@@ -201,12 +204,13 @@ export function createSubtleCrypto(
       return { key_ops: [...usages], ext: true, kty: 'oct', k, alg: getJwkAlgorithm(hash) }
     },
     async sign(algorithm: Algorithm, key: unknown, data: BufferSource) {
-      return computeHmac(algorithm, key, 'sign', data).buffer
+      return complete(computeHmac(algorithm, key, 'sign', data).buffer)
     },
     async verify(algorithm: Algorithm, key: unknown, signature: BufferSource, data: BufferSource) {
       const expected = computeHmac(algorithm, key, 'verify', data)
       const actual = readBytes('signature', signature)
-      return actual.length === expected.length && expected.every((byte, i) => byte === actual[i])
+      const isSameLength = actual.length === expected.length
+      return complete(isSameLength && expected.every((byte, i) => byte === actual[i]))
     },
   })
 }

@@ -1,7 +1,6 @@
 /** Installs deterministic versions of the globals that browsers and Node.js share. */
 
 import type { SeededRandom } from '../../engine/random.ts'
-import { runEpochMs } from '../../protocol/run-epoch.ts'
 import {
   AbortController,
   AbortSignal,
@@ -15,7 +14,7 @@ import { assertCallbackArgument } from './node-errors.ts'
 import { Request } from './request.ts'
 import { Response } from './response.ts'
 import { structuredClone } from './structured-clone.ts'
-import { CryptoKey, createSubtleCrypto } from './subtle-crypto.ts'
+import { CryptoKey, createSubtleCrypto, type ThreadPool } from './subtle-crypto.ts'
 import { createEncodingGlobals, toUint8Array } from './text-encoding.ts'
 import { createUrlClass } from './url.ts'
 import { URLSearchParams } from './url-search-params.ts'
@@ -25,14 +24,15 @@ export interface WebGlobalDependencies {
   /** Returns the random number generator of the running instance. */
   readonly getRandom: () => SeededRandom
   readonly scheduleTimeout: VirtualTimeoutScheduler
-  /** Returns the virtual milliseconds since the start of the run. */
+  readonly completeOnThreadPool: ThreadPool
+  /** Returns the virtual milliseconds since the running instance started. */
   readonly sinceMs: () => number
+  /** Returns the Unix time at which the running instance started. */
+  readonly getOriginMs: () => number
 }
 
-export function installWebGlobals(
-  realm: object,
-  { platform, getRandom, scheduleTimeout, sinceMs }: WebGlobalDependencies,
-): void {
+export function installWebGlobals(realm: object, dependencies: WebGlobalDependencies): void {
+  const { platform, scheduleTimeout, sinceMs, getOriginMs } = dependencies
   setAbortTimeoutScheduler(scheduleTimeout)
   const globals = {
     URL: createUrlClass(platform),
@@ -54,15 +54,24 @@ export function installWebGlobals(
       // The task receives no argument, and a promise that it returns is not awaited.
       void Promise.resolve().then(() => void task())
     },
-    performance: Object.freeze({ now: sinceMs, timeOrigin: runEpochMs }),
-    crypto: createCrypto(platform, getRandom),
+    performance: Object.freeze({
+      now: sinceMs,
+      get timeOrigin() {
+        return getOriginMs()
+      },
+    }),
+    crypto: createCrypto(dependencies),
   }
   for (const [name, value] of Object.entries(globals)) {
     Object.defineProperty(realm, name, { value, writable: true, configurable: true })
   }
 }
 
-function createCrypto(platform: HostFunctions, getRandom: () => SeededRandom): object {
+function createCrypto({
+  platform,
+  getRandom,
+  completeOnThreadPool,
+}: WebGlobalDependencies): object {
   const fill = (bytes: Uint8Array) => {
     const random = getRandom()
     for (let i = 0; i < bytes.length; i++) bytes[i] = random.below(256)
@@ -73,7 +82,7 @@ function createCrypto(platform: HostFunctions, getRandom: () => SeededRandom): o
       fill(toUint8Array(into))
       return into
     },
-    subtle: createSubtleCrypto(platform, fill),
+    subtle: createSubtleCrypto(platform, fill, completeOnThreadPool),
   })
 }
 

@@ -1,5 +1,5 @@
 /** Implements `node:crypto`. Hashes are real, and random values derive from the run's seed. */
-import { getHostFunctions } from '../globals/install-globals.ts'
+import { completeOnThreadPool, getHostFunctions } from '../globals/install-globals.ts'
 import {
   assertCallbackArgument,
   assertUint32Argument,
@@ -95,7 +95,7 @@ function areBytesEqual(first: unknown, second: unknown): boolean {
   throw Object.assign(error, { code: 'ERR_CRYPTO_TIMING_SAFE_EQUAL_LENGTH' })
 }
 
-export function createCryptoModule({ loadModule }: BuiltinModuleContext): object {
+export function createCryptoModule({ sim, instance, loadModule }: BuiltinModuleContext): object {
   const webcrypto = (globalThis as unknown as { crypto: WebCrypto }).crypto
   const getBufferClass = (): BufferClass => loadModule('buffer').Buffer as BufferClass
   const copyBytes = (argument: string, value: unknown, encoding?: string): Uint8Array =>
@@ -178,7 +178,13 @@ export function createCryptoModule({ loadModule }: BuiltinModuleContext): object
     },
     randomBytes(size: number, callback?: Callback): unknown {
       assertUint32Argument('size', size)
-      return deliver(randomFillSync(getBufferClass().alloc(size)), callback)
+      const bytes = randomFillSync(getBufferClass().alloc(size))
+      if (callback === undefined) return bytes
+      assertCallbackArgument(callback)
+      void Promise.resolve(completeOnThreadPool(bytes))
+        .then(() => void callback(null, bytes))
+        .catch((error) => sim.uncaught(error, instance, true))
+      return undefined
     },
     randomInt: (first: number, second?: number | Callback, callback?: Callback): unknown =>
       second === undefined || typeof second === 'function'

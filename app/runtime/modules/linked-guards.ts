@@ -6,6 +6,7 @@
 import { asyncContext, setAsyncContext } from '../../engine/async-context.ts'
 import type { ReferenceRegistry } from '../../engine/metering/reference-registry.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { adoptStoreIfResumed } from '../globals/async-generators.ts'
 import {
   bindContext,
   type CapturedContext,
@@ -38,11 +39,20 @@ export function createLinkedBindings(
     return { then: start }
   }
 
+  const resume = (context: CapturedContext): void => {
+    adoptStoreIfResumed(context)
+    restoreContext(sim, context)
+  }
+
   return {
-    $g: () => captureContext(sim),
-    $s: (context: CapturedContext) => restoreContext(sim, context),
+    $g: () => {
+      const context = captureContext(sim)
+      adoptStoreIfResumed(context)
+      return context
+    },
+    $s: resume,
     $r: (value: unknown, context: CapturedContext) => {
-      restoreContext(sim, context)
+      resume(context)
       return value
     },
     $w: (awaited: unknown, line: number, context?: CapturedContext) => {

@@ -8,8 +8,11 @@ import type { BuiltinModuleContext } from './module-context.ts'
 
 const nanosecondsPerSecond = 1_000_000_000n
 
+/** As in Node.js, an assigned value is converted to a string. */
+const createEnvironment = (variables: Record<string, string>): object =>
+  new Proxy(variables, { set: (target, name, value) => Reflect.set(target, name, `${value}`) })
+
 export function createProcessModule({ sim, instance, getBinding }: BuiltinModuleContext): object {
-  const startedUs = readVirtualClockUs(sim)
   const readNanoseconds = (): bigint => BigInt(Math.round(readVirtualClockUs(sim))) * 1000n
   const hrtime = ([seconds, nanoseconds]: readonly [number, number] = [0, 0]): number[] => {
     const since = BigInt(seconds) * nanosecondsPerSecond + BigInt(nanoseconds)
@@ -37,14 +40,14 @@ export function createProcessModule({ sim, instance, getBinding }: BuiltinModule
   // An instance is killed without a signal, so listeners are never called.
   const ignoreListener = (): object => process
   const process: object = {
-    env: { NODE_ENV: 'production', HOSTNAME: instance.name },
+    env: createEnvironment({ NODE_ENV: 'production', HOSTNAME: instance.name }),
     platform: 'linux',
     version: 'v20.19.0',
     versions: { node: '20.19.0' },
     pid: 1,
     argv: [],
     hrtime: Object.assign(hrtime, { bigint: readNanoseconds }),
-    uptime: (): number => (readVirtualClockUs(sim) - startedUs) / 1_000_000,
+    uptime: (): number => (readVirtualClockUs(sim) - instance.startedUs) / 1_000_000,
     nextTick,
     emitWarning: (warning: unknown): void =>
       (getBinding('console') as { warn(text: string): void }).warn(String(warning)),

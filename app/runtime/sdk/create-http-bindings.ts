@@ -11,9 +11,10 @@ export function createHttpBindings(
   sim: Simulation,
   instance: ServiceInstance,
   rpc: SdkGroupBindings<'rpc'>,
+  { detectsDisconnects = false } = {},
 ): SdkGroupBindings<'http'> {
   const $fetch = createFetch(sim, instance, rpc.$call as CallFunction)
-  const $serve = createServe(sim, instance, rpc.$handle as HandleFunction)
+  const $serve = createServe(sim, instance, rpc.$handle as HandleFunction, detectsDisconnects)
   return {
     $fetch,
     fetch: omitSourceLineArgument($fetch),

@@ -46,7 +46,10 @@ const errors = { CallError, DatabaseError, Nack }
 const factories: { readonly [Group in SdkGroup]: BindingFactory<SdkGroupBindings<Group>> } = {
   errors: () => errors,
   rpc: createRpcBindings,
-  http: (sim, instance) => createHttpBindings(sim, instance, createRpcBindings(sim, instance)),
+  http: (sim, instance) =>
+    createHttpBindings(sim, instance, createRpcBindings(sim, instance), {
+      detectsDisconnects: true,
+    }),
   messaging: (sim, instance) =>
     createMessagingBindings(sim, instance, createLocalBrokerClient(sim, instance)),
   platform: (sim, instance) =>

@@ -6,10 +6,14 @@ function toFields<Fields extends object>(init: Fields | string | undefined): Fie
   return { message: init === undefined ? '' : String(init) } as Fields
 }
 
+/** Whether a call was lost because its callee exited after reading the request. */
+export let isClosedByCallee: (error: CallError) => boolean
+
 /** The error for a failed call. See `orrery.d.ts`. */
 export class CallError extends Error {
   readonly code: CallFailure['code']
   override readonly cause: CallFailure['cause']
+  readonly #isClosedByCallee: boolean
 
   /** Service code may pass a message, as it would to `Error`. */
   constructor(init?: CallFailure | string) {
@@ -18,6 +22,10 @@ export class CallError extends Error {
     this.name = 'CallError'
     this.code = failure.code
     this.cause = failure.cause
+    this.#isClosedByCallee = failure.isClosedByCallee === true
+  }
+  static {
+    isClosedByCallee = (error) => error.#isClosedByCallee
   }
 }
 

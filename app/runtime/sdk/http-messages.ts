@@ -1,7 +1,7 @@
 /** Converts between the plain data of HTTP messages and the `Headers` and bodies of services. */
 import type { HttpHeaderRecord, HttpMessage } from '../../trace/http-message-payloads.ts'
 import { Headers } from '../globals/headers.ts'
-import { type BodyContent, BodyStream } from '../globals/http-body.ts'
+import type { BodyContent } from '../globals/http-body.ts'
 import {
   decodeBase64,
   encodeBase64,
@@ -31,19 +31,24 @@ export function encodeBody(content: BodyContent | null): Pick<HttpMessage, 'body
   }
 }
 
-function countBytes(content: BodyContent): number {
+export function countBytes(content: BodyContent): number {
   const isMultibyte = typeof content === 'string' && /[\u0080-\uFFFF]/.test(content)
   return (isMultibyte ? encodeUtf8(content) : content).length
 }
 
 /** Returns the headers and the body that the receiver of a message sees. */
-export function decodeMessage(message: HttpMessage): { headers: Headers; body: BodyStream | null } {
+export function decodeMessage(message: HttpMessage): {
+  headers: Headers
+  content: BodyContent | null
+} {
   const headers = new Headers()
   for (const [name, value] of Object.entries(message.headers)) {
     for (const item of Array.isArray(value) ? value : [value]) headers.append(name, item)
   }
   const content = message.bodyBase64 === undefined ? message.body : decodeBase64(message.bodyBase64)
-  if (content === undefined) return { headers, body: null }
-  headers.set('content-length', countBytes(content))
-  return { headers, body: new BodyStream(content) }
+  if (content === undefined) return { headers, content: null }
+  if (!headers.has('content-length') && !headers.has('transfer-encoding')) {
+    headers.set('content-length', countBytes(content))
+  }
+  return { headers, content }
 }
