@@ -191,13 +191,13 @@ export function describeMissingLabFile(files: LabFileMap, part: string): string 
 
 /**
  * Lists the errors in a lab's folder structure. It does not parse the files. A custom lab does not
- * need checks, exercises, or cards.
+ * need a lesson, checks, exercises, or cards.
  */
 export function validateLabFolder(files: LabFileMap, isCustom = false): readonly string[] {
   const problems: string[] = []
   const services = folder(files, 'services')
   for (const part of requiredLabFiles) {
-    const isOptional = isCustom && part !== 'lab.ts' && part !== 'note.md'
+    const isOptional = isCustom && part !== 'lab.ts'
     if (part in files || (isOptional && findMiscased(files, part) === undefined)) continue
     problems.push(describeMissingLabFile(files, part))
   }

@@ -32,6 +32,8 @@ export interface RunInputs {
     /** The definition that includes `views.ts`, if the lab has that file. */
     readonly views: LabDefinition | RunProblem | undefined
   }
+  /** Makes `performance.now()` count from the start of the run in every instance. */
+  readonly sharesClockOrigin?: boolean
 }
 
 /** The options and buffers for recording a run's trace. */

@@ -177,6 +177,7 @@ export class RunSession {
         routes: spec.routes ?? [],
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
+          if (!this.#input.sharesClockOrigin) instance.markStarted(this.sim.now)
           const module = services[instance.program]!
           if (spec.meter !== undefined) {
             instance.meter = new SimulatedInstanceMeter(

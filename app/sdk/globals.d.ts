@@ -54,11 +54,11 @@ declare function queueMicrotask(task: () => unknown): void
 
 declare const performance: {
   /**
-   * Returns the virtual milliseconds since the start of the run. Time does not advance while
-   * synchronous code runs.
+   * Returns the virtual milliseconds since this instance started, so values from different
+   * instances cannot be compared. Time does not advance while synchronous code runs.
    */
   now(): number
-  /** The start time of the run, in virtual milliseconds since the Unix epoch. */
+  /** The start time of this instance, in virtual milliseconds since the Unix epoch. */
   readonly timeOrigin: number
 }
 
@@ -229,8 +229,8 @@ declare class URLSearchParams {
  * `http://stock/items/7`, or one instance, as in `http://stock-2/items/7`. The port is ignored.
  *
  * Resolves for every status, so check `response.ok`. If no response arrives, rejects with a
- * `TypeError` whose `cause.code` is `ECONNREFUSED`, `ECONNRESET`, or `ENOTFOUND`. There is no
- * default timeout. To set one, pass `signal: AbortSignal.timeout(ms)`.
+ * `TypeError` whose `cause.code` is, for example, `ECONNREFUSED`, `UND_ERR_SOCKET`, or
+ * `ECONNRESET`. There is no default timeout. To set one, pass `signal: AbortSignal.timeout(ms)`.
  */
 declare function fetch(input: RequestInfo | URL, init?: RequestInit): Promise<Response>
 
@@ -267,7 +267,7 @@ interface RequestInit {
   method?: string
   headers?: HeadersInit
   body?: BodyInit | null
-  /** Aborts the request. `fetch` then rejects with the signal's `reason`. */
+  /** Aborts the request, so that `fetch` rejects, or the reading of the response's body. */
   signal?: AbortSignal | null
   /** Whether `fetch` follows a redirect (the default), returns it, or rejects. */
   redirect?: 'follow' | 'manual' | 'error'
@@ -304,7 +304,7 @@ declare class Request {
   readonly method: string
   readonly url: string
   readonly redirect: 'follow' | 'manual' | 'error'
-  /** In a server, this signal is not aborted when the client stops waiting. */
+  /** In a server, this signal aborts if the client disconnects before the response is sent. */
   readonly signal: AbortSignal
   clone(): Request
 }

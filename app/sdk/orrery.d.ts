@@ -183,8 +183,9 @@ export type FetchHandler = (
  * Starts the HTTP server of this instance. `app` is a handler, or an object with a `fetch` method,
  * such as a Hono app. Other services reach it with `fetch('http://<service>/path')`, on any port.
  *
- * If the handler throws, the response has the status 500. A 5xx response counts as a failed call in
- * charts and checks. `concurrency` limits the requests of all routes together.
+ * If the handler throws, the response has the status 500, or 504 for a `TimeoutError`. A 5xx
+ * response counts as a failed call in charts and checks. `concurrency` limits the requests of all
+ * routes together.
  */
 export function serve(app: FetchHandler | { fetch: FetchHandler }, options?: HandleOptions): void
 
@@ -507,8 +508,8 @@ export function log(...parts: unknown[]): void
 export const metric: {
   /**
    * Increments a counter by `by`, which defaults to 1. Pass `atMs` to also record the event time,
-   * in milliseconds since the start of the run. Charts that set `windowMs` group counts by event
-   * time.
+   * as a value of `Date.now()` or in milliseconds since the start of the run. Charts that set
+   * `windowMs` group counts by event time.
    */
   count(name: string, by?: number, happened?: { atMs?: number }): void
   /** Sets a gauge to its current value. */

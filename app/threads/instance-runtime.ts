@@ -292,7 +292,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         serializeThreadError(error, findErrorSourceLocation),
         this.span,
       ])
-    this.instance.startedUs = this.now
+    this.instance.markStarted(this.now)
     this.reportHandlerStart(0, 0)
     try {
       const booting = start()

@@ -77,8 +77,9 @@ export class LabFolderReader {
   }
 }
 
-export function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab {
-  const note = parseNote(files['note.md'] ?? '')
+export function parseLab({ id, files, simulation }: LabFiles, isCustom: boolean): LoadedLab {
+  const markdown = files['note.md'] ?? ''
+  const note = parseNote(markdown)
   const cards = parseFlashcards(files['cards.md'] ?? '')
   const faults = [
     ...validateLabFolder(files, isCustom),
@@ -89,10 +90,12 @@ export function parseLab({ id, files }: LabFiles, isCustom: boolean): LoadedLab 
       ? []
       : cards.problems.map((problem) => `cards.md: ${problem}`)),
   ]
+  // A custom lab needs no lesson, so a missing one is not an error.
+  const summary = faults.length === 0 ? 'This lab has no lesson.' : blankNote.summary
   return {
     id,
-    files: { id, files },
-    note: note.ok ? note.value : { ...blankNote, title: id, markdown: files['note.md'] ?? '' },
+    files: { id, files, ...(simulation !== undefined && { simulation }) },
+    note: note.ok ? note.value : { ...blankNote, title: id, summary, markdown },
     cards: cards.ok ? cards.value : [],
     faults,
     own: isCustom,

@@ -170,7 +170,7 @@ export class LabRepository {
       this.#archives.get(id) ??
       readLabArchive(this.#folder, id).map((revision) => ({
         ...revision,
-        lab: parseLab({ id, files: revision.files }, false),
+        lab: parseLab({ id, files: revision.files, simulation: revision.simulation }, false),
       }))
     this.#archives.set(id, archive)
     return archive

@@ -53,7 +53,7 @@ test.each<[string, Fault, string[]]>([
   [
     'a crash of the server',
     { kind: 'crash', target: 'server', when: { atMs: 15 } },
-    ['TypeError ECONNRESET', 'TypeError ECONNREFUSED'],
+    ['TypeError UND_ERR_SOCKET', 'TypeError ECONNREFUSED'],
   ],
   [
     'a partition, which discards the aborted request',

@@ -24,8 +24,9 @@ const createSpec = (files: Record<string, string>, faults: Fault[] = []): RunSpe
 
 /** Each instance logs `virtual time:offset of Date` at its start and then every second. */
 async function readClocks(...faults: Fault[]) {
-  const code = `const read = () => console.log(
-      Math.round(performance.now()) + ':' + Math.round(Date.now() - performance.timeOrigin - performance.now()),
+  const code = `const now = () => Number(process.hrtime.bigint()) / 1e6
+    const read = () => console.log(
+      Math.round(now()) + ':' + Math.round(Date.now() - Date.UTC(2026, 0) - now()),
       +new Date() === Date.now() ? '' : 'new Date() disagrees')
     read(); setInterval(read, 1000); handle('get', () => 1)`
   const files = createFixtureLab({

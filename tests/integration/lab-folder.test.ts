@@ -45,6 +45,17 @@ const checks = `import { always } from 'orrery'
   export default [always('the result is not 2', (run) =>
     run.requests().filter(({ result }) => result === 2).map(() => ({ because: 'it is 2' })))]`
 
+test('the HTTP template passes its crash sweep, and the tutorial bug fails it', async () => {
+  expect((await orrery('new', 'web', '--template', 'grpc')).error).toContain('Use basic or http.')
+  expect((await orrery('new', 'web', '--template', 'http')).code).toBe(0)
+  expect((await orrery('run', 'web', '--fail-on-violation')).code).toBe(0)
+  expect((await orrery('sweep', 'web', '--crash-points', '--fail-on-violation')).code).toBe(0)
+  const faulty = read('web/services/checkout.ts').replace('= order.id', '= crypto.randomUUID()')
+  write('web', { 'services/checkout.ts': faulty })
+  const failed = await orrery('run', 'web', '--fail-on-violation')
+  expect(failed.error).toContain('The check "no order is charged twice" failed.')
+})
+
 test('new creates a lab that type-checks and passes, and the tutorial bug fails it', async () => {
   expect((await orrery('new', 'shop')).code).toBe(0)
   write('shop', { 'services/lib/status.ts': 'export enum Status { Paid }' })

@@ -28,8 +28,7 @@ const hasLabFolder = (folder: string, id: string) => existsSync(path.join(folder
 /** If a lab is no longer shipped, its newest archived revision is used. */
 function readShippedLab(folder: string, id: string): LabFiles {
   if (hasLabFolder(folder, id)) return readLabFiles(folder, id)
-  const { files, revision } = readLabArchive(folder, id)[0]!
-  return { id, files, revision }
+  return { id, ...readLabArchive(folder, id)[0]! }
 }
 
 /** A shipped lab takes precedence over a folder with the same name. Throws a {@link UsageError}. */

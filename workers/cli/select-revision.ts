@@ -98,8 +98,8 @@ export async function selectReplayRevision(
 }
 
 function withRevision(lab: LabFiles, chosen: LabRevision): LabFiles {
-  const { revision, files } = chosen
-  return isArchived(chosen) ? { id: lab.id, files, revision } : { ...lab, revision }
+  const { revision, files, simulation } = chosen
+  return simulation === null ? { ...lab, revision } : { id: lab.id, files, revision, simulation }
 }
 
 function listRevisions(folder: string, { id, files, revision }: LabFiles): LabRevision[] {

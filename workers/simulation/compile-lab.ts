@@ -164,6 +164,12 @@ export function reevaluateLabDefinition(
   return realm.api.defineLab(definition.id, modules, realm.makeFunction)
 }
 
+/**
+ * Before this simulation version, `performance.now()` was the time of the run. Archived revisions
+ * compare it between instances, and their code cannot change.
+ */
+const processClockOriginVersion = 4
+
 /** Builds everything that a run needs except for its databases. */
 export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs | RunProblem {
   const { lab, variant, scenario, knobs, seed } = spec
@@ -195,7 +201,8 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
   }
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
   const moduleLines = assignModuleLines(selectModules(files))
-  const inputs = { definition, services, moduleLines, ...settings, makeFunction }
+  const sharesClockOrigin = (lab.simulation ?? Infinity) < processClockOriginVersion
+  const inputs = { definition, services, moduleLines, ...settings, sharesClockOrigin, makeFunction }
   if (!spec.history) return inputs
   const shipped = resolveVariantFiles(lab.files, variant)!
   const isEdited = Object.entries(files).some(([name, text]) => shipped[name] !== text)

@@ -21,7 +21,7 @@ import type {
   ScheduledEvent,
 } from '../scheduler/scheduled-event.ts'
 import { SimulatedCpu } from './cpu.ts'
-import type { SkewedWallClock } from './wall-clock.ts'
+import { readWallClockUs, type SkewedWallClock } from './wall-clock.ts'
 
 /** A method handler that an instance has registered. */
 export interface RpcMethodHandler {
@@ -152,6 +152,8 @@ export class ServiceInstance {
   alive = true
   /** The time at which the process started, which is the origin of `performance.now()`. */
   startedUs = 0
+  /** What the machine's wall clock showed at that time, relative to the start of the run. */
+  startedWallClockUs = 0
   /** Set by `serve`. It receives the second argument of the handler whose client has gone. */
   onClientDisconnect: ((caller: object) => void) | null = null
   /** Whether the instance is shutting down. */
@@ -182,6 +184,11 @@ export class ServiceInstance {
       seed,
       randomStreamIds.instance + replica.lane * 1000 + replica.incarnationCount,
     )
+  }
+
+  markStarted(nowUs: number): void {
+    this.startedUs = nowUs
+    this.startedWallClockUs = readWallClockUs(this.replica.wallClock ?? null, nowUs)
   }
 }
 

@@ -120,7 +120,6 @@ export function startInstance(sim: CrashFaultContext, replica: Replica, row: num
 /** Runs an instance's top-level code. */
 export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const instance = event.owner as ServiceInstance
-  instance.startedUs = sim.now
   sim.span = event.span
   sim.request = 0
   sim.reportHandlerStart(0, 0)

@@ -83,6 +83,11 @@ class CallRecord implements CallView {
   get resultBytes(): number {
     return this.outcome === 'ok' ? this.#reader.payloadBytes(this.responseRow) : 0
   }
+  /** `JSON.stringify` would otherwise omit the getters. */
+  toJSON(): object {
+    const { from, service, method, payload, sentMs, endMs, result, error, request } = this
+    return { ...this, from, service, method, payload, sentMs, endMs, result, error, request }
+  }
 }
 
 /** An index of the calls in one trace and their outcomes. */

@@ -147,6 +147,8 @@ test('lists accepted messages and each delivery', async () => {
     ['mail', 1, 0],
     ['mail', 2, 5],
   ])
+  expect(JSON.stringify(view.events('publish'))).toContain('"payload":{"n":1}')
+  expect(JSON.stringify(view.requests())).toContain('"method":"page","payload":{"n":1}')
   const keys = [...view.published('seen'), ...view.deliveries('seen')].map(({ key }) => key)
   expect(keys).toEqual(['home', 'home', 'home'])
   expect(view.published('nothing')).toEqual([])

@@ -98,7 +98,7 @@ function nowMs(): number {
 /** Outside an instance, `performance.now()` counts from the start of the run. */
 const getOriginUs = (): number => running?.current?.startedUs ?? 0
 const sinceMs = () => (running === null ? 0 : (readVirtualClockUs(running) - getOriginUs()) / 1000)
-const getOriginMs = (): number => runEpochMs + getOriginUs() / 1000
+const getOriginMs = (): number => runEpochMs + (running?.current?.startedWallClockUs ?? 0) / 1000
 
 /**
  * Resolves in a later turn of the event loop, as the work of Node.js's thread pool does. The turn

@@ -2,6 +2,7 @@
 
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
+import { runEpochMs } from '../../protocol/run-epoch.ts'
 import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import { EventKind } from '../../trace/format.ts'
 import type { SdkCallSite } from './call-site.ts'
@@ -35,7 +36,7 @@ export type MetricValueRecorder = (
   value: number,
 ) => void
 
-/** The event time of a count, in virtual milliseconds since the start of the run. */
+/** The event time of a count, in milliseconds since the start of the run or the Unix epoch. */
 interface EventTime {
   readonly atMs?: number
 }
@@ -79,7 +80,7 @@ export function createMetricApi(
       if (atMs !== undefined) {
         const nameId = sim.recorder.nameOf(metric)
         sim.record(EventKind.count, instance.lane, 0, nameId, 0, sim.span, sim.request, amount)
-        sim.payload({ atMs })
+        sim.payload({ atMs: atMs >= runEpochMs ? atMs - runEpochMs : atMs })
       }
       record('count', metric, amount)
     },

@@ -15,7 +15,7 @@ async function issueInvoice(order: Order) {
   const number = await takeNumber()
   addRevenue(order.cents)
   onLocalUpdate()
-  metric.count('invoices', 1, { atMs: performance.now() })
+  metric.count('invoices', 1, { atMs: Date.now() })
   return { orderId: order.orderId, number }
 }
 

@@ -27,11 +27,46 @@ export async function probe() {
     seen.push(storage.exit(read), await storage.run('inner', () => wait(1).then(read)), read())
     return seen.join()
   }
+  async function* readForever(): AsyncGenerator<string> {
+    for (;;) {
+      try {
+        yield read()
+        await wait(1)
+        yield read()
+      } catch {
+        yield `caught in ${read()}`
+      }
+    }
+  }
+  const stepThrough = async () => {
+    const seen: unknown[] = []
+    async function* delegate() {
+      try {
+        yield* generate()
+        yield read()
+      } finally {
+        seen.push(`finally in ${read()}`)
+      }
+    }
+    const [steps, outer, queued] = [readForever(), delegate(), readForever()]
+    for (const id of 'abc') seen.push((await storage.run(id, () => steps.next())).value, read())
+    seen.push((await storage.run('d', () => steps.throw(new Error('stop')))).value)
+    for (const id of 'ef') seen.push((await storage.run(id, () => outer.next())).value)
+    await storage.run('g', () => outer.return())
+    // A step that waits for the previous one continues with the store of that step.
+    const pending = [...'hij'].map((id) => storage.run(id, () => queued.next()))
+    return [...seen, ...(await Promise.all(pending)).map(({ value }) => value)].join()
+  }
   const bound = storage.run('bound', () => AsyncResource.bind(read))
   const resource = storage.run('resource', () => new AsyncResource('probe'))
   const snapshot = storage.run('snapshot', () => AsyncLocalStorage.snapshot())
   return {
     concurrent: await Promise.all(['a', 'b'].map((id) => storage.run(id, follow))),
+    generators: await stepThrough(),
+    timeout: await new Promise((resolve) => {
+      const signal = storage.run('creator', () => AbortSignal.timeout(1))
+      signal.addEventListener('abort', () => resolve([read(), signal.aborted]))
+    }),
     captured: [bound(), resource.runInAsyncScope(read), snapshot(read), read()],
     entered: await storage.run('outer', async () => {
       await wait(1)

@@ -1,6 +1,35 @@
 import crypto, { createHash, createHmac, randomBytes, randomInt } from 'node:crypto'
 import { catchCode } from './support.ts'
 
+/** Returns whether an operation finishes before the next turn of the event loop. */
+async function isImmediate(operation: Promise<unknown>): Promise<boolean> {
+  let isSettled = false
+  const settled = operation.finally(() => {
+    isSettled = true
+  })
+  for (let i = 0; i < 20; i++) await Promise.resolve()
+  await new Promise((resolve) => process.nextTick(resolve, null))
+  const result = isSettled
+  await settled
+  return result
+}
+
+async function listImmediateOperations(): Promise<boolean[]> {
+  const [{ subtle }, data] = [globalThis.crypto, new Uint8Array(32)]
+  const hmac = { name: 'HMAC', hash: 'SHA-256' }
+  const importKey = () => subtle.importKey('raw', data, hmac, true, ['sign', 'verify'])
+  const key = await importKey()
+  return [
+    await isImmediate(importKey()),
+    await isImmediate(subtle.exportKey('raw', key)),
+    await isImmediate(subtle.generateKey(hmac, true, ['sign'])),
+    await isImmediate(subtle.digest('SHA-256', data)),
+    await isImmediate(subtle.sign('HMAC', key, data)),
+    await isImmediate(subtle.verify('HMAC', key, data, data)),
+    await isImmediate(new Promise((resolve) => randomBytes(4, resolve))),
+  ]
+}
+
 export async function probe() {
   const algorithms = ['md5', 'sha1', 'sha256', 'SHA-256', 'sha384', 'sha512']
   const keys = ['', 'secret', 'k'.repeat(100), Buffer.alloc(200, 7)]
@@ -11,6 +40,7 @@ export async function probe() {
   const filled = crypto.randomFillSync(new Uint32Array(10), 2, 6)
   const dice = new Set(Array.from({ length: 500 }, () => randomInt(-2, 3)))
   return {
+    immediate: await listImmediateOperations(),
     hashes: algorithms.map((name) => createHash(name).update('Grüße').digest('base64url')),
     hmacs: algorithms.map((name) =>
       keys.map((key) => createHmac(name, key).update('message').digest('hex').slice(0, 16)),

@@ -18,7 +18,9 @@ export async function probe() {
   await wait(1)
   const [start, startNs] = [process.hrtime(), process.hrtime.bigint()]
   await wait(25)
+  Object.assign(process.env, { PROBE_PORT: 5, PROBE_MISSING: undefined })
   return {
+    env: [process.env.PROBE_PORT, process.env.PROBE_MISSING],
     order,
     elapsed: [process.hrtime(start), String(process.hrtime.bigint() - startNs)],
     invalid: catchCode(() => process.nextTick(1 as never)),

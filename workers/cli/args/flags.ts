@@ -104,7 +104,16 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     'fail-on-violation': failOnViolationFlag,
   },
   postgres: { json: jsonFlag },
-  new: { json: jsonFlag },
+  new: {
+    template: {
+      value: 'NAME',
+      help: {
+        basic: "Use the SDK's call, handle, and db. This is the default.",
+        http: 'Use Hono, fetch, pg, and an HTTP load.',
+      },
+    },
+    json: jsonFlag,
+  },
   types: { json: jsonFlag },
   patch: {
     from: { value: 'DIR', help: 'Write the patch from the edited files in a folder.' },

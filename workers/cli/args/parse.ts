@@ -53,7 +53,10 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     if (folder === '') throw new UsageError(`Missing folder. Use ${known} DIR.`)
     if (extra !== undefined)
       throw new UsageError(`Unexpected argument "${extra}". ${known} takes one folder.`)
-    return { command: known, folder, json: has('json') }
+    const template = flagValues.get('template')?.[0]
+    if (template !== undefined && template !== 'basic' && template !== 'http')
+      throw new UsageError(`Unknown template "${template}". Use basic or http.`)
+    return { command: known, folder, json: has('json'), ...(template && { template }) }
   }
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}

@@ -14,13 +14,19 @@ import { quoteShellArg } from '../shell-quoting.ts'
 
 type FolderRequest = Extract<CliRequest, { command: 'new' | 'types' }>
 
+const libraryTypesAdvice = [
+  "For your editor, install the libraries' types in that folder. Runs do not need them:",
+  '  npm install --save-dev hono @types/pg',
+]
+
 /** Returns the exit code. If any of the files already exists, nothing is written. */
 export async function executeNewCommand(
   { terminal, folder: shippedLabs }: CliCommandContext,
   request: FolderRequest,
 ): Promise<number> {
   const folder = normalizeFolderArgument(request.folder)
-  const starter = readLabFiles(shippedLabs, '_starter').files
+  const isHttp = request.template === 'http'
+  const starter = readLabFiles(shippedLabs, isHttp ? '_starter-http' : '_starter').files
   const files = { ...starter, 'tsconfig.json': tsconfigText, ...declarationFiles }
   if (statIfPresent(folder)?.isDirectory() === false)
     throw new UsageError(`${folder} is a file. Specify a folder for the new lab.`)
@@ -44,6 +50,7 @@ export async function executeNewCommand(
           `  ${cliCommandPrefix} run ${argument}`,
           'Search for a crash that makes a check fail:',
           `  ${cliCommandPrefix} sweep ${argument} --crash-points --fail-on-violation`,
+          ...(isHttp ? libraryTypesAdvice : []),
         ]),
   )
   return 0

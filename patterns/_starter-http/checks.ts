@@ -1,0 +1,72 @@
+import { always, type Run, sometimes, type Witness } from 'orrery'
+
+/** Returns each order with the status of its response and the amounts that it was charged. */
+function listOrders(run: Run) {
+  const charges = run.table('payments', 'charges')
+  return run.requests().map(({ event, http }) => {
+    const { id, amountCents } = http!.request.json
+    const amounts = charges.filter((row) => row.order_id === id).map((row) => row.amount_cents)
+    return { event, id, amountCents, amounts, status: http!.status }
+  })
+}
+
+function findDuplicateCharges(run: Run): Witness[] {
+  return listOrders(run)
+    .filter(({ amounts }) => amounts.length > 1)
+    .map(({ event, id, amounts }) => ({
+      event,
+      because: `${id} was charged ${amounts.length} times`,
+    }))
+}
+
+function findMissingCharges(run: Run): Witness[] {
+  return listOrders(run)
+    .filter(({ status, amounts, amountCents }) => status === 201 && !amounts.includes(amountCents))
+    .map(({ event, id, amounts, amountCents }) => ({
+      event,
+      because: `${id} was charged ${amounts[0] ?? 0} cents, not ${amountCents}`,
+    }))
+}
+
+function findFailedOrders(run: Run): Witness[] {
+  return listOrders(run)
+    .filter(({ status }) => status !== 201)
+    .map(({ event, id, status }) => ({
+      event,
+      because: `${id} got ${status ?? 'no response'} instead of 201`,
+    }))
+}
+
+function findTimeouts(run: Run): Witness[] {
+  return run
+    .calls('payments', 'POST /charges')
+    .filter(({ outcome }) => outcome === 'timeout')
+    .map(({ event, http }) => ({
+      event,
+      because: `the request for ${http!.request.json.orderId} timed out`,
+    }))
+}
+
+export default [
+  // An `always` check returns its violations, so it passes if the list is empty. An invariant
+  // must also hold under every fault that `orrery verify` adds.
+  always('no order is charged twice', findDuplicateCharges, {
+    id: 'no-duplicate-charge',
+    role: 'invariant',
+  }),
+  always('every confirmed order is charged its amount', findMissingCharges, {
+    id: 'confirmed-orders-charged',
+    role: 'invariant',
+  }),
+
+  // Without this check, a design that rejects every order would pass. It does not apply to runs
+  // with a crash, because a crash of checkout fails the requests that are in flight.
+  always('every order succeeds', findFailedOrders, {
+    id: 'no-failed-orders',
+    role: 'performance',
+    when: (run) => run.events('crash').length === 0,
+  }),
+
+  // A `sometimes` check confirms that the scenario reaches the case that you want to test.
+  sometimes('a charge times out', findTimeouts, { id: 'charge-timeout', role: 'demonstration' }),
+]

@@ -1,0 +1,30 @@
+import { drop, lab, poisson, scenario } from 'orrery'
+
+export default lab({
+  // Each entry runs the file with the same name in services/.
+  services: {
+    checkout: { restartAfterMs: 300 },
+    payments: { database: true, restartAfterMs: 300 },
+  },
+  scenarios: {
+    'lost-response': scenario({
+      title: 'Lost response',
+      about: 'The network drops the third response from payments, so checkout retries the charge.',
+      endMs: 8_000,
+      load: [
+        poisson({
+          from: 'customers',
+          to: 'checkout',
+          method: 'POST /orders',
+          rate: 10,
+          count: 20,
+          // The values come from the seed, so each seed tests different orders.
+          http: (_n, random) => ({
+            json: { id: random.id('order'), amountCents: random.integer(500, 9_000) },
+          }),
+        }),
+      ],
+      faults: [drop('payments', 'checkout', 3)],
+    }),
+  },
+})
