@@ -115,7 +115,7 @@ const comparisons: Readonly<Record<string, Comparison>> = {
       origin: `serve(async (request) => {
         const { searchParams } = new URL(request.url)
         const body = await request.text().catch(() => '')
-        return new Response(body || 'hello', { headers: searchParams })
+        return new Response(body || 'hello', { headers: Object.fromEntries(searchParams) })
       })`,
       gateway: `serve(async (request) => {
         const { method, headers } = request

@@ -103,7 +103,8 @@ function createRedirectAttempt(previous: Attempt, status: number, url: ParsedUrl
   const headers = new Headers(previous.headers)
   const redirects = previous.redirects + 1
   if (url.origin !== previous.url.origin) for (const name of credentialHeaders) headers.delete(name)
-  const becomesGet = status === 303 ? method !== 'HEAD' : status <= 302 && method === 'POST'
+  const becomesGet =
+    status === 303 ? method !== 'GET' && method !== 'HEAD' : status <= 302 && method === 'POST'
   if (!becomesGet) return { ...previous, url, headers, redirects }
   for (const name of bodyHeaders) headers.delete(name)
   return { ...previous, url, method: 'GET', headers, content: null, isStreamed: false, redirects }

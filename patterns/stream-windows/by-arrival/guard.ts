@@ -28,11 +28,12 @@ processStream<Alert>('alerts', {
     return count > limit ? [{ machine, spikeId: id }] : []
   },
 
-  onWatermark(watermarkMs) {
+  onWatermark() {
     metric.gauge('limit', limit)
-    // [3] No on-time spike can share a window with older times.
+    // [3] No later spike can share a window with older times.
+    const oldestMs = performance.now() - sizeMs
     for (const [machine, times] of recent) {
-      const retained = times.filter((ms) => ms > watermarkMs - sizeMs)
+      const retained = times.filter((ms) => ms > oldestMs)
       if (retained.length > 0) recent.set(machine, retained)
       else recent.delete(machine)
     }

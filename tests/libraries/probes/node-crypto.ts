@@ -15,7 +15,7 @@ async function isImmediate(operation: Promise<unknown>): Promise<boolean> {
 }
 
 async function listImmediateOperations(): Promise<boolean[]> {
-  const [{ subtle }, data] = [globalThis.crypto, new Uint8Array(32)]
+  const [{ subtle }, data] = [crypto.webcrypto, new Uint8Array(32)]
   const hmac = { name: 'HMAC', hash: 'SHA-256' }
   const importKey = () => subtle.importKey('raw', data, hmac, true, ['sign', 'verify'])
   const key = await importKey()

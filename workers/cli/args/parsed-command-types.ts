@@ -33,7 +33,12 @@ export interface RunArgs {
 export type CliRequest =
   | { readonly command: 'help' | 'version' }
   | { readonly command: 'list' | 'postgres'; readonly json: boolean }
-  | { readonly command: 'new' | 'types'; readonly folder: string; readonly json: boolean; readonly template?: 'basic' | 'http' }
+  | {
+      readonly command: 'new' | 'types'
+      readonly folder: string
+      readonly json: boolean
+      readonly template?: 'basic' | 'http'
+    }
   | {
       readonly command: 'note'
       readonly lab: string
