@@ -5,6 +5,7 @@ import { EventKind } from '../trace/format.ts'
 import { safeToString } from '../trace/text/safe-to-string.ts'
 import { asyncContext } from './async-context.ts'
 import type { ServiceInstance } from './instances/instance.ts'
+import { isCausedByStartupOutage, type StartupOutageContext } from './instances/startup-outage.ts'
 import type { SimulationDependencies } from './simulation-config.ts'
 import type { SerializedError, SimulationContext } from './simulation-context.ts'
 import { encodeLine, locateLine } from './source-locations.ts'
@@ -25,20 +26,10 @@ export const wouldExitNode = ({ message }: RunProblem): boolean => message.endsW
 
 /** The parts of a simulation that error reporting uses. */
 interface ErrorContext
-  extends Pick<SimulationContext, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
+  extends StartupOutageContext,
+    Pick<SimulationContext, 'span' | 'request' | 'record' | 'payload' | 'recorder'> {
   /** Errors from an instance whose crash is pending are ignored. */
   readonly crashRows: { isCrashPending(instance: ServiceInstance): boolean }
-}
-
-/**
- * An instance that cannot reach its database while it restarts exits, and the platform tries again
- * if the service sets `restartAfterMs`. Exiting is correct behavior, so the error appears in the
- * trace but does not fail the run.
- */
-function isRestartDuringDatabaseOutage(error: unknown, instance: ServiceInstance | null): boolean {
-  if (instance === null || instance.ready || instance.replica.incarnationCount === 1) return false
-  const { name, code }: SerializedError & { code?: unknown } = toPlainError(error)
-  return name === 'DatabaseError' && (code === '08001' || code === '08006')
 }
 
 /** Collects the errors that did not end the run. */
@@ -66,7 +57,9 @@ export class ServiceErrorCollector {
     sim.record(EventKind.uncaught, lane, 0, 0, line, sim.span, sim.request, 0)
     sim.payload({ message: problem.message })
     const reported = exitsNode ? { ...problem, message: problem.message + nodeExitNote } : problem
-    if (!isRestartDuringDatabaseOutage(error, instance)) this.#countProblem(reported, false)
+    // Exiting is the correct response to an outage, so that error does not fail the run.
+    if (instance === null || !isCausedByStartupOutage(sim, instance, error))
+      this.#countProblem(reported, false)
     return { ...reported, event: sim.recorder.count }
   }
 

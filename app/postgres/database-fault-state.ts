@@ -1,5 +1,6 @@
 import type { DatabaseFaultState as EngineHealth } from '../engine/database-interface.ts'
 import type { EventDeferredByPause, ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
+import { ConnectionSlots } from './connection-slots.ts'
 import { createPgError } from './wire/response-parser.ts'
 
 /** The error for a statement that was in flight when the database crashed. */
@@ -31,6 +32,7 @@ export class DatabaseHealth implements EngineHealth {
   lane = 0
   isDown = false
   slowdownFactor = 1
+  readonly slots = new ConnectionSlots()
   readonly pausedBy = new Set<unknown>()
   readonly deferredEvents: EventDeferredByPause[] = []
 

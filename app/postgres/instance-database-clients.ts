@@ -116,7 +116,7 @@ export class DatabaseClients {
 
   #createStatement(
     instance: ServiceInstance,
-    { control, sql, params, transaction, line, session: driverSession }: StatementRequest,
+    statement: StatementRequest,
     nameId: number,
     row: number,
     resolve: PendingStatement['resolve'],
@@ -125,12 +125,14 @@ export class DatabaseClients {
     const { actor: database, health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
     const { request } = this.#sim
     const outcome = { result: null, error: null, costUs: 0, hasCommitted: false, isAnswered: false }
-    const session = driverSession ?? this.session(instance)
+    const { control, sql, params, driverOptions, transaction, line } = statement
+    const session = statement.session ?? this.session(instance)
     return {
       session,
       control,
       sql,
       params,
+      driverOptions,
       transaction,
       line,
       ...outcome,

@@ -1,5 +1,6 @@
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseHealth } from './database-fault-state.ts'
+import type { DriverOptions } from './driver-options.ts'
 import type { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import type { ServerDatabaseActor } from './server/simulated-database.ts'
 import type { DatabaseJob, DatabaseJobKind, DbSession, DbTransaction } from './session-types.ts'
@@ -37,6 +38,7 @@ export interface StatementRequest {
   readonly line: number
   /** The session of a `pg` client. If it is absent, the instance's own session is used. */
   readonly session?: DbSession
+  readonly driverOptions?: DriverOptions | undefined
 }
 
 /** Returns the name under which the trace records a statement. */

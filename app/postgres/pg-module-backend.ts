@@ -10,9 +10,6 @@ export type ConnectionLossListener = (error: DatabaseErrorFields) => void
 /** The name of the `refuse` event that tells a client that its connection was closed. */
 export const connectionLossName = 'disconnect'
 
-/** The result of a `connect` request. */
-export const createConnectResult = (): QueryResult => ({ rows: [], rowCount: 0 })
-
 export interface DatabaseDriverPort {
   /** Creates a session. The caller then sends a `connect` request in it. */
   openSession(instance: ServiceInstance, onLost: ConnectionLossListener): DbSession

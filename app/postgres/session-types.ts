@@ -1,6 +1,7 @@
 /** The interface between the engine and a database. */
 import { locateLine } from '../engine/source-locations.ts'
 import { getServiceOfInstance } from '../trace/fault-target-names.ts'
+import type { DriverOptions } from './driver-options.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
@@ -86,6 +87,7 @@ export interface DatabaseJob {
   /** The statement, the script, or the transaction modes of a `begin`. Otherwise, it is empty. */
   readonly sql: string
   readonly params: EncodedSqlParams | null
+  readonly driverOptions?: DriverOptions | undefined
   readonly line: number
   /** Execution sets either `result` or `error`. */
   result: QueryResult | null

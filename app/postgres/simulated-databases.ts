@@ -27,11 +27,7 @@ import {
   type PendingStatement,
   type StatementRequest,
 } from './pending-statement.ts'
-import {
-  type ConnectionLossListener,
-  createConnectResult,
-  type DatabaseDriverPort,
-} from './pg-module-backend.ts'
+import type { ConnectionLossListener, DatabaseDriverPort } from './pg-module-backend.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
 import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {
@@ -43,6 +39,7 @@ import {
   type DbSession,
   DbTransaction,
 } from './session-types.ts'
+import { isBinaryParam } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 export interface SimulatedDatabasesOptions {
@@ -74,7 +71,10 @@ function measureParamBytes({ params }: StatementRequest): number {
   if (params === null || params.length === 0) return 0
   // Only one of the two encodings of an ambiguous parameter is sent.
   return measurePayloadBytes(
-    params.map((param) => (typeof param === 'object' ? param?.json : param)),
+    params.map((param) => {
+      if (isBinaryParam(param)) return param.bytea
+      return typeof param === 'object' ? param?.json : param
+    }),
   )
 }
 
@@ -109,6 +109,8 @@ export class SimulatedDatabases
   /** Null unless a partition names a database. */
   #partitions: DatabasePartitions | null = null
   readonly #prepared: readonly PreparedDatabase[]
+  /** The instances that have lost a connection or have been refused one by an outage. */
+  readonly #disconnected = new WeakSet<ServiceInstance>()
 
   constructor(sim: SimulationContext, options: SimulatedDatabasesOptions) {
     this.#sim = sim
@@ -176,7 +178,7 @@ export class SimulatedDatabases
       return false
     }
     if (job.control === 'connect') {
-      job.result = createConnectResult()
+      job.health.slots.admit(job)
       this.executed(job)
       this.respond(job)
       return false
@@ -269,6 +271,8 @@ export class SimulatedDatabases
         0,
       )
       sim.payload({ code: job.error.code, message: job.error.message })
+      if (job.error.code === '08001' || job.error.code === '08006')
+        this.#disconnected.add(job.instance)
       job.reject(job.error)
     }
     return true
@@ -283,6 +287,7 @@ export class SimulatedDatabases
 
   #closeAtDatabase(job: PendingStatement): void {
     this.#clients.forgetDriverSession(job)
+    job.health.slots.release(job.session)
     job.database.arrive(job)
   }
 
@@ -391,6 +396,15 @@ export class SimulatedDatabases
     return ''
   }
 
+  hasMetOutage(instance: ServiceInstance): boolean {
+    if (this.#disconnected.has(instance)) return true
+    if (!instance.connected) return false
+    // A client's own timeout ends its wait for a database that is paused or unreachable.
+    const { health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
+    const { now } = this.#sim
+    return health.pausedBy.size > 0 || this.#getArrivalUs(instance, now) > now + this.#linkUs
+  }
+
   isStandby(instance: ServiceInstance): boolean {
     return [...this.#clients.waiting(instance)].some((job) =>
       job.database.isWaitingForAdvisoryLock(job),
@@ -460,7 +474,8 @@ export class SimulatedDatabases
 
   createRollback(job: PendingStatement): PendingStatement {
     const nameId = this.#sim.recorder.nameOf('rollback')
-    return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
+    const statement = { sql: '', params: null, driverOptions: undefined }
+    return { ...job, ...statement, control: 'gone', transaction: null, nameId }
   }
 
   respond(job: PendingStatement): void {

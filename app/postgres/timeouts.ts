@@ -126,9 +126,6 @@ export const canRunInTransactionBlock = ({ kind, command }: SqlStatementInfo): b
 export const needsAutocommit = (error: DatabaseErrorFields | null): boolean =>
   error?.code === '25001' || error?.code === '2D000'
 
-/** Puts the open transaction into the failed state, as a canceled statement does. */
-export const abortTransactionSql = 'select 1/0'
-
 const mentionsTimeout = /_timeout/i
 const anyName = new RegExp(String.raw`\b(?:${pgTimeoutSettingNames.join('|')})\b`, 'gi')
 const longestName = Math.max(...pgTimeoutSettingNames.map((name) => name.length))

@@ -2,7 +2,6 @@ import { getTableOwnerName, type SimulationDatabaseApi } from '../engine/databas
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { TraceRecorderCallbacks } from '../engine/recording/trace-recorder-types.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
-import { createConnectResult } from '../postgres/pg-module-backend.ts'
 import type { ServiceMigration } from '../postgres/prepared-database.ts'
 import { decodePositionLine } from '../trace/source-lines.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
@@ -53,7 +52,7 @@ class MigrationCollector {
     resolve: (result: unknown) => void,
   ): void {
     // Connecting has no effect on the data, so a migration that follows it can be collected.
-    if (statement.control === 'connect') Promise.resolve(createConnectResult()).then(resolve)
+    if (statement.control === 'connect') Promise.resolve({ rows: [], rowCount: 0 }).then(resolve)
     if (statement.control !== 'migrate') return
     const { sql, line } = statement
     const service = getTableOwnerName(instance)

@@ -556,7 +556,8 @@ export interface ServiceSpec {
     | ((knobs: Knobs) => boolean | string | { each: 'instance' })
   /**
    * The delay before the platform restarts a crashed instance, in milliseconds. By default, the
-   * instance stays down until a `restart` fault starts it.
+   * instance stays down until a `restart` fault starts it. An instance that fails to start because
+   * its database is unavailable is always restarted.
    */
   restartAfterMs?: number
   /**

@@ -1,6 +1,7 @@
 /** The database client of an instance thread. It exchanges messages with the database thread. */
 
 import type { ServiceInstance } from '../engine/instances/instance.ts'
+import type { DriverOptions } from '../postgres/driver-options.ts'
 import { getStatementName, type StatementRequest } from '../postgres/pending-statement.ts'
 import {
   type ConnectionLossListener,
@@ -8,15 +9,19 @@ import {
   type DatabaseDriverPort,
 } from '../postgres/pg-module-backend.ts'
 import { DbSession, DbTransaction } from '../postgres/session-types.ts'
-import { AmbiguousJsonParam, type EncodedSqlParams } from '../postgres/wire/encode-params.ts'
+import {
+  AmbiguousJsonParam,
+  type BinaryParam,
+  type EncodedSqlParams,
+} from '../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../postgres/wire/response-parser.ts'
 import { EventKind } from '../trace/format.ts'
 import type { InstanceThreadContext } from './instance-context.ts'
 import { decodeMessageBatch, type PostToThread, ThreadMessageBatcher } from './message-batcher.ts'
 import { StubDatabases } from './stub-databases.ts'
 
-/** A serialized parameter: text, null, or both encodings of a value that could be JSON. */
-type SentParam = string | null | readonly [text: string, json: string]
+/** A serialized parameter: text, bytes, null, or both encodings of a value that could be JSON. */
+type SentParam = string | BinaryParam | null | readonly [text: string, json: string]
 
 /** A statement that is sent to the database thread. */
 export interface DatabaseThreadRequest {
@@ -24,6 +29,7 @@ export interface DatabaseThreadRequest {
   readonly control: StatementRequest['control']
   readonly sql: string
   readonly params: readonly SentParam[] | null
+  readonly driverOptions?: DriverOptions | undefined
   /** The number of a `pg` client's session within this incarnation, or 0 for `db`. */
   readonly sessionId: number
   /** The transaction number within this incarnation, or 0 outside a transaction. */
@@ -110,6 +116,7 @@ export class ThreadDatabaseClient extends StubDatabases implements DatabaseDrive
       control,
       sql,
       params: serializeParams(params),
+      driverOptions: statement.driverOptions,
       sessionId: session === undefined ? 0 : this.#sessions.get(session)!.id,
       transaction: known?.number ?? 0,
       openedAt: transaction?.line ?? 0,

@@ -3,11 +3,11 @@
  * time, and the simulation's modeled costs are not added.
  */
 
+import { ConnectionSlots } from '../postgres/connection-slots.ts'
 import {
   EmbeddedDatabaseActor,
   type EmbeddedDatabaseActorOptions,
 } from '../postgres/embedded/simulated-database.ts'
-import { createConnectResult } from '../postgres/pg-module-backend.ts'
 import type { PreparedDatabase } from '../postgres/prepared-database.ts'
 import {
   type CommittedRowChange,
@@ -96,6 +96,7 @@ export class DatabaseThreadRuntime
   readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
   readonly #openers = new Map<DbTransaction, number>()
+  readonly #slots = new ConnectionSlots()
   #startedAt = 0
 
   constructor(parts: DatabaseRuntimeOptions) {
@@ -145,6 +146,7 @@ export class DatabaseThreadRuntime
     const rest = { transaction: null, sql: '', params: null, line: 0, executed: 0, tookMs: 0 }
     const outcome = { result: null, error: null, costUs: 0 }
     for (const session of [...client.driverSessions.values(), client.session]) {
+      this.#slots.release(session)
       this.#actor.arrive({ ...sent, ...rest, ...outcome, session, client, control: 'gone' })
     }
     this.#flush()
@@ -157,7 +159,10 @@ export class DatabaseThreadRuntime
       driverSessions.set(sent.sessionId, new DbSession(service, instance, true))
     }
     const session = sent.sessionId === 0 ? client.session : driverSessions.get(sent.sessionId)!
-    if (sent.control === 'gone') driverSessions.delete(sent.sessionId)
+    if (sent.control === 'gone') {
+      driverSessions.delete(sent.sessionId)
+      this.#slots.release(session)
+    }
     let transaction: DbTransaction | null = null
     if (sent.transaction !== 0) {
       transaction = transactions.get(sent.transaction) ?? null
@@ -171,7 +176,7 @@ export class DatabaseThreadRuntime
     const outcome = { result: null, error: null, costUs: 0, executed: 0, tookMs: 0 }
     const job: RuntimeJob = { ...sent, ...outcome, params, transaction, session, client }
     if (job.control === 'connect') {
-      job.result = createConnectResult()
+      this.#slots.admit(job)
       this.executed(job)
       this.respond(job)
       return
@@ -281,7 +286,8 @@ export class DatabaseThreadRuntime
 
   createRollback(job: RuntimeJob): RuntimeJob {
     const nameId = this.#options.recorder.nameOf('rollback')
-    return { ...job, control: 'gone', sql: '', params: null, transaction: null, nameId }
+    const statement = { sql: '', params: null, driverOptions: undefined }
+    return { ...job, ...statement, control: 'gone', transaction: null, nameId }
   }
 
   onTerminated({ client, sessionId, row }: RuntimeJob, error: DatabaseErrorFields): void {

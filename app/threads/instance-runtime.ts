@@ -135,6 +135,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     const replica = {
       ...identity,
       incarnationCount: incarnation - 1,
+      failedStarts: 0,
       calls: 0,
     } as unknown as Replica
     replica.instance = new ServiceInstance(replica, this.seed)

@@ -145,6 +145,62 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
     expect(texts).toEqual(['57014', 'Query read timeout', connectionTimeout])
   })
 
+  test('accepts 100 connections from all instances together', async () => {
+    const { texts } = await run(
+      `const pool = new pg.Pool({ max: 60 })
+      const connect = () => pool.connect().catch(report)
+      const [client] = await Promise.all(Array.from({ length: 50 }, connect))
+      handle('go', async (n) => {
+        if (n === 2) client.release(true)
+        if (await connect()) log('connected')
+      })`,
+      { ...options, services: '{ app: { database: true, replicas: 2 } }' },
+    )
+    expect(texts).toEqual(['53300', 'connected', '53300'])
+  })
+
+  test('restarts an instance, and those that call it, until its database is up', async () => {
+    const files = {
+      'app.ts': `import { db, handle, log } from 'orrery'
+        import pg from 'pg'
+        await new pg.Pool().query('select 1').catch((cause) => { throw new Error('no', { cause }) })
+        await db.migrate('create table t (n int)')
+        handle('go', () => {})
+        log(Math.floor(Date.now() % 10_000 / 100))`,
+      'web.ts': "import { call, log } from 'orrery'\nawait call('app', 'go')\nlog('web')",
+    }
+    const services = '{ app: { database: true }, web: {} }'
+    const spec = createDatabaseSpec(files, { ...options, services, endMs: 3_000 })
+    const outcome = await runProgram(supervisor, { ...spec, faults: [crashDatabase(0, 500)] })
+    expect(outcome.result).toMatchObject({ error: null, uncaught: [] })
+    // The delays are 100, 200, and 400 ms.
+    expect(outcome.texts).toEqual(['7', 'web'])
+  })
+
+  test('reports a bug in the top-level code after the database has returned', async () => {
+    const faults = [crashDatabase(0, 50)]
+    const { result } = await run(
+      "await db.query('select nope')",
+      { ...options, faults },
+      'uncaught',
+    )
+    expect(result.uncaught).toMatchObject([{ message: expect.stringContaining('"nope"') }])
+  })
+
+  test('reads settings from the connection string and the environment', async () => {
+    const { texts } = await run(
+      `import process from 'node:process'
+      process.env.PGAPPNAME = 'shop'
+      const client = new pg.Client('postgres://db/app?options=-c%20work_mem%3D5MB&lock_timeout=70')
+      await client.connect()
+      const results = await client.query('show application_name; show work_mem; show lock_timeout')
+      log(results.map(({ rows }) => Object.values(rows[0])).join())
+      handle('go', () => {})`,
+      options,
+    )
+    expect(texts).toEqual(['shop,5MB,70ms'])
+  })
+
   test('applies migrations that follow queries of a client', async () => {
     const { result } = await run(
       `const client = new pg.Client()
@@ -229,7 +285,7 @@ test('warnings and errors name the line of the call', async () => {
 })
 
 test('unsupported features fail with an explanation and leave the client usable', async () => {
-  const { texts } = await run(`const client = new pg.Client()
+  const { result, texts } = await run(`const client = new pg.Client()
     await client.connect()
     const queries = ['listen jobs', 'copy t from stdin', 'copy t to stdout', { submit() {} },
       'commit and chain', "prepare transaction 'a'"]
@@ -247,6 +303,7 @@ test('unsupported features fail with an explanation and leave the client usable'
     'Prepared transactions are not available in the simulation',
     'SELECT rows,rowCount',
   ])
+  expect(result.remarks).toHaveLength(4)
 })
 
 test('a service without a database gets an error that says how to add one', async () => {

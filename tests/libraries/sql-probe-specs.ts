@@ -4,7 +4,14 @@ import path from 'node:path'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
 import { createProgramSpec } from './run-program.ts'
 
-export const sqlProbeNames = ['pg', 'kysely', 'drizzle-orm', 'pg-boss'] as const
+export const sqlProbeNames = [
+  'pg',
+  'pg-sessions',
+  'pg-generated',
+  'kysely',
+  'drizzle-orm',
+  'pg-boss',
+] as const
 
 export interface DatabaseLabOptions {
   /** The source of the lab's `database` option, such as `{ sessions: 2 }`. */

@@ -106,6 +106,8 @@ export interface Replica {
   /** The current or most recent instance. */
   instance: ServiceInstance
   incarnationCount: number
+  /** The number of consecutive starts that have failed because of a database outage. */
+  failedStarts: number
   /** The number of SDK calls across all restarts. Each call is a possible crash point. */
   calls: number
 }

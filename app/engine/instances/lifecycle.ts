@@ -12,6 +12,7 @@ import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulatedServiceConfig } from '../simulation-config.ts'
 import { type DeployedService, type Replica, ServiceInstance } from './instance.ts'
 import { notifyReplicaRequesters } from './shutdown.ts'
+import { isCausedByStartupOutage, takeRestartDelayUs } from './startup-outage.ts'
 
 /**
  * Creates a service and its replicas. {@link startInstance} schedules the loading of their code.
@@ -95,6 +96,7 @@ export function addReplica(
     version,
     status: 'starting',
     incarnationCount: 0,
+    failedStarts: 0,
     platformRequests: [],
     launchedBy: 0,
     slowedBy: new Set(),
@@ -129,9 +131,11 @@ export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): b
   const failed = (error: unknown) => {
     if (!instance.alive) return
     const { replica } = instance
+    const isOutage = isCausedByStartupOutage(sim, instance, error)
     const problem = sim.uncaught(error, instance)
     const message = `its start failed: ${problem.message}`
-    if (replica.incarnationCount === 1 && replica.platformRequests.length === 0) {
+    if (isOutage) crashInstance(sim, instance, message, takeRestartDelayUs(instance))
+    else if (replica.incarnationCount === 1 && replica.platformRequests.length === 0) {
       const hint = explainStartupFailure(sim.deployment, instance, error)
       sim.end({
         ...problem,
@@ -157,6 +161,7 @@ export function onInstanceBoot(sim: CrashFaultContext, event: ScheduledEvent): b
 /** Marks the instance as ready and dispatches each call that arrived early in its own event. */
 function becomeReady(sim: CrashFaultContext, instance: ServiceInstance): void {
   instance.ready = true
+  instance.replica.failedStarts = 0
   sim.span = sim.record(EventKind.ready, instance.lane, 0, 0, 0, sim.span, 0, 0)
   notifyReplicaRequesters(sim, instance.replica, sim.span)
   for (

@@ -3,6 +3,7 @@
  * the actor determines when they happen in virtual time.
  */
 
+import type { DriverCommand } from '../driver-options.ts'
 import type { DbSession } from '../session-types.ts'
 import {
   formatPlanCells,
@@ -21,12 +22,14 @@ import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
 import type { RealmDateConstructor, TimestampConstructor } from '../wire/decode-values.ts'
 import type { EncodedSqlParams } from '../wire/encode-params.ts'
 import {
+  type DatabaseErrorFields,
   type DriverResult,
   type PgResponseParser,
   PgTransactionStatus,
 } from '../wire/response-parser.ts'
 import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
+import { NamedStatements } from './named-statements.ts'
 import { SessionMultiplexer, type SessionMultiplexerState } from './session-multiplexer.ts'
 import { EmbeddedPgWireChannel } from './wire-channel.ts'
 
@@ -50,6 +53,7 @@ export class EmbeddedConnection {
   readonly #channel: EmbeddedPgWireChannel
   readonly #options: EmbeddedConnectionOptions
   readonly sessions: SessionMultiplexer
+  readonly #namedStatements = new WeakMap<DbSession, NamedStatements>()
 
   constructor(port: PostgresTransport, options: EmbeddedConnectionOptions) {
     this.port = port
@@ -76,6 +80,7 @@ export class EmbeddedConnection {
    * Executes one statement for a session and stores the response in {@link response}. Returns the
    * classified statement, or null if it was rejected before execution. Only the actor may begin or
    * end a transaction, which it does by setting `isControl`. `driver` receives the text form.
+   * A statement that has a `name` is prepared.
    */
   execute(
     session: DbSession,
@@ -83,11 +88,29 @@ export class EmbeddedConnection {
     params: EncodedSqlParams,
     isControl = false,
     driver: DriverResult | null = null,
+    name?: string,
   ): SqlStatementInfo | null {
-    const statement = this.#run(session, sql, params, isControl, driver)
+    const statement = this.#run(session, sql, params, isControl, driver, name)
     if (statement !== null) this.#afterStatement(statement)
     if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     return statement
+  }
+
+  /** Runs a command that accompanies a statement of a `pg` client, and returns its error. */
+  runDriverCommand(session: DbSession, { kind, sql }: DriverCommand): DatabaseErrorFields | null {
+    if (kind === 'query') this.execute(session, sql, [], true)
+    else {
+      this.#enterSession(session)
+      this.#channel.wire.parse('', sql)
+      this.#channel.wire.sync()
+      this.#channel.send()
+    }
+    return this.response.error
+  }
+
+  /** Returns the statements that a session has prepared by name, if there are any. */
+  getNamedStatements(session: DbSession): NamedStatements | undefined {
+    return this.#namedStatements.get(session)
   }
 
   /** Executes a multi-statement script, such as a migration, as one transaction. */
@@ -161,6 +184,7 @@ export class EmbeddedConnection {
     params: EncodedSqlParams,
     isControl: boolean,
     driver: DriverResult | null = null,
+    name?: string,
   ): SqlStatementInfo | null {
     this.#enterSession(session)
     if (this.fatal !== null) return null
@@ -175,7 +199,16 @@ export class EmbeddedConnection {
     if (isControl) {
       this.#channel.wire.query(sql)
       this.#channel.send()
-    } else this.#channel.execute(sql, params, driver)
+      return statement
+    }
+    if (name !== undefined && !this.#namedStatements.has(session))
+      this.#namedStatements.set(session, new NamedStatements(this.#channel))
+    const named = session.isDriver ? this.#namedStatements.get(session) : undefined
+    const types = name === undefined ? undefined : named!.prepare(name, sql)
+    if (types === null) return null
+    if (named !== undefined && statement.kind === 'session')
+      named.runSessionCommand(sql, () => this.#channel.execute(sql, params, driver, types))
+    else this.#channel.execute(sql, params, driver, types)
     return statement
   }
 

@@ -1,4 +1,10 @@
 import {
+  abortTransactionSql,
+  type DriverOptions,
+  markParseError,
+  screenDriverStatement,
+} from '../driver-options.ts'
+import {
   type CommittedRowChange,
   chargeCommit,
   type DatabaseCostsUs,
@@ -12,7 +18,6 @@ import { sessionNoticeCodes } from '../sql/save-restore-session.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
 import {
-  abortTransactionSql,
   canRunInTransactionBlock,
   failJobAtDeadline,
   needsAutocommit,
@@ -28,6 +33,7 @@ import type { PostgresTransport } from '../wire/transport-interface.ts'
 import type { RowChangeLog } from './change-log.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
 import type { EmbeddedConnection } from './connection.ts'
+import { hasTimeLiteral, usesPreparedStatements } from './named-statements.ts'
 import { PageAccessCounter } from './page-access-counter.ts'
 import { SessionTimeouts } from './session-timeouts.ts'
 
@@ -151,7 +157,8 @@ export class EmbeddedSqlJobExecutor {
     const timeouts = this.timeouts.before(job, nowUs)
     const isLimited = control === 'none' || control === 'migrate'
     this.#deadline = (isLimited && timeouts?.forStatement(startedUs)) || null
-    const changes = this.#execute(job)
+    const { driverOptions } = job
+    const changes = driverOptions ? this.#executeForDriver(job, driverOptions) : this.#execute(job)
     this.#chargePages(job)
     if (timeouts === undefined) return changes
     if (this.#missesDeadline(job)) this.#context.warn(job, sqlWarningMessages.notCanceled)
@@ -198,6 +205,30 @@ export class EmbeddedSqlJobExecutor {
     if (isLate)
       failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
     return isLate
+  }
+
+  #executeForDriver(job: DatabaseJob, options: DriverOptions): readonly CommittedRowChange[] {
+    const connection = this.#connection
+    const { session } = job
+    const { name, restoreSql } = options
+    const screening = screenDriverStatement(options, connection.response.status)
+    let step = screening.next()
+    while (!step.done) step = screening.next(connection.runDriverCommand(session, step.value))
+    if (step.value !== null) {
+      this.#fail(job, step.value)
+      if (job.control === 'begin') job.transaction!.state = 'over'
+      return []
+    }
+    const changes = this.#execute(job)
+    if (job.error === null && restoreSql !== undefined)
+      connection.execute(session, restoreSql, [], true)
+    if (
+      job.error !== null &&
+      name !== undefined &&
+      !connection.getNamedStatements(session)?.has(name)
+    )
+      job.error = markParseError(job.error)
+    return changes
   }
 
   #execute(job: DatabaseJob): readonly CommittedRowChange[] {
@@ -254,7 +285,8 @@ export class EmbeddedSqlJobExecutor {
     transaction: DbTransaction,
   ): readonly CommittedRowChange[] {
     const statement = this.#executeStatement(job)
-    if (this.#enforceDeadline(job))
+    // For a `pg` client, an error that Orrery reports fails the transaction like any other.
+    if (this.#enforceDeadline(job) || (statement === null && job.session.isDriver))
       this.#connection.execute(job.session, abortTransactionSql, [], true)
     if (job.error === null && statement !== null) {
       this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
@@ -334,7 +366,13 @@ export class EmbeddedSqlJobExecutor {
     if (connection.isIdle && connection.fatal === null) connection.sessions.enter(job.session)
     const transactionId = this.#port.nextTransactionId
     const driver = createDriverResult(job.session)
-    const statement = connection.execute(job.session, job.sql, job.params ?? [], false, driver)
+    const { session, sql, params } = job
+    const name = job.driverOptions?.name
+    if (driver !== null && connection.getNamedStatements(session) && usesPreparedStatements(sql))
+      this.#context.warn(job, sqlWarningMessages.namedQueryInSql)
+    if (name !== undefined && hasTimeLiteral(sql))
+      this.#context.warn(job, sqlWarningMessages.timeInNamedQuery)
+    const statement = connection.execute(session, sql, params ?? [], false, driver, name)
     this.#copyResponse(job)
     if (driver !== null && job.result !== null) job.result.driver = driver
     this.#hasWritten =

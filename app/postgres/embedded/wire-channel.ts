@@ -41,7 +41,12 @@ export class EmbeddedPgWireChannel {
    * Executes the unnamed statement, as `pg` does. PostgreSQL parses and plans it on every call, so
    * literals such as `'now'`, the search path, and the plan never come from an earlier call.
    */
-  execute(sql: string, params: EncodedSqlParams, driver: DriverResult | null = null): void {
+  execute(
+    sql: string,
+    params: EncodedSqlParams,
+    driver: DriverResult | null = null,
+    types?: readonly number[],
+  ): void {
     const { response, wire } = this
     const description = createEmptyPgDescription()
     // The text of a date or an array depends on whether the parameter has a JSON type.
@@ -52,7 +57,7 @@ export class EmbeddedPgWireChannel {
       this.send(description)
       if (response.error !== null) return
     }
-    wire.parse('', sql)
+    wire.parse('', sql, types)
     wire.bind('', params, description.types)
     wire.describePortal()
     wire.execute()

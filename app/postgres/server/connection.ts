@@ -1,3 +1,4 @@
+import { abortTransactionSql, type DriverCommand } from '../driver-options.ts'
 import { classifyStatement, type SqlStatementInfo } from '../embedded/classify-statement.ts'
 import type { DbTransaction } from '../session-types.ts'
 import {
@@ -13,16 +14,12 @@ import {
 } from '../sql/rejected-statements.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
 import { tokenizeSqlStatements } from '../sql/tokenizer.ts'
-import {
-  abortTransactionSql,
-  ConnectionTimeouts,
-  type PgTimeoutName,
-  parseShowTimeoutUs,
-} from '../timeouts.ts'
+import { ConnectionTimeouts, type PgTimeoutName, parseShowTimeoutUs } from '../timeouts.ts'
 import { AmbiguousJsonParam, type EncodedSqlParams } from '../wire/encode-params.ts'
 import { PgMessageWriter } from '../wire/message-writer.ts'
 import {
   createEmptyPgDescription,
+  type DatabaseErrorFields,
   type DriverResult,
   PgResponseParser,
   PgTransactionStatus,
@@ -51,6 +48,8 @@ export class PgServerConnection {
   readonly timeouts = new ConnectionTimeouts()
   /** The SQL that configures the session for its service. */
   setupSql = ''
+  /** The names that a `pg` client has prepared. As in `pg`, they outlast `DISCARD ALL`. */
+  readonly preparedNames = new Set<string>()
   readonly #wire: PgMessageWriter
   readonly #markDirty: () => void
 
@@ -68,12 +67,13 @@ export class PgServerConnection {
 
   /**
    * Executes one statement and returns its classification, or null if it was rejected before it was
-   * sent. `driver` receives the text form of the result.
+   * sent. `driver` receives the text form of the result. A statement that has a `name` is prepared.
    */
   *execute(
     sql: string,
     params: EncodedSqlParams,
     driver: DriverResult | null = null,
+    name = '',
   ): PgRequestResponseGenerator<SqlStatementInfo | null> {
     const statement = classifyStatement(sql)
     const rejection = getUnsupportedStatementError(statement, this.isIdle)
@@ -87,8 +87,8 @@ export class PgServerConnection {
     const types = needsTypes ? yield* this.#describeParamTypes(sql) : []
     if (this.response.error !== null && needsTypes) return null
     const wire = this.#wire
-    wire.parse('', sql)
-    wire.bind('', params, types)
+    if (!this.preparedNames.has(name)) wire.parse(name, sql)
+    wire.bind(name, params, types)
     wire.describePortal()
     wire.execute()
     if (needsTransactionProbe(statement)) {
@@ -98,6 +98,7 @@ export class PgServerConnection {
     }
     wire.sync()
     yield* this.#exchange(createEmptyPgDescription(driver), true)
+    if (name !== '' && this.response.hasParsed) this.preparedNames.add(name)
     this.response.error = explainSqlParameterCountMismatch(this.response.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
     if (statement.isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
@@ -114,6 +115,20 @@ export class PgServerConnection {
   *control(sql: string): PgRequestResponseGenerator<void> {
     this.#wire.query(sql)
     yield* this.#exchange()
+  }
+
+  /** Runs a command that accompanies a statement of a `pg` client, and returns its error. */
+  *runDriverCommand({
+    kind,
+    sql,
+  }: DriverCommand): PgRequestResponseGenerator<DatabaseErrorFields | null> {
+    if (kind === 'query') this.#wire.query(sql)
+    else {
+      this.#wire.parse('', sql)
+      this.#wire.sync()
+    }
+    yield* this.#exchange()
+    return this.response.error
   }
 
   /** Puts the open transaction into the failed state, as a canceled statement does. */

@@ -1,3 +1,4 @@
+import { type DriverOptions, markParseError, screenDriverStatement } from '../driver-options.ts'
 import type { RowChangeLog } from '../embedded/change-log.ts'
 import { classifyStatement, type SqlStatementInfo } from '../embedded/classify-statement.ts'
 import {
@@ -69,7 +70,10 @@ export class PgServerJobExecutor {
     const isLimited = job.control === 'none' || job.control === 'migrate'
     const startedUs = context.nowUs()
     this.#deadline = isLimited ? timeouts.forStatement(startedUs) : null
-    const changes = yield* this.#execute(job)
+    const { driverOptions } = job
+    const changes = yield* driverOptions
+      ? this.#executeForDriver(job, driverOptions)
+      : this.#execute(job)
     if (job.error?.code === deadlockSqlState) {
       job.costUs += deadlockUs
       // A timeout that is shorter than the wait for the deadlock check expires first.
@@ -105,6 +109,28 @@ export class PgServerJobExecutor {
     if (deadline === null) return false
     failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
     return true
+  }
+
+  *#executeForDriver(
+    job: DatabaseJob,
+    options: DriverOptions,
+  ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
+    const connection = this.#connection
+    const { name, restoreSql } = options
+    const screening = screenDriverStatement(options, connection.response.status)
+    let step = screening.next()
+    while (!step.done) step = screening.next(yield* connection.runDriverCommand(step.value))
+    if (step.value !== null) {
+      fail(job, step.value)
+      job.costUs = this.#context.costs.statementUs
+      if (job.control === 'begin') job.transaction!.state = 'over'
+      return []
+    }
+    const changes = yield* this.#execute(job)
+    if (job.error === null && restoreSql !== undefined) yield* connection.control(restoreSql)
+    if (job.error !== null && name !== undefined && !connection.preparedNames.has(name))
+      job.error = markParseError(job.error)
+    return changes
   }
 
   *#execute(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
@@ -163,7 +189,9 @@ export class PgServerJobExecutor {
     transaction: DbTransaction,
   ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const statement = yield* this.#executeStatement(job)
-    if (this.#enforceDeadline(job)) yield* this.#connection.abort()
+    // For a `pg` client, an error that Orrery reports fails the transaction like any other.
+    if (this.#enforceDeadline(job) || (statement === null && job.session.isDriver))
+      yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
       this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
     }
@@ -234,7 +262,8 @@ export class PgServerJobExecutor {
 
   *#executeStatement(job: DatabaseJob): PgRequestResponseGenerator<SqlStatementInfo | null> {
     const driver = createDriverResult(job.session)
-    const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver)
+    const name = job.driverOptions?.name
+    const statement = yield* this.#connection.execute(job.sql, job.params ?? [], driver, name)
     this.#copyResponse(job)
     if (driver !== null && job.result !== null) job.result.driver = driver
     const { tag, session } = this.#connection.response

@@ -1,4 +1,5 @@
 /** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
+import { maxDriverConnections } from '../connection-slots.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { parseTimeoutMs, pgTimeoutSettingNames } from '../timeouts.ts'
 import { tokenizeSqlStatements } from './tokenizer.ts'
@@ -23,12 +24,16 @@ export const sqlWarningMessages = {
     'Orrery tracks currval and lastval for each instance only if the name appears in the code of a service. This call can return a value of another instance. Write the name in full, or use INSERT … RETURNING.',
   sharedBackend: `All instances share one backend of the embedded database, so pg_backend_pid(), pg_locks, and pg_stat_activity do not distinguish them. ${useServer}`,
   sharedTemporary: `Temporary functions and types are visible to all instances that use the embedded database, and they survive a crash. ${useServer}`,
+  namedQueryInSql: `The embedded database does not keep the named queries of pg as prepared statements, so PREPARE, EXECUTE, and pg_prepared_statements do not see them. ${useServer}`,
+  timeInNamedQuery:
+    "PostgreSQL evaluates a constant such as 'now' once, when it prepares a named query, but the embedded database evaluates it on every call. Use now() instead.",
+  maxConnections: `The setting max_connections does not show the limit of the simulation. A database accepts ${maxDriverConnections} connections from pg clients.`,
   sharedSetting:
     'A setting that UPDATE pg_settings changes applies to all instances that use the embedded database. Use SET or set_config instead.',
 } as const
 
 /** Most statements fail this test, which keeps the check cheap. */
-const candidate = /_timeout|pg_(?:backend_pid|locks|stat_activity|temp|settings)/i
+const candidate = /_timeout|max_connections|pg_(?:backend_pid|locks|stat_activity|temp|settings)/i
 const backendState = /\b(?:pg_backend_pid|pg_locks|pg_stat_activity)\b/i
 const temporaryObject = /\b(?:function|procedure|type|domain)\s+pg_temp\s*\./i
 const settingsUpdate = /\bupdate\s+(?:pg_catalog\.)?pg_settings\b/i
@@ -64,6 +69,8 @@ export function findSqlWarnings(
   if (statements.some(isRoutine) && [...sql.matchAll(lockTimeoutSetter)].length > direct.length) {
     messages.push(sqlWarningMessages.lockTimeoutInRoutine)
   }
+  if (/\bshow\s+max_connections|'max_connections'/i.test(sql))
+    messages.push(sqlWarningMessages.maxConnections)
   if (backend === 'server') {
     const values = control === 'migrate' ? [...sql.matchAll(sessionTimeout)] : []
     if (values.some(([, value]) => parseTimeoutMs(value!)))

@@ -17,8 +17,17 @@ export class AmbiguousJsonParam {
   }
 }
 
+/** Bytes that are sent in the binary format, as `pg` sends a buffer. */
+export interface BinaryParam {
+  /** The bytes in the text form of `bytea`, such as `\x6869`. */
+  readonly bytea: string
+}
+
+export const isBinaryParam = (param: unknown): param is BinaryParam =>
+  typeof param === 'object' && param !== null && 'bytea' in param
+
 /** Encoded parameters. `null` is SQL NULL. */
-export type EncodedSqlParams = readonly (string | AmbiguousJsonParam | null)[]
+export type EncodedSqlParams = readonly (string | AmbiguousJsonParam | BinaryParam | null)[]
 /** The encoded parameters, or the reason they cannot be encoded. */
 export type ParamEncodingResult =
   | { ok: true; params: EncodedSqlParams }

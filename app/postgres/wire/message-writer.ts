@@ -1,7 +1,7 @@
 /** Writes messages of the PostgreSQL wire protocol, version 3, directly into a port's buffer. */
 
 import type { EncodedSqlParams } from './encode-params.ts'
-import { AmbiguousJsonParam, isJsonType } from './encode-params.ts'
+import { AmbiguousJsonParam, isBinaryParam, isJsonType } from './encode-params.ts'
 import type { PostgresTransport } from './transport-interface.ts'
 
 /** The type byte of each protocol message. */
@@ -18,6 +18,7 @@ export const pgMessageTypes = {
   error: 69,
   notice: 78,
   parameterTypes: 116,
+  parseComplete: 49,
   suspended: 115,
   ready: 90,
   rowDescription: 84,
@@ -29,6 +30,7 @@ const maxInlineLength = 64
 const headroom = 64
 const statementByte = 83
 const portalByte = 80
+const noTypes: readonly number[] = []
 
 /** Buffers a sequence of messages until {@link send} executes them. */
 export class PgMessageWriter {
@@ -52,11 +54,13 @@ export class PgMessageWriter {
     this.#offset = 0
   }
 
-  parse(name: string, sql: string): void {
-    this.#begin(pgMessageTypes.parse, name.length + 3 * sql.length)
+  /** PostgreSQL infers the parameter types that `types` omits. */
+  parse(name: string, sql: string, types: readonly number[] = noTypes): void {
+    this.#begin(pgMessageTypes.parse, 3 * (name.length + sql.length) + 4 * types.length)
     this.#text(name)
     this.#text(sql)
-    this.#int16(0)
+    this.#int16(types.length)
+    for (const type of types) this.#int32(type)
     this.#end()
   }
 
@@ -76,12 +80,15 @@ export class PgMessageWriter {
     this.#end()
   }
 
-  /** Binds text parameters to a named statement, creating the unnamed portal. */
+  /** Binds parameters to a named statement, creating the unnamed portal. */
   bind(name: string, params: EncodedSqlParams, types: readonly number[]): void {
-    this.#begin(pgMessageTypes.bind, name.length + 6 * params.length)
+    this.#begin(pgMessageTypes.bind, 3 * name.length + 6 * params.length)
     this.#text('')
     this.#text(name)
-    this.#int16(0)
+    // Without format codes, all parameters are text.
+    const hasFormats = params.some(isBinaryParam)
+    this.#int16(hasFormats ? params.length : 0)
+    if (hasFormats) for (const param of params) this.#int16(isBinaryParam(param) ? 1 : 0)
     this.#int16(params.length)
     for (let i = 0; i < params.length; i++) this.#param(params[i]!, types[i]!)
     this.#int16(0)
@@ -113,7 +120,16 @@ export class PgMessageWriter {
 
   #param(param: EncodedSqlParams[number], type: number): void {
     if (param === null) {
+      this.#reserve(0)
       this.#int32(-1)
+      return
+    }
+    if (isBinaryParam(param)) {
+      const { bytea } = param
+      this.#reserve(bytea.length)
+      this.#int32(bytea.length / 2 - 1)
+      for (let i = 2; i < bytea.length; i += 2)
+        this.#byte(Number.parseInt(bytea.slice(i, i + 2), 16))
       return
     }
     const text =

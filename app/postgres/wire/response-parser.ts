@@ -25,6 +25,11 @@ export interface DatabaseErrorFields {
   readonly table?: string
   readonly column?: string
   readonly constraint?: string
+  /**
+   * Tells a `pg` client that its statement did not run, because the whole query was rejected or
+   * because a named statement could not be prepared. Services never see this field.
+   */
+  readonly stage?: 'screening' | 'parse'
 }
 
 /** Creates an error in the same form as PostgreSQL's errors. */
@@ -101,6 +106,8 @@ export class PgResponseParser {
   error: DatabaseErrorFields | null = null
   /** The {@link PgTransactionStatus} after the last message. */
   status: number = PgTransactionStatus.idle
+  /** Whether a Parse message succeeded. */
+  hasParsed = false
   sleptUs = 0
   rowChanges: RowChangeNotice[] = []
   /** The notices about changes to session state. */
@@ -147,6 +154,9 @@ export class PgResponseParser {
         case pgMessageTypes.commandComplete:
           if (!keepsFirst || this.tag === '') this.tag = port.text(body, end - 1)
           break
+        case pgMessageTypes.parseComplete:
+          this.hasParsed = true
+          break
         case pgMessageTypes.ready:
           this.status = bytes[body]!
           break
@@ -181,6 +191,7 @@ export class PgResponseParser {
     this.rows = []
     this.tag = ''
     this.error = error
+    this.hasParsed = false
     this.sleptUs = 0
     this.rowChanges = []
     this.session = []

@@ -1,5 +1,10 @@
 /** Executes the statements of an instance on one PostgreSQL connection. */
 import type pg from 'pg'
+import {
+  type DriverOptions,
+  markParseError,
+  screenDriverStatement,
+} from '../../../app/postgres/driver-options.ts'
 import { RowChangeLog } from '../../../app/postgres/embedded/change-log.ts'
 import { classifyStatement } from '../../../app/postgres/embedded/classify-statement.ts'
 import { transactionMisuseErrors } from '../../../app/postgres/embedded/job-executor.ts'
@@ -10,12 +15,13 @@ import {
   removeHistoryTriggersFromPlan,
 } from '../../../app/postgres/sql/bootstrap-sql.ts'
 import { getUnsupportedStatementError } from '../../../app/postgres/sql/rejected-statements.ts'
-import { isJsonType } from '../../../app/postgres/wire/encode-params.ts'
-import type {
-  DatabaseErrorFields,
-  DriverResult,
-  QueryResult,
-  RowChangeNotice,
+import { isBinaryParam, isJsonType } from '../../../app/postgres/wire/encode-params.ts'
+import {
+  type DatabaseErrorFields,
+  type DriverResult,
+  PgTransactionStatus,
+  type QueryResult,
+  type RowChangeNotice,
 } from '../../../app/postgres/wire/response-parser.ts'
 import type { DatabaseThreadRequest } from '../../../app/threads/database-client.ts'
 import {
@@ -89,17 +95,49 @@ export class DatabaseConnection {
     let error = this.fatalError
     this.#notices = []
     try {
-      if (error === null) result = await this.#send(await this.#client, job)
+      if (error === null) {
+        const client = await this.#client
+        const { driverOptions } = job
+        result = await (driverOptions
+          ? this.#sendForDriver(client, job, driverOptions)
+          : this.#send(client, job))
+      }
     } catch (thrown) {
       error = toErrorFields(thrown)
       if (error.severity === 'FATAL') this.fatalError = error
     }
     if (job.control === 'begin') this.isInTransaction = error === null
-    else if (job.control === 'commit' || job.control === 'rollback') this.isInTransaction = false
+    else if (job.control === 'commit' || job.control === 'rollback')
+      this.isInTransaction &&= error?.stage === 'screening'
     if (this.fatalError !== null) this.isInTransaction = false
     if (error === null) this.#history.recordStatement(classifyStatement(job.sql), this.#notices)
     const isCommitted = error === null && job.control !== 'rollback'
     return { result, error, changes: this.isInTransaction ? [] : this.#history.end(isCommitted) }
+  }
+
+  async #sendForDriver(
+    client: pg.Client,
+    job: DatabaseThreadRequest,
+    options: DriverOptions,
+  ): Promise<QueryResult> {
+    const { name, restoreSql } = options
+    const { open, idle } = PgTransactionStatus
+    // In a transaction that has already failed, the commands for an open one have no effect.
+    const screening = screenDriverStatement(options, this.isInTransaction ? open : idle)
+    let step = screening.next()
+    while (!step.done) {
+      const { kind, sql } = step.value
+      const response = kind === 'parse' ? this.#describe(client, sql) : client.query(sql)
+      step = screening.next(await response.then(() => null, toErrorFields))
+    }
+    if (step.value !== null) throw new StatementError(step.value)
+    const result = await this.#send(client, job).catch((error) => {
+      const { parsedStatements } = client.connection as unknown as { parsedStatements: object }
+      if (name === undefined || name in parsedStatements) throw error
+      throw new StatementError(markParseError(toErrorFields(error)))
+    })
+    if (restoreSql !== undefined) await client.query(restoreSql)
+    return result
   }
 
   async #send(client: pg.Client, job: DatabaseThreadRequest): Promise<QueryResult> {
@@ -121,10 +159,12 @@ export class DatabaseConnection {
     const params = job.params ?? []
     const types = params.some(Array.isArray) ? await this.#describe(client, sql) : []
     // A date or an array has two encodings, and the type of the parameter selects one.
-    const values = params.map((param, i) =>
-      param === null || typeof param === 'string' ? param : param[isJsonType(types[i]!) ? 1 : 0],
-    )
-    const text = await queryAsText(client, sql, values)
+    const values = params.map((param, i) => {
+      if (param === null || typeof param === 'string') return param
+      if (isBinaryParam(param)) return Buffer.from(param.bytea.slice(2), 'hex')
+      return param[isJsonType(types[i]!) ? 1 : 0]
+    })
+    const text = await queryAsText(client, sql, values, job.driverOptions?.name)
     if (statement.kind === 'schema') {
       this.#parameterTypes.clear()
       if (this.#login.history) await client.query(installRowHistoryTriggersSql)

@@ -43,13 +43,14 @@ export async function connectAsService(login: DatabaseLogin): Promise<pg.Client>
   return client
 }
 
-/** Executes exactly one statement. */
+/** Executes exactly one statement, which is prepared if it has a name. */
 export function queryAsText(
   client: pg.Client,
   text: string,
-  values: readonly (string | null)[] = [],
+  values: readonly (string | Buffer | null)[] = [],
+  name = '',
 ): Promise<TextResult> {
-  const query = { text, values: [...values], types: textTypes, queryMode: 'extended' }
+  const query = { text, name, values: [...values], types: textTypes, queryMode: 'extended' }
   return client.query({ ...query, rowMode: 'array' })
 }
 

@@ -1,44 +1,43 @@
 /** Implements the lifecycle and the query queue of a `pg` client, with callbacks only. */
-import { asyncContext } from '../../../engine/async-context.ts'
+import { type AsyncContext, asyncContext } from '../../../engine/async-context.ts'
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
 import { withSourceLocation } from '../../../engine/source-locations.ts'
 import { encodeSqlParams } from '../../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, DriverResult } from '../../../postgres/wire/response-parser.ts'
-import { bindContext } from '../bind-context.ts'
-import { type DriverQuery, DriverSession, isConnectionError } from './driver-session.ts'
-import { createPgClientError, type DatabaseErrorClass } from './errors.ts'
-import { prepareValue } from './prepare-value.ts'
+import { bindRequest, runWithStore } from './callback-context.ts'
+import { type DriverQuery, DriverSession, isConnectionError, warnAtLine } from './driver-session.ts'
+import { connectionLostMessage, createPgClientError, type DatabaseErrorClass } from './errors.ts'
+import { getValueText, prepareValue } from './prepare-value.ts'
 import { createPgResult, type TypeParsers } from './results.ts'
+import { type ParameterReader, StartupSettings } from './startup-settings.ts'
 
 /** What the clients of one instance share. */
 export interface ClientEnvironment {
   readonly sim: Simulation
   readonly instance: ServiceInstance
   readonly DatabaseError: DatabaseErrorClass
+  readonly readParameters: (config: ClientConfig) => ParameterReader
+  readonly createProcessId: () => number
   readonly nextTick: (task: () => void) => void
   /** Starts a timer and returns the function that cancels it. */
   readonly startTimer: (task: () => void, ms: number) => () => void
 }
 
-const sessionTimeoutNames = [
-  'statement_timeout',
-  'lock_timeout',
-  'idle_in_transaction_session_timeout',
-] as const
-
-/** The options that have an effect. Those that select or secure a connection are ignored. */
-export interface ClientConfig
-  extends Partial<Record<(typeof sessionTimeoutNames)[number], number | string | false>> {
+/** Options that select or secure a connection are ignored. See also {@link StartupSettings}. */
+export interface ClientConfig {
+  readonly connectionString?: string
   readonly types?: TypeParsers
   readonly connectionTimeoutMillis?: number
-  readonly query_timeout?: number
 }
 
 export interface QueryConfig {
   readonly text?: unknown
   readonly name?: unknown
   readonly rowMode?: unknown
+  readonly queryMode?: unknown
+  readonly rows?: unknown
+  readonly binary?: unknown
   readonly types?: TypeParsers
   readonly query_timeout?: number
 }
@@ -48,14 +47,18 @@ export type PgCallback = (error: Error | null, result?: unknown) => void
 interface QueuedQuery extends DriverQuery {
   readonly types: TypeParsers
   readonly rowMode: unknown
-  /** Reports the outcome in the caller's context. Only the first call has an effect. */
+  /** Reports the outcome for the caller's request. Only the first call has an effect. */
   readonly settle: PgCallback
 }
+
+const binaryWarning =
+  'The binary option of pg has no effect in the simulation, so results are parsed from text. Remove the option to get the same values in production.'
 
 export class ClientConnection {
   /** False after the connection has failed. */
   isQueryable = true
   isEnding = false
+  processId: number | null = null
   readonly #environment: ClientEnvironment
   readonly #config: ClientConfig
   readonly #emit: (event: string, ...args: unknown[]) => void
@@ -64,7 +67,12 @@ export class ClientConnection {
   #settleConnect: PgCallback | null = null
   #active: QueuedQuery | null = null
   readonly #queue: QueuedQuery[] = []
-  readonly #namedStatements = new Map<unknown, string>()
+  /** The text of each named statement that the server has prepared. */
+  readonly #preparedTexts = new Map<string, string>()
+  readonly #startup: StartupSettings
+  readonly #queryTimeoutMs: number
+  readonly #isBinary: boolean
+  #store: AsyncContext['store'] = null
 
   constructor(
     environment: ClientEnvironment,
@@ -73,6 +81,10 @@ export class ClientConnection {
   ) {
     this.#environment = environment
     this.#config = config
+    const readParameter = environment.readParameters(config)
+    this.#startup = new StartupSettings(readParameter)
+    this.#queryTimeoutMs = Number(readParameter('query_timeout'))
+    this.#isBinary = Boolean(readParameter('binary'))
     this.#emit = (event, ...args) => this.#runGuarded(() => emit(event, ...args))
   }
 
@@ -96,24 +108,29 @@ export class ClientConnection {
     this.#settleConnect = this.#createSettler(callback, this.#config.connectionTimeoutMillis, () =>
       this.#fail(new Error('timeout expired')),
     )
-    const session = new DriverSession(sim, instance, (fields) => this.#fail(this.#toError(fields)))
+    this.#store = asyncContext.store
+    const startup = this.#startup
+    const session = new DriverSession(sim, instance, startup, (fields) => this.#onLost(fields))
     this.#session = session
-    const settings = sessionTimeoutNames
-      .filter((name) => this.#config[name])
-      .map((name) => `set ${name} = ${Number.parseInt(String(this.#config[name]), 10)}`)
+    const settings = startup.listConnectStatements()
     const origin = { params: [], shown: undefined, line: asyncContext.line, request: sim.request }
     const proceed = (error: DatabaseErrorFields | null): void => {
       const text = settings.shift()
-      if (error !== null) this.#fail(this.#toError(error, origin.line))
+      const failure = error ?? startup.error
+      if (failure !== null)
+        this.#fail(this.#toError({ ...failure, severity: 'FATAL' }, origin.line))
       else if (text !== undefined) session.execute({ ...origin, text }, proceed)
-      else {
-        this.#state = 'connected'
-        this.#settleConnect!(null)
-        this.#emit('connect')
-        this.#runNext()
-      }
+      else this.#runFromSocket(() => this.#finishConnecting())
     }
     session.connect({ ...origin, text: '' }, proceed)
+  }
+
+  #finishConnecting(): void {
+    this.#state = 'connected'
+    this.processId = this.#environment.createProcessId()
+    this.#settleConnect!(null)
+    this.#emit('connect')
+    this.#runNext()
   }
 
   #findConnectRefusal(): Error | null {
@@ -129,7 +146,7 @@ export class ClientConnection {
 
   /** Queues a query. As in `pg`, it waits if the client has not connected yet. */
   query(config: QueryConfig, values: unknown, types: TypeParsers, callback: PgCallback): void {
-    const { sim, nextTick } = this.#environment
+    const { sim, instance, nextTick } = this.#environment
     const { line } = asyncContext
     const { request } = sim
     let query: QueuedQuery
@@ -138,16 +155,25 @@ export class ClientConnection {
         throw new Error('Client has encountered a connection error and is not queryable')
       }
       if (this.isEnding) throw new Error('Client was closed and is not queryable')
-      const text = this.#resolveText(config)
+      if (typeof config.text !== 'string' && typeof config.name !== 'string') {
+        throw new Error(
+          'A query must have either text or a name. Supplying neither is unsupported.',
+        )
+      }
+      if (config.binary || this.#isBinary) warnAtLine(sim, instance, line, binaryWarning)
+      const text = typeof config.text === 'string' ? config.text : ''
+      const name = config.name ? String(config.name) : undefined
+      const isExtended = config.queryMode === 'extended' || Boolean(name || config.rows)
       const { params, shown } = prepareParameters(values)
-      const timeoutMs = config.query_timeout || this.#config.query_timeout
+      const timeoutMs = config.query_timeout || this.#queryTimeoutMs
       // A timeout does not cancel a statement that has been sent.
       const settle = this.#createSettler(callback, timeoutMs, () => {
         const index = this.#queue.indexOf(query)
         if (index >= 0) this.#queue.splice(index, 1)
         query.settle(new Error('Query read timeout'))
       })
-      query = { text, params, shown, line, request, types, rowMode: config.rowMode, settle }
+      const { rowMode } = config
+      query = { text, name, isExtended, params, shown, line, request, types, rowMode, settle }
     } catch (error) {
       nextTick(() => callback(error as Error))
       return
@@ -156,32 +182,27 @@ export class ClientConnection {
     this.#runNext()
   }
 
-  #resolveText({ text, name }: QueryConfig): string {
-    const previous = name ? this.#namedStatements.get(name) : undefined
-    if (typeof text !== 'string') {
-      if (previous !== undefined) return previous
-      throw new Error('A query must have either text or a name. Supplying neither is unsupported.')
-    }
-    if (previous !== undefined && previous !== text) {
-      throw new Error(
-        `Prepared statements must be unique - '${name}' was used for a different statement`,
-      )
-    }
-    if (name) this.#namedStatements.set(name, text)
-    return text
-  }
-
   #runNext(): void {
     if (this.#state !== 'connected' || this.#active !== null) return
     const query = this.#queue.shift()
     if (query === undefined) return
     const { sim, nextTick } = this.#environment
     const { request } = sim
-    let isSynchronous = true
+    const { name } = query
+    const preparedText = name === undefined ? undefined : this.#preparedTexts.get(name)
+    const text = query.text || (preparedText ?? '')
     this.#active = query
-    this.#session!.execute(query, (error, results) => {
-      if (isSynchronous) nextTick(() => this.#complete(query, error, results))
-      else this.#complete(query, error, results)
+    if (preparedText && text !== preparedText) {
+      const message = `Prepared statements must be unique - '${name}' was used for a different statement`
+      nextTick(() => this.#finish(query, () => query.settle(new Error(message))))
+      return
+    }
+    let isSynchronous = true
+    this.#session!.execute(text === query.text ? query : { ...query, text }, (error, results) => {
+      if (name !== undefined && error?.stage === undefined) this.#preparedTexts.set(name, text)
+      const complete = () => this.#runFromSocket(() => this.#complete(query, error, results))
+      if (isSynchronous) nextTick(complete)
+      else complete()
     })
     isSynchronous = false
     sim.request = request
@@ -193,12 +214,20 @@ export class ClientConnection {
       const error = this.#toError(fields, query.line)
       // If the server explains why it closes the connection, the running query gets that error.
       const isExplained = fields.severity === 'FATAL'
-      this.#fail(isExplained ? new Error('Connection terminated unexpectedly') : error, error)
+      this.#fail(isExplained ? new Error(connectionLostMessage) : error, error)
       return
     }
+    this.#finish(query, () => {
+      if (fields === null) settleWithResults(query, results)
+      else query.settle(this.#toError(fields, query.line))
+    })
+  }
+
+  /** Reports the outcome of the active query, and then starts the next one. */
+  #finish(query: QueuedQuery, report: () => void): void {
+    if (this.#active !== query) return
     this.#active = null
-    if (fields === null) settleWithResults(query, results)
-    else query.settle(this.#toError(fields, query.line))
+    report()
     if (this.#active === null && this.#queue.length === 0) this.#emit('drain')
     this.#runNext()
   }
@@ -206,22 +235,43 @@ export class ClientConnection {
   end(callback: () => void): void {
     const { nextTick } = this.#environment
     this.isEnding = true
-    if (this.#state === 'connecting' || this.#state === 'connected') {
+    if (this.#state !== 'connecting' && this.#state !== 'connected') {
+      nextTick(callback)
+      return
+    }
+    this.#runFromSocket(() => {
       const error = new Error('Connection terminated')
       this.#close(error, error)
+      nextTick(() => this.#emit('end'))
       nextTick(() => this.#settleConnect!(error))
-    }
-    nextTick(callback)
+      nextTick(callback)
+    })
+  }
+
+  /** If the server explains why it closes an idle connection, the client emits two errors. */
+  #onLost(fields: DatabaseErrorFields): void {
+    const error = this.#toError(fields)
+    const isExplained = fields.severity === 'FATAL' && fields.code !== '08006'
+    this.#fail(error, error, isExplained && this.isConnected)
   }
 
   /** Handles a connection that broke or could not be established. */
-  #fail(error: Error, activeQueryError = error): void {
+  #fail(error: Error, activeQueryError = error, closesLater = false): void {
     if (this.#state === 'closed') return
+    const { nextTick, startTimer } = this.#environment
     const wasConnected = this.isConnected
+    const emitEnd = (): void => {
+      if (closesLater && !this.isEnding) this.#emit('error', new Error(connectionLostMessage))
+      this.#emit('end')
+    }
     this.isQueryable = false
-    this.#close(error, activeQueryError)
-    if (wasConnected) this.#emit('error', error)
-    else this.#settleConnect!(error)
+    this.#runFromSocket(() => {
+      this.#close(error, activeQueryError)
+      if (closesLater) startTimer(emitEnd, 0)
+      else nextTick(emitEnd)
+      if (wasConnected) this.#emit('error', error)
+      else this.#settleConnect!(error)
+    })
   }
 
   #close(error: Error, activeQueryError: Error): void {
@@ -232,10 +282,14 @@ export class ClientConnection {
     this.#session!.close()
     if (active !== null) nextTick(() => active.settle(activeQueryError))
     for (const query of this.#queue.splice(0)) nextTick(() => query.settle(error))
-    nextTick(() => this.#emit('end'))
   }
 
-  /** Wraps a callback so that it runs once, in the current context, and cancels its timeout. */
+  /** An event of a socket has the `AsyncLocalStorage` store of the code that opened the socket. */
+  #runFromSocket(task: () => void): void {
+    runWithStore(this.#store, task)
+  }
+
+  /** Wraps a callback so that it runs once, for the current request, and cancels its timeout. */
   #createSettler(
     callback: PgCallback,
     timeoutMs: number | undefined,
@@ -244,7 +298,7 @@ export class ClientConnection {
     const { sim, startTimer } = this.#environment
     const cancelTimer = timeoutMs ? startTimer(onTimeout, timeoutMs) : null
     let isSettled = false
-    return bindContext(sim, (error, result) => {
+    return bindRequest(sim, (error, result) => {
       if (isSettled) return
       isSettled = true
       cancelTimer?.()
@@ -273,9 +327,10 @@ function prepareParameters(values: unknown): Pick<DriverQuery, 'params' | 'shown
   if (!values) return { params: [], shown: undefined }
   if (!Array.isArray(values)) throw new Error('Query values must be an array')
   const params = Array.from(values, (value) => prepareValue(value))
-  const encoded = encodeSqlParams(params)
+  const texts = params.map(getValueText)
+  const encoded = encodeSqlParams(texts)
   if (!encoded.ok) throw new RangeError(encoded.message)
-  const shown = params.map((text, i) => (typeof values[i] === 'number' ? values[i] : text))
+  const shown = texts.map((text, i) => (typeof values[i] === 'number' ? values[i] : text))
   return { params, shown: shown.length === 0 ? undefined : shown }
 }
 

@@ -6,6 +6,7 @@ import {
   type PgCallback,
   type QueryConfig,
 } from './client-connection.ts'
+import { escapeLiteral } from './escape.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
 
 export type EventEmitterClass = new () => { emit(event: string, ...args: unknown[]): boolean }
@@ -21,12 +22,6 @@ interface QueryArgument extends QueryConfig {
 }
 
 export const escapeIdentifier = (name: string): string => `"${name.replaceAll('"', '""')}"`
-
-export function escapeLiteral(text: unknown): string {
-  if (typeof text !== 'string') return "''"
-  const quoted = `'${text.replace(/['\\]/g, '$&$&')}'`
-  return text.includes('\\') ? ` E${quoted}` : quoted
-}
 
 /** Starts an operation with the caller's callback, or returns a promise if there is none. */
 function promisify(callback: unknown, start: (done: PgCallback) => void): unknown {
@@ -53,11 +48,15 @@ export function createClientClass(
 
     constructor(config?: ClientConfig | string) {
       super()
-      const options = typeof config === 'object' && config !== null ? config : {}
+      const options = typeof config === 'string' ? { connectionString: config } : (config ?? {})
       this.#types = new Overrides(options.types)
       this.#connection = new ClientConnection(environment, options, (event, ...args) =>
         this.emit(event, ...args),
       )
+    }
+
+    get processID(): number | null {
+      return this.#connection.processId
     }
 
     // `pg-pool` uses the next three members to decide whether it can keep a client.

@@ -2,6 +2,8 @@
 
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
+import { locateLine } from '../../../engine/source-locations.ts'
+import type { DriverOptions } from '../../../postgres/driver-options.ts'
 import { transactionMisuseErrors } from '../../../postgres/embedded/job-executor.ts'
 import type { StatementRequest } from '../../../postgres/pending-statement.ts'
 import type {
@@ -16,10 +18,16 @@ import {
   type DriverResult,
 } from '../../../postgres/wire/response-parser.ts'
 import { planQuery, type QueryStep } from './plan-query.ts'
+import type { PreparedValue } from './prepare-value.ts'
+import type { StartupSettings } from './startup-settings.ts'
 
 export interface DriverQuery {
   readonly text: string
-  readonly params: readonly (string | null)[]
+  /** The name of a prepared statement. */
+  readonly name?: string | undefined
+  /** Whether the query uses the extended protocol even without parameters. */
+  readonly isExtended?: boolean
+  readonly params: readonly PreparedValue[]
   /** The parameters for the trace. */
   readonly shown: unknown
   /** The encoded line of the learner's call. */
@@ -39,6 +47,7 @@ const multipleCommandsError = createPgError(
   '42601',
   'cannot insert multiple commands into a prepared statement',
 )
+const invalidMessageError = createPgError('08P01', 'invalid message format')
 
 const createTagResult = (tag: string): DriverResult => ({ tag, fields: [], rows: [] })
 const createControlStep = (control: QueryStep['control']): QueryStep => ({
@@ -52,6 +61,20 @@ const createControlStep = (control: QueryStep['control']): QueryStep => ({
 export const isConnectionError = ({ code, severity }: DatabaseErrorFields): boolean =>
   severity === 'FATAL' || code === '08001' || code === '08006'
 
+/** Reports a difference from production at an encoded line. */
+export function warnAtLine(
+  sim: Simulation,
+  instance: ServiceInstance,
+  line: number,
+  message: string,
+): void {
+  sim.warnings.add(`pg ${instance.program} ${line} ${message}`, () => ({
+    message,
+    ...locateLine(instance.program, line),
+    service: instance.service.name,
+  }))
+}
+
 /** Runs one query at a time. No callback is called after {@link close}. */
 export class DriverSession {
   readonly #sim: Simulation
@@ -61,9 +84,21 @@ export class DriverSession {
   #transaction: DbTransaction | null = null
   #hasFailed = false
   #isClosed = false
+  readonly #startup: StartupSettings
+  /** The SQL that configures the session, until a statement has succeeded. */
+  #setupSql: string | undefined
+  /** The text of the current query, until the database has checked its syntax. */
+  #uncheckedScript: string | undefined
 
   /** The instance's service must have a database. */
-  constructor(sim: Simulation, instance: ServiceInstance, onLost: ConnectionLossListener) {
+  constructor(
+    sim: Simulation,
+    instance: ServiceInstance,
+    startup: StartupSettings,
+    onLost: ConnectionLossListener,
+  ) {
+    this.#startup = startup
+    this.#setupSql = startup.setupSql
     this.#sim = sim
     this.#instance = instance
     this.#port = sim.databases as unknown as DatabaseDriverPort
@@ -88,14 +123,42 @@ export class DriverSession {
 
   /** Executes a query. The callback is synchronous if the query needs no round trip. */
   execute(query: DriverQuery, done: DriverCallback): void {
-    const { steps, unsupported } = planQuery(query.text)
-    const refusal = unsupported ?? (this.#instance.meter && findNonDurableSqlProblem(query.text))
+    const { text, params, line } = query
+    const { steps, unsupported, isMalformed } = planQuery(text)
+    const refusal = unsupported ?? (this.#instance.meter && findNonDurableSqlProblem(text))
+    const [first] = steps
+    // Code that catches the error would otherwise continue without a sign of the difference.
+    if (unsupported !== null) warnAtLine(this.#sim, this.#instance, line, `${unsupported}.`)
+    this.#uncheckedScript = steps.length > 1 || isMalformed ? text : undefined
     if (refusal !== null) done(createPgError('0A000', refusal), [])
-    else if (steps.length === 0) done(null, [createTagResult('')])
-    else if (steps.length === 1) {
-      this.#executeStep(steps[0]!, query, (error, result) => done(error, [result]))
-    } else if (query.params.length > 0) done(multipleCommandsError, [])
-    else this.#executeScript(steps, query, done)
+    else if (text.includes('\0')) {
+      this.#uncheckedScript = undefined
+      this.#reject(invalidMessageError, query, done)
+    } else if (isMalformed) this.#reject(createPgError('42601', 'syntax error'), query, done)
+    else if (steps.length > 1 && (params.length > 0 || query.isExtended)) {
+      if (this.#transaction === null) done({ ...multipleCommandsError, stage: 'parse' }, [])
+      else this.#reject(multipleCommandsError, query, done)
+    } else if (steps.length > 1) this.#executeScript(steps, query, done)
+    else if (first?.control !== 'none' && params.length > 0) {
+      const message = `bind message supplies ${params.length} parameters, but prepared statement "${query.name ?? ''}" requires 0`
+      this.#reject(createPgError('08P01', message), query, done)
+    } else if (first === undefined) done(null, [createTagResult('')])
+    else this.#executeStep(first, query, (error, result) => done(error, [result]))
+  }
+
+  /** Lets the database report an error, so that the error also fails an open transaction. */
+  #reject(rejection: DatabaseErrorFields, query: DriverQuery, done: DriverCallback): void {
+    const fail: StepCallback = (error) => {
+      this.#recordOutcome(error)
+      done(error, [])
+    }
+    this.#send('none', query.text, query, fail, { rejection })
+  }
+
+  /** After an error, only ROLLBACK TO SAVEPOINT can succeed, and it repairs the transaction. */
+  #recordOutcome(error: DatabaseErrorFields | null): void {
+    this.#hasFailed = error !== null
+    if (error !== null && this.#transaction?.state === 'over') this.#transaction = null
   }
 
   /**
@@ -117,6 +180,10 @@ export class DriverSession {
       else if (step === undefined) {
         isImplicit = false
         this.#executeStep(createControlStep('commit'), query, proceed)
+      } else if (step.savepointCommand !== undefined && isImplicit) {
+        fail(
+          createPgError('25P01', `${step.savepointCommand} can only be used in transaction blocks`),
+        )
       } else if (step.control === 'none' && this.#transaction === null) {
         isImplicit = true
         this.#executeStep(createControlStep('begin'), query, proceed)
@@ -138,13 +205,18 @@ export class DriverSession {
   }
 
   #executeStatement({ sql, offset }: QueryStep, query: DriverQuery, done: StepCallback): void {
-    this.#send('none', sql, query, (error, result) => {
-      // After an error, only ROLLBACK TO SAVEPOINT can succeed, and it repairs the transaction.
-      this.#hasFailed = error !== null
-      if (error !== null && this.#transaction?.state === 'over') this.#transaction = null
-      if (error?.position === undefined) done(error, result)
+    const setting = this.#startup.findIndirectReset(sql)
+    if (setting !== undefined) {
+      const message = `PostgreSQL would reset ${setting} to the value from the options of this client, but Orrery does that only for a separate RESET or SET statement.`
+      warnAtLine(this.#sim, this.#instance, query.line, message)
+    }
+    const respond: StepCallback = (error, result) => {
+      this.#recordOutcome(error)
+      if (error?.position === undefined || error.stage === 'screening') done(error, result)
       else done({ ...error, position: error.position + offset }, result)
-    })
+    }
+    const options = { name: query.name, restoreSql: this.#startup.getRestoreSql(sql) }
+    this.#send('none', sql, query, respond, options)
   }
 
   #begin(step: QueryStep, query: DriverQuery, done: StepCallback): void {
@@ -157,6 +229,8 @@ export class DriverSession {
         if (error !== null) this.#transaction = null
         done(error, result)
       })
+    } else if (this.#hasFailed && this.#uncheckedScript !== undefined) {
+      this.#reject(abortedTransactionError, query, (error) => done(error, result))
     } else if (this.#hasFailed) done(abortedTransactionError, result)
     else if (step.sql === '') done(null, result)
     else {
@@ -172,7 +246,8 @@ export class DriverSession {
       return
     }
     this.#send(control, '', query, (error) => {
-      this.#transaction = null
+      if (error?.stage === 'screening') this.#recordOutcome(error)
+      else this.#transaction = null
       // PostgreSQL responds to the COMMIT of a failed transaction with ROLLBACK and no error.
       if (error?.code === transactionMisuseErrors.rolledBack.code) {
         done(null, createTagResult('ROLLBACK'))
@@ -185,6 +260,7 @@ export class DriverSession {
     sql: string,
     query: DriverQuery,
     done: StepCallback,
+    options: DriverOptions = {},
   ): void {
     const sim = this.#sim
     const instance = this.#instance
@@ -199,6 +275,9 @@ export class DriverSession {
       if (crashSide === 1) return
     }
     const modes = sql === '' ? undefined : [sql]
+    const driverOptions = { ...options, setupSql: this.#setupSql, script: this.#uncheckedScript }
+    const hasOptions = control !== 'connect' && Object.values(driverOptions).some(Boolean)
+    this.#uncheckedScript = undefined
     const request: StatementRequest = {
       control,
       sql,
@@ -207,8 +286,10 @@ export class DriverSession {
       transaction: this.#transaction,
       line,
       session: this.#session,
+      driverOptions: hasOptions ? driverOptions : undefined,
     }
     const respond = (error: DatabaseErrorFields | null, result = createTagResult('')): void => {
+      if (hasOptions && error === null) this.#setupSql = undefined
       if (!this.#isClosed && instance.alive) done(error, result)
     }
     this.#port.sendStatement(instance, request, ({ driver }) => respond(null, driver), respond)

@@ -3,6 +3,8 @@ import type { DatabaseErrorFields } from '../../../postgres/wire/response-parser
 
 export type DatabaseErrorClass = new (message: string, length: number, name: string) => Error
 
+export const connectionLostMessage = 'Connection terminated unexpectedly'
+
 /** Each instance has its own class, so that changes to it are private to the instance. */
 export const createDatabaseErrorClass = (): DatabaseErrorClass =>
   class DatabaseError extends Error {
@@ -18,9 +20,9 @@ export const createDatabaseErrorClass = (): DatabaseErrorClass =>
 /** As in `pg`, a network failure is a plain error and has no SQLSTATE. */
 export function createPgClientError(
   DatabaseError: DatabaseErrorClass,
-  { message, position, ...fields }: DatabaseErrorFields,
+  { message, position, stage: _stage, ...fields }: DatabaseErrorFields,
 ): Error {
-  if (fields.code === '08006') return new Error('Connection terminated unexpectedly')
+  if (fields.code === '08006') return new Error(connectionLostMessage)
   if (fields.code === '08001') {
     const details = { errno: -111, code: 'ECONNREFUSED', syscall: 'connect' }
     return Object.assign(new Error('connect ECONNREFUSED'), details)

@@ -2,17 +2,17 @@
  * Implements the `pg` package on the service's simulated database. The pool and the type parsers
  * are the real `pg-pool` and `pg-types`.
  */
-import type { BuiltinModuleContext } from '../module-context.ts'
-import {
-  createClientClass,
-  type EventEmitterClass,
-  escapeIdentifier,
-  escapeLiteral,
-} from './client.ts'
+import type { BuiltinModuleContext, ModuleExports } from '../module-context.ts'
+import { createClientClass, type EventEmitterClass, escapeIdentifier } from './client.ts'
 import type { ClientEnvironment } from './client-connection.ts'
+import { createDefaults, type SettableTypeParsers } from './defaults.ts'
 import { createDatabaseErrorClass } from './errors.ts'
+import { escapeLiteral } from './escape.ts'
 import { type BasePoolClass, createPoolClass } from './pool.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
+import { createParameterReader } from './startup-settings.ts'
+
+const processIdsPerInstance = 10_000
 
 export function createPgModule(context: BuiltinModuleContext): object {
   const { sim, instance, getBinding, loadModule } = context
@@ -35,9 +35,14 @@ export function createPgModule(context: BuiltinModuleContext): object {
     }
   }
 
+  const defaults = createDefaults(types as SettableTypeParsers)
+  let connectionCount = 0
   const environment: ClientEnvironment = {
     sim,
     instance,
+    readParameters: (config) =>
+      createParameterReader({ ...config }, loadModule('process').env as ModuleExports, defaults),
+    createProcessId: () => instance.lane * processIdsPerInstance + ++connectionCount,
     DatabaseError: createDatabaseErrorClass(),
     nextTick: loadModule('process').nextTick as ClientEnvironment['nextTick'],
     startTimer(task, ms) {
@@ -56,6 +61,7 @@ export function createPgModule(context: BuiltinModuleContext): object {
     Pool: createPoolClass(sim, BasePool, Client),
     DatabaseError: environment.DatabaseError,
     TypeOverrides,
+    defaults,
     types,
     // The wrappers keep properties that a service adds to these functions out of other instances.
     escapeIdentifier: (name: string) => escapeIdentifier(name),

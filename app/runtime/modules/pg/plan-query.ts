@@ -10,6 +10,8 @@ export interface QueryStep extends ScriptStatement {
   readonly control: 'none' | 'begin' | 'commit' | 'rollback'
   /** The command tag of a step that begins or ends a transaction. */
   readonly tag: string
+  /** The name of a savepoint command, which needs an explicit transaction. */
+  readonly savepointCommand?: string | undefined
 }
 
 export interface QueryPlan {
@@ -17,10 +19,18 @@ export interface QueryPlan {
   readonly steps: readonly QueryStep[]
   /** The reason why the simulation cannot run the query, or null. */
   readonly unsupported: string | null
+  /** Whether a statement that begins or ends a transaction has a syntax error. */
+  readonly isMalformed?: boolean
 }
 
 const beginPattern = /^(?:begin(?:\s+(?:work|transaction)\b)?|start\s+transaction\b)\s*/i
 const endPattern = /^\w+(?: work| transaction)?(?: and no chain)?$/
+
+const savepointCommands: Readonly<Record<string, string>> = {
+  savepoint: 'SAVEPOINT',
+  release: 'RELEASE SAVEPOINT',
+  rollbackTo: 'ROLLBACK TO SAVEPOINT',
+}
 
 const maxCachedPlans = 1_000
 const cache = new Map<string, QueryPlan>()
@@ -46,9 +56,18 @@ function createPlan(text: string): QueryPlan {
     if (kind === 'begin' && beginPattern.test(sql)) {
       const tag = tokens[0] === 'start' ? 'START TRANSACTION' : 'BEGIN'
       steps.push({ control: kind, sql: sql.replace(beginPattern, ''), offset, tag })
-    } else if (kind === 'commit' || kind === 'rollback') {
+    } else if (kind === 'begin' || kind === 'commit' || kind === 'rollback') {
+      if (kind === 'begin' || !endPattern.test(tokens.join(' ')))
+        return { steps: [], unsupported: null, isMalformed: true }
       steps.push({ control: kind, sql: '', offset, tag: kind.toUpperCase() })
-    } else steps.push({ control: 'none', sql, offset, tag: '' })
+    } else
+      steps.push({
+        control: 'none',
+        sql,
+        offset,
+        tag: '',
+        savepointCommand: savepointCommands[kind],
+      })
   }
   return { steps, unsupported: null }
 }
@@ -65,6 +84,6 @@ function findUnsupportedFeature(tokens: readonly string[]): string | null {
   if (tokens[0] === 'prepare' || tokens[1] === 'prepared') {
     return 'Prepared transactions are not available in the simulation. Use COMMIT or ROLLBACK'
   }
-  if (endPattern.test(tokens.join(' '))) return null
+  if (!tokens.join(' ').endsWith(' and chain')) return null
   return `${tokens.join(' ').toUpperCase()} is not available in the simulation. Send COMMIT or ROLLBACK alone, and then BEGIN if you need another transaction`
 }

@@ -1,6 +1,6 @@
-/** Extends the real `pg-pool` so that a caller keeps its context while it waits for a client. */
+/** Extends the real `pg-pool` so that a caller keeps its request while it waits for a client. */
 import type { Simulation } from '../../../engine/simulation.ts'
-import { bindContext } from '../bind-context.ts'
+import { bindRequest } from './callback-context.ts'
 
 type Task = (...args: unknown[]) => unknown
 
@@ -24,9 +24,9 @@ export function createPoolClass(sim: Simulation, BasePool: BasePoolClass, Client
 
     override connect(callback?: Task): unknown {
       const waiting = this._pendingQueue.length
-      const result = super.connect(callback && bindContext(sim, callback))
+      const result = super.connect(callback && bindRequest(sim, callback))
       const waiter = this._pendingQueue[waiting]
-      if (waiter !== undefined) waiterContexts.set(waiter, bindContext(sim, runTask))
+      if (waiter !== undefined) waiterContexts.set(waiter, bindRequest(sim, runTask))
       return result
     }
 

@@ -1,10 +1,16 @@
 /** Encodes query parameters by the rules of `pg`, which differ from those of `db.query`. */
+import { type BinaryParam, isBinaryParam } from '../../../postgres/wire/encode-params.ts'
 
-/** Returns the text of a parameter, or null for SQL NULL. */
-export function prepareValue(value: unknown, seen: readonly object[] = []): string | null {
+/** The text or the bytes of a parameter, or null for SQL NULL. */
+export type PreparedValue = string | BinaryParam | null
+
+export const getValueText = (value: PreparedValue): string | null =>
+  isBinaryParam(value) ? value.bytea : value
+
+export function prepareValue(value: unknown, seen: readonly object[] = []): PreparedValue {
   if (value === null || value === undefined) return null
   if (typeof value !== 'object') return value.toString()
-  if (ArrayBuffer.isView(value)) return formatBytes(value)
+  if (ArrayBuffer.isView(value)) return { bytea: formatBytes(value) }
   if (value instanceof Date) return formatDate(value)
   // An array is always a PostgreSQL array, even for a parameter of type `jsonb`.
   if (Array.isArray(value)) return formatArray(value)
@@ -13,14 +19,16 @@ export function prepareValue(value: unknown, seen: readonly object[] = []): stri
   if (seen.includes(value)) {
     throw new Error(`circular reference detected while preparing "${value}" for query`)
   }
-  const converted: unknown = toPostgres.call(value, (inner: unknown) => prepareValue(inner))
+  const converted: unknown = toPostgres.call(value, (inner: unknown) =>
+    ArrayBuffer.isView(inner) ? inner : getValueText(prepareValue(inner)),
+  )
   return prepareValue(converted, [...seen, value])
 }
 
 function formatArray(items: readonly unknown[]): string {
   const texts = Array.from(items, (item) => {
     if (Array.isArray(item)) return formatArray(item)
-    const text = prepareValue(item)
+    const text = getValueText(prepareValue(item))
     return text === null ? 'NULL' : `"${text.replace(/["\\]/g, '\\$&')}"`
   })
   return `{${texts.join(',')}}`

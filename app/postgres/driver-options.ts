@@ -1,0 +1,52 @@
+/** The work that accompanies a statement of a `pg` client. It has no events and no cost. */
+import { type DatabaseErrorFields, PgTransactionStatus } from './wire/response-parser.ts'
+
+export interface DriverOptions {
+  /** SQL that configures a new session. It runs first. */
+  readonly setupSql?: string | undefined
+  /** The whole text of the query. If it has a syntax error, the statement does not run. */
+  readonly script?: string | undefined
+  /** The error that PostgreSQL would report for the query. The statement does not run. */
+  readonly rejection?: DatabaseErrorFields | undefined
+  /** The name under which the session prepares the statement, once. */
+  readonly name?: string | undefined
+  /** SQL that runs after the statement has succeeded, to restore the session's defaults. */
+  readonly restoreSql?: string | undefined
+}
+
+/** SQL to send as a simple query, or only to parse. */
+export interface DriverCommand {
+  readonly kind: 'query' | 'parse'
+  readonly sql: string
+}
+
+/** Puts the open transaction into the failed state, as any error does. */
+export const abortTransactionSql = 'select 1/0'
+
+/**
+ * Yields the commands that precede a statement, and receives the error of each. Returns the error
+ * that prevents the statement from running, or null. `status` is a {@link PgTransactionStatus}.
+ */
+export function* screenDriverStatement(
+  { setupSql, script, rejection }: DriverOptions,
+  status: number,
+): Generator<DriverCommand, DatabaseErrorFields | null, DatabaseErrorFields | null> {
+  const isOpen = status === PgTransactionStatus.open
+  let error = rejection ?? null
+  if (setupSql !== undefined) yield { kind: 'query', sql: setupSql }
+  if (script !== undefined) {
+    // PostgreSQL checks the syntax of all statements before it refuses to prepare more than one.
+    // That refusal has no position, and the savepoint keeps it from failing the transaction.
+    if (isOpen) yield { kind: 'query', sql: 'savepoint orrery_parse' }
+    const parseError = yield { kind: 'parse', sql: script }
+    if (isOpen) yield { kind: 'query', sql: 'rollback to orrery_parse; release orrery_parse' }
+    if (parseError?.position !== undefined) error = parseError
+  }
+  if (error === null) return null
+  if (isOpen) yield { kind: 'query', sql: abortTransactionSql }
+  return { ...error, stage: 'screening' }
+}
+
+/** Marks the error of a named statement that was not prepared, so that its name stays free. */
+export const markParseError = (error: DatabaseErrorFields): DatabaseErrorFields =>
+  error.severity === 'FATAL' ? error : { stage: 'parse', ...error }
