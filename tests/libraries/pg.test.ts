@@ -134,6 +134,19 @@ describe.each(simulated)('the engine (%s)', (_name, options) => {
     expect((await supervisor.query(done.run, spec, question)).rows).toEqual([['1'], ['2']])
   })
 
+  test('records the rows that a table has when it is created', async () => {
+    const spec = createSpec(
+      `handle('go', async (n) => {
+        if (n === 1) await db.query('create table a as select generate_series(1, 2) as n')
+        if (n === 2) await db.migrate('create table b (n int); insert into b values (3)')
+        if (n === 3) await new pg.Pool().query('begin; select 4 into c; rollback; select 5 into d')
+      })`,
+      options,
+    )
+    const { changes } = await supervisor.run({ ...spec, history: true }).done
+    expect(changes.map(({ table, after }) => table + after)).toEqual(['a1', 'a2', 'b3', 'd5'])
+  })
+
   test('applies the timeouts in the options', async () => {
     const pause = { kind: 'pause', target: 'database/app', fromMs: 350, untilMs: 600 } as const
     const { texts } = await run(

@@ -42,8 +42,10 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
     ['on a server', { database: '{ sessions: 2 }' }, 'simulation'],
     ['on threads', { endMs: 5_000 }, 'threads'],
   ] as const)('%s', { timeout: 90_000 }, async (_title, options, host) => {
+    // On threads, statements take real time, and the database is the embedded one.
+    const names = sqlProbeNames.filter((name) => host !== 'threads' || name !== 'pg-generated')
     const run = (lab: DatabaseLabOptions) =>
-      runProgram(supervisor, { ...createSqlProbeSpec(lab), host })
+      runProgram(supervisor, { ...createSqlProbeSpec(lab, names), host })
     let outcome = await run(options)
     // A run on threads has a fixed duration in real time, which a busy machine can exceed.
     if (host === 'threads' && outcome.result.error !== null) outcome = await run({ endMs: 40_000 })
@@ -51,7 +53,7 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
     expect(result).toMatchObject({ error: null, uncaught: [] })
     // On threads, a busy machine can cause a warning about transactions that waited.
     if (host === 'simulation') expect(result.remarks).toEqual([])
-    const results = texts.map((text, i) => [sqlProbeNames[i], JSON.parse(text)])
-    expect(Object.fromEntries(results)).toEqual(expected)
+    const results = JSON.parse(texts.join(''))
+    for (const name of names) expect.soft(results[name], name).toEqual(expected[name])
   })
 })

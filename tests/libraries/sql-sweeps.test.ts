@@ -14,7 +14,7 @@ import {
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 import { runProgram } from './run-program.ts'
-import { createSqlProbeSpec } from './sql-probe-specs.ts'
+import { createSqlProbeSpec, sqlLibraryProbeNames } from './sql-probe-specs.ts'
 
 let supervisor: Supervisor
 beforeAll(() => {
@@ -28,7 +28,7 @@ test.each(databases)(
   'a sweep, single runs, and another process agree (database: %s)',
   { timeout: 120_000 },
   async (database) => {
-    const spec = createSqlProbeSpec({ database })
+    const spec = createSqlProbeSpec({ database }, sqlLibraryProbeNames)
     const runner = createTestRunner()
     try {
       const { runs } = await observeSweep(runner, spec, 2)

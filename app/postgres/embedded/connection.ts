@@ -26,6 +26,7 @@ import {
   type DriverResult,
   type PgResponseParser,
   PgTransactionStatus,
+  type RowChangeNotice,
 } from '../wire/response-parser.ts'
 import type { PostgresTransport } from '../wire/transport-interface.ts'
 import { classifyStatement, type SqlStatementInfo } from './classify-statement.ts'
@@ -234,12 +235,15 @@ export class EmbeddedConnection {
     this.sessions.trackNotices(session)
   }
 
-  /** Adds history triggers to new tables without changing the last response. */
+  /** Adds history triggers to new tables and adds their rows to the last response. */
   #installTriggers(): void {
+    let existingRows: readonly RowChangeNotice[] = []
     this.#preserveResponse(() => {
       this.#channel.wire.query(installRowHistoryTriggersSql)
       this.#channel.send()
+      existingRows = this.response.rowChanges
     })
+    this.response.rowChanges = this.response.rowChanges.concat(existingRows)
   }
 
   /** Runs an internal operation, which must succeed, and then restores the previous response. */

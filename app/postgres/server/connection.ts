@@ -170,13 +170,14 @@ export class PgServerConnection {
     return description.types
   }
 
-  /** Runs internal statements without changing the last response. */
+  /** Runs internal statements and adds only their row changes to the last response. */
   *#queryInternal(sql: string): PgRequestResponseGenerator<readonly unknown[]> {
-    const { rows, tag, rowChanges, session, sleptUs } = this.response
+    const { rows, tag, rowChanges: earlierChanges, session, sleptUs } = this.response
     this.#wire.query(sql)
     yield* this.#exchange()
     assertInternalSqlSucceeded(this.response.error)
     const internalRows = this.response.rows
+    const rowChanges = earlierChanges.concat(this.response.rowChanges)
     Object.assign(this.response, { rows, tag, rowChanges, session, sleptUs })
     return internalRows
   }

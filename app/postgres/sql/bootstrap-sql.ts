@@ -72,6 +72,32 @@ begin
   return null;
 end $$;`
 
+/**
+ * Reports the rows that a table received before it had triggers, as with CREATE TABLE AS. The scan
+ * runs with the caller's privileges. It also runs without history, so that all runs are identical.
+ */
+const recordExistingSql = `
+create function ${internalSchemaName}.record_existing(place regclass) returns void
+  language plpgsql set search_path = pg_catalog as $$
+declare
+  row_text text;
+  tg_table_schema name;
+  tg_table_name name;
+begin
+  select s.nspname, t.relname into tg_table_schema, tg_table_name
+  from pg_class t join pg_namespace s on s.oid = t.relnamespace
+  where t.oid = place and not t.relispartition
+    and has_schema_privilege(s.oid, 'usage') and has_table_privilege(t.oid, 'select');
+  if not found then return; end if;
+  for row_text in execute
+    format('select orrery_row::text from %s orrery_row where tableoid = 0 or $1', place)
+    using current_setting('${internalSchemaName}.history', true) = 'on'
+  loop
+    raise info using message = row_text, errcode = '${internalPgNoticeCodes.inserted}',
+      schema = tg_table_schema, table = tg_table_name;
+  end loop;
+end $$;`
+
 const buildTriggerSql = (event: string, rows: string) =>
   `'create trigger ${internalSchemaName}_${event} after ${event} on %s ${rows} for each statement ' ||
       'when (current_setting(''${internalSchemaName}.history'', true) = ''on'') ' ||
@@ -93,12 +119,13 @@ const buildTriggersSql = (condition = '') => `  for place in
     execute format(${buildTriggerSql('delete', 'referencing old table as gone')}, place);
     execute format(${buildTriggerSql('update', 'referencing old table as gone new table as fresh')}, place);
     execute format(${buildTriggerSql('truncate', '')}, place);
+    return next place::regclass;
   end loop;
 `
 
-/** Defines the function that runs after every schema change. */
+/** Defines the function that runs after every schema change. It returns the new tables. */
 const installSql = `
-create or replace function ${internalSchemaName}.install() returns void
+create or replace function ${internalSchemaName}.install() returns setof regclass
   language plpgsql security definer set search_path = pg_catalog as $$
 declare
   place text;
@@ -116,6 +143,7 @@ ${buildTriggersSql()}end $$;`
 export const imageBootstrapSql = [
   sleepSql,
   buildRecordSql('definer'),
+  recordExistingSql,
   installSql,
   sessionFunctionsSql,
 ].join('\n')
@@ -124,18 +152,19 @@ export const imageBootstrapSql = [
  * Installs only the row history, in a form that needs no superuser and grants no privileges. Each
  * role adds the triggers to its own tables.
  */
-export const unprivilegedRowHistorySql = `${buildRecordSql('invoker')}
-create function ${internalSchemaName}.install() returns void language plpgsql as $$
+export const unprivilegedRowHistorySql = `${buildRecordSql('invoker')}${recordExistingSql}
+create function ${internalSchemaName}.install() returns setof regclass language plpgsql as $$
 declare
   place text;
 begin
 ${buildTriggersSql(" and pg_has_role(t.relowner, 'usage')")}end $$;`
 
 /**
- * Adds triggers to new tables. It runs whether or not history is enabled, so that all runs are
- * identical.
+ * Adds triggers to new tables and reports their rows. It runs whether or not history is enabled, so
+ * that all runs are identical.
  */
-export const installRowHistoryTriggersSql = `select ${internalSchemaName}.install()`
+export const installRowHistoryTriggersSql = `
+select ${internalSchemaName}.record_existing(place) from ${internalSchemaName}.install() place`
 
 /** Returns the SQL that enables or disables row change reporting. */
 export const buildRowHistorySettingSql = (on: boolean): string =>
