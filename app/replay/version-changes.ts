@@ -78,6 +78,8 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the origin of performance.now()',
       'the timing of Web Crypto',
       'the context of AsyncLocalStorage',
+      'the scripts, named queries, buffers, settings, and connection limit of pg',
+      'the restart of an instance that starts while its database is down',
     ].join('; '),
   ],
 ])
