@@ -1,7 +1,9 @@
 /** Operations that create, rename, and remove custom labs. */
 
 import { isServiceCode } from '../../app/lab/lab-files.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { t } from '../i18n/translate.ts'
+import { startNextRun } from '../run-settings/start-and-stop-run.ts'
 import { catalogueStore } from '../store/catalogue.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
@@ -11,15 +13,21 @@ import { getRpcClient, showError, showNotice } from '../store/rpc-client-and-not
 import { flushPendingCodeEdits } from '../store/save-code.ts'
 import { switchWorkspace } from '../store/switch-workspace.ts'
 import { listCodeFiles, patternVariantName } from '../store/variant-files.ts'
-import { windowViewStore } from '../store/window-view.ts'
+import { panesStore } from '../store/visible-panes.ts'
+import { showWindowView, windowViewStore } from '../store/window-view.ts'
 
-/** Creates a blank lab and opens it. */
+/** Creates a blank lab and opens its code beside its lesson. */
 export async function createBlankLab(): Promise<void> {
   windowViewStore.set({ dialog: null })
   try {
     const { lab, folder } = await getRpcClient().createLab({})
     await reloadCatalogue()
-    await openLab({ lab })
+    await openLab({ lab, layout: 'explore' })
+    // The lesson asks for an edit, and it would replace the editor with its first chart.
+    exitLessonFollowMode()
+    panesStore.set({ showsAllPanes: false })
+    showWindowView('code')
+    startNextRun()
     showNotice(t('own.labCreated', { folder }))
   } catch (error) {
     showError(error)

@@ -30,6 +30,8 @@ export function useEditorFollowsRun(): void {
       if (isBusy || !preferencesStore.get().follow) return
       revealPlayheadLine(!isFilePinned && (lessonFollowModeStore.get().isLeading || !isNewRun))
     }
+    // An editor that opens after the run has loaded also starts at the playhead.
+    if (!labStore.get().isFilePinned) timer = setTimeout(follow, debounceMs)
     const stop = runStore.subscribe(() => {
       const { run, cursorRow, playing, phase, rows } = runStore.state
       const key = `${run} ${cursorRow} ${playing} ${phase} ${rows}`

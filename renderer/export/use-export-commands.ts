@@ -12,9 +12,9 @@ export function useExportCommands(): void {
   const store = useRunStore()
   const exportableViews = runViewIds.filter((view) => view !== 'code')
   const view = () => {
-    const { layout, instrument } = labLayoutStore.get()
-    if (layout !== 'explore') return instrument ?? 'lab-view'
-    return getActiveRunView(panesStore.get().recent, exportableViews)
+    const { instrument, recent } = panesStore.get()
+    if (labLayoutStore.get().layout !== 'explore') return instrument?.view ?? 'lab-view'
+    return getActiveRunView(recent, exportableViews)
   }
   useCommandHandlers({
     'save-view': () => exportMenuStore.set({ open: view() }),

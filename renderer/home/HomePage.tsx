@@ -15,6 +15,7 @@ import { catalogueStore } from '../store/catalogue.ts'
 import { type SavedReadingPosition, usePreference } from '../store/preferences.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { DueCardsSummary } from '../study/DueCardsSummary.tsx'
+import { formatReadingUrlHash } from './reading-url.ts'
 import { TimelineThumbnailView } from './TimelineThumbnailView.tsx'
 import './home.css'
 
@@ -89,7 +90,7 @@ function ContinueReading({ lab }: { lab: string }) {
         summary && <p>{summary.summary}</p>
       )}
       <PrimaryLink
-        href={position?.address ?? formatLabUrlHash({ lab })}
+        href={formatReadingUrlHash(lab, position?.address)}
         onClick={() => position && resumeLessonAt(lab, position.moment)}
       >
         {t('front.continueReading')}

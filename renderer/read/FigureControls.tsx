@@ -11,7 +11,7 @@ import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { findOpenLabScenario, labStore } from '../store/lab.ts'
-import { labLayoutStore, readInstrumentIds } from '../store/lab-layout.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import {
   type KnobDescription,
   resolveKnobValue,
@@ -19,7 +19,8 @@ import {
   setKnob,
 } from '../store/run-settings.ts'
 import { userVariant } from '../store/variant-files.ts'
-import { chooseKnob, chooseVariants } from './figure-choices.ts'
+import { panesStore } from '../store/visible-panes.ts'
+import { chooseKnob, chooseVariants, formatIdAsLabel } from './figure-choices.ts'
 import { showRunOfControls } from './rerun.ts'
 
 /** The bar below the figure: the variant switch, one parameter, and the instruments. */
@@ -43,7 +44,7 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
   const hasEdits = useStore(labStore, ({ edits }) => Object.keys(edits).length > 0)
   const { shown, others } = chooseVariants(contents, Object.keys(labels), { selected, hasEdits })
   const getLabel = (variant: string): string =>
-    variant === userVariant ? t('layouts.yourCode') : (labels[variant] ?? formatName(variant))
+    variant === userVariant ? t('layouts.yourCode') : (labels[variant] ?? formatIdAsLabel(variant))
   const select = (variant: string) => {
     showVariant(variant)
     void showRunOfControls()
@@ -73,10 +74,6 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
   )
 }
 
-/** Turns a folder name such as `no-timeout` into a label. */
-const formatName = (name: string): string =>
-  name.charAt(0).toUpperCase() + name.slice(1).replaceAll('-', ' ')
-
 /** The run starts when the slider has rested for this long. */
 const debounceMs = 200
 
@@ -94,8 +91,8 @@ function Parameter({ knob }: { knob: KnobDescription }) {
   const text = `${value.toLocaleString('en')} ${knob.unit}`.trim()
   return (
     <div className="figure-parameter">
-      <span className="parameter-name" title={knob.about}>
-        {knob.about}
+      <span className="dim cut" title={knob.about}>
+        {formatIdAsLabel(knob.id)}
       </span>
       {knob.options ? (
         <Select
@@ -115,31 +112,36 @@ function Parameter({ knob }: { knob: KnobDescription }) {
             text={text}
             onChange={change}
           />
-          <b className="num">{text}</b>
+          <b className="num cut">{text}</b>
         </>
       )}
     </div>
   )
 }
 
+const instruments = ['map', 'code', 'charts', 'trace'] as const
+
 function InstrumentButtons() {
-  const { instrument, editedExcerpt } = useStore(labLayoutStore, (state) => state)
-  const ids = readInstrumentIds.filter((id) => id !== 'code' || editedExcerpt === null)
+  const shown = useStore(panesStore, ({ instrument }) => instrument?.view)
+  const isEditing = useStore(labLayoutStore, ({ editedExcerpt }) => editedExcerpt !== null)
   return (
     // Looking at an instrument does not end follow mode.
     <div className="instrument-buttons" data-text>
-      {ids.map((id) => (
-        <Button
-          key={id}
-          weight="quiet"
-          icon={id}
-          aria-label={t(`views.${id}`)}
-          aria-pressed={id === instrument}
-          onClick={() => labLayoutStore.set({ instrument: id === instrument ? null : id })}
-        >
-          <span>{t(`views.${id}`)}</span>
-        </Button>
-      ))}
+      {instruments
+        .filter((view) => view !== 'code' || !isEditing)
+        .map((view) => (
+          <Button
+            key={view}
+            weight="quiet"
+            icon={view}
+            aria-pressed={view === shown}
+            onClick={() =>
+              panesStore.set({ instrument: view === shown ? null : { view, isLinked: false } })
+            }
+          >
+            {t(`views.${view}`)}
+          </Button>
+        ))}
     </div>
   )
 }

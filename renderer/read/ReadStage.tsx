@@ -5,10 +5,10 @@ import { useStore } from '../create-store.ts'
 import { FigurePane } from '../figure/FigurePane.tsx'
 import { t } from '../i18n/translate.ts'
 import { useDisplayedRunCommands } from '../stage/displayed-run-commands.ts'
-import { labLayoutStore } from '../store/lab-layout.ts'
+import { panesStore, showFigure } from '../store/visible-panes.ts'
 import { RunProgressBar } from '../viewer/timeline/RunProgress.tsx'
 import { FigureControls } from './FigureControls.tsx'
-import { RunStatusRow } from './RunStatusRow.tsx'
+import { FigureStatusRow } from './FigureStatusRow.tsx'
 import { runAtSameTime } from './rerun.ts'
 import './read.css'
 
@@ -16,15 +16,21 @@ const Instrument = createLazyComponent(
   async () => (await import('./ReadInstrument.tsx')).ReadInstrumentView,
 )
 
-const showFigure = (): void => labLayoutStore.set({ instrument: null })
+/** The view's own controls disappear, so the focus moves to the button that opens it again. */
+function returnToFigure(): void {
+  const hadFocus = document.activeElement?.closest('.read-stage') != null
+  const button = '.instrument-buttons > :is([aria-pressed=true], :last-child)'
+  if (hadFocus) document.querySelector<HTMLElement>(button)?.focus()
+  showFigure()
+}
 
 /** The figure of the displayed run, or the instrument that replaces it, above its controls. */
 export function ReadStage() {
-  const instrument = useStore(labLayoutStore, (state) => state.instrument)
+  const instrument = useStore(panesStore, (state) => state.instrument?.view ?? null)
   useDisplayedRunCommands()
-  useCommandHandlers({ run: runAtSameTime, ...(instrument && { 'close-panel': showFigure }) })
+  useCommandHandlers({ run: runAtSameTime, ...(instrument && { 'close-panel': returnToFigure }) })
   const back = (
-    <Button weight="quiet" icon="left" className="back" onClick={showFigure}>
+    <Button weight="quiet" icon="left" className="back" data-text onClick={returnToFigure}>
       {t('layouts.backToFigure')}
     </Button>
   )
@@ -34,7 +40,7 @@ export function ReadStage() {
       <div className="rest">
         {instrument === null ? <FigurePane /> : <Instrument id={instrument} back={back} />}
       </div>
-      <RunStatusRow />
+      <FigureStatusRow />
       <FigureControls />
     </section>
   )

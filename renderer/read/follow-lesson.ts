@@ -6,6 +6,7 @@ import { readingPositionStore, resumeLessonFollowMode } from '../note/reading-po
 import { labStore } from '../store/lab.ts'
 import { labLayoutStore } from '../store/lab-layout.ts'
 import { switchWorkspace } from '../store/switch-workspace.ts'
+import { panesStore, showFigure } from '../store/visible-panes.ts'
 
 /**
  * Read has no button that resumes follow mode. The lesson takes the figure back when the user
@@ -23,6 +24,9 @@ export function useFigureFollowsLesson(): void {
       const before = previous
       previous = readingPositionStore.get()
       const { at, chosen } = previous
+      // A view that a link opened belongs to that link.
+      const hasMoved = at !== before.at || chosen !== before.chosen
+      if (hasMoved && panesStore.get().instrument?.isLinked) showFigure()
       // A link resumes follow mode itself.
       if (at === before.at || at < 0 || chosen !== null) return
       // The first paragraph of a lab that has just opened must not replace a restored run.

@@ -11,7 +11,7 @@ import { showLessonTab } from '../note/note-navigation.ts'
 import { labStore } from '../store/lab.ts'
 import { type LabLayoutId, labLayoutStore, showLabLayout } from '../store/lab-layout.ts'
 import { updatePreferences } from '../store/preferences.ts'
-import { panesStore } from '../store/visible-panes.ts'
+import { panesStore, showFigure } from '../store/visible-panes.ts'
 import { showWindowView } from '../store/window-view.ts'
 import { listLabLayouts } from './LayoutTabs.tsx'
 
@@ -30,6 +30,7 @@ const exploreCommands: readonly CommandId[] = [
   'whole-time',
   'sql',
   'save-time-bar',
+  'lab-view',
 ]
 
 /** The commands whose handlers belong to the editor. */
@@ -47,6 +48,7 @@ const codeCommands: readonly CommandId[] = [
 
 function showLayout(layout: LabLayoutId): void {
   showLabLayout(layout)
+  showFigure()
   if (layout === 'read') showLessonTab('lesson')
   if (layout === 'explore') showWindowView('run')
 }

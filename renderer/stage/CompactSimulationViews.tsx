@@ -14,7 +14,7 @@ import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { InteractiveMap } from './InteractiveMap.tsx'
 import { MapFaultMenu } from './MapFaultMenu.tsx'
-import { MapWithLabViews } from './MapWithLabViews.tsx'
+import { MapOrFigure } from './MapOrFigure.tsx'
 import { RunHistoryPanel } from './RunHistoryPanel.tsx'
 import { RunViewTabs } from './RunViewTabs.tsx'
 import { SimulationToolbar } from './SimulationToolbar.tsx'
@@ -32,9 +32,9 @@ export function StackedSimulationView() {
       <RunStatusRow />
       <div className="rest">
         {tool === null ? (
-          <MapWithLabViews>
+          <MapOrFigure>
             <InteractiveMap />
-          </MapWithLabViews>
+          </MapOrFigure>
         ) : (
           <Tool tool={tool} />
         )}

@@ -26,7 +26,7 @@ import { SequenceToolbar } from '../viewer/sequence/SequenceToolbar.tsx'
 import { SqlConsoleToggle, TablesPane } from '../viewer/tables/TablesPane.tsx'
 import { RequestWaterfall } from '../viewer/waterfall/Waterfall.tsx'
 import { InteractiveMap } from './InteractiveMap.tsx'
-import { MapWithLabViews } from './MapWithLabViews.tsx'
+import { MapOrFigure } from './MapOrFigure.tsx'
 import { SpoilerPlaceholder } from './SpoilerPlaceholder.tsx'
 
 // These views depend on libraries as large as the rest of the bundle, so they load on first use.
@@ -66,7 +66,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
       value={view}
       onChange={(id) => showRunView(id as RunView)}
       after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
-      tools={<Tools view={view} />}
+      tools={<RunViewTools view={view} />}
     >
       {(id) => <RunViewContent id={id as RunView} />}
     </Tabs>
@@ -98,7 +98,7 @@ function MoreMenu({ ids }: { ids: readonly RunView[] }) {
   )
 }
 
-function Tools({ view }: { view: RunView }) {
+export function RunViewTools({ view }: { view: RunView }) {
   if (view === 'code') return <CodeToolbar />
   return (
     <>
@@ -147,9 +147,9 @@ function ViewContent({ id }: { id: RunView }) {
       return <CodePane />
     case 'map':
       return (
-        <MapWithLabViews>
+        <MapOrFigure>
           <InteractiveMap />
-        </MapWithLabViews>
+        </MapOrFigure>
       )
     case 'sequence':
       return <SequenceWithDetail />

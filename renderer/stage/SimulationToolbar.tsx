@@ -1,30 +1,23 @@
 import { findScenarioStage } from '../../app/challenge/design-workspace.ts'
 import { findChallenge } from '../catalogue/chapters.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
+import type { CommandId } from '../commands/command-table.ts'
 import { Button } from '../controls/Button.tsx'
 import { ControlToolbar } from '../controls/ControlToolbar.tsx'
-import { Icon } from '../controls/Icon.tsx'
+import { Icon, type IconName } from '../controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../controls/Menu.tsx'
 import { useStore } from '../create-store.ts'
-import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/select-scenario.ts'
-import {
-  getNextRunRequest,
-  startNextRun,
-  stopCurrentRun,
-} from '../run-settings/start-and-stop-run.ts'
+import { startNextRun, stopCurrentRun } from '../run-settings/start-and-stop-run.ts'
+import { useIsRunOutdated } from '../run-settings/use-outdated-run.ts'
 import { catalogueStore } from '../store/catalogue.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { labStore } from '../store/lab.ts'
-import {
-  getRunCacheKey,
-  runSettingsStore,
-  type ScenarioDescription,
-} from '../store/run-settings.ts'
+import { runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
 import { listLabVariants } from '../store/variant-files.ts'
 import { panesStore, toggleToolPanel } from '../store/visible-panes.ts'
 
@@ -37,12 +30,21 @@ export function SimulationToolbar() {
   const tool = useStore(panesStore, (state) => state.tool)
   const showsAllPanes = useStore(panesStore, (all) => all.showsAllPanes && !all.isCodeMaximized)
   const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
+  const lessonLabel = t(contents?.challenge ? 'challenge.brief' : 'app.note')
   return (
     <ControlToolbar label={t('stage.run')} className="stage-head">
       <RunButton ready={scenario !== undefined} />
       {scenario && <VariantMenu />}
       {scenario && <ScenarioMenu scenario={scenario} scenarios={scenarios} />}
       {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
+      <OutdatedMark />
+      <span className="grow" />
+      {scenario && (
+        <>
+          <CommandButton command="inject-fault" icon="bolt" label={t('mapFaults.title')} />
+          <CommandButton command="search" icon="hunt" label={t('search.title')} />
+        </>
+      )}
       {(scenario || runCount > 0 || tool === 'history') && (
         <Button
           inToolbar
@@ -58,32 +60,56 @@ export function SimulationToolbar() {
           {runCount > 0 && <b className="num">{runCount}</b>}
         </Button>
       )}
-      <span className="grow" />
       <Button
         inToolbar
         weight="quiet"
-        icon={showsAllPanes ? 'panel' : 'whole'}
+        icon="panel"
         tooltip={showsAllPanes ? t('stage.showLessonTooltip') : t('stage.allPanesTooltip')}
         keys={formatShortcut('whole')}
-        aria-pressed={showsAllPanes}
+        aria-label={lessonLabel}
+        aria-pressed={!showsAllPanes}
         onClick={() => runCommand('whole')}
       >
-        <span className="long">
-          {showsAllPanes ? t('stage.backToLesson') : t('stage.allPanes')}
-        </span>
+        <span className="long">{lessonLabel}</span>
       </Button>
     </ControlToolbar>
   )
 }
 
-/** The button is highlighted if the next run would differ from the current one. */
+/** Marks the displayed run if the code or the settings have changed since it started. */
+function OutdatedMark() {
+  const hasRun = useRun(({ rows }) => rows > 0)
+  const isOutdated = useIsRunOutdated()
+  if (!hasRun || !isOutdated) return null
+  return (
+    <span className="outdated" role="status" title={t('layouts.outdated')}>
+      {t('stage.outdatedRun')}
+    </span>
+  )
+}
+
+/** A narrow toolbar shows only the icon. */
+function CommandButton(props: { command: CommandId; icon: IconName; label: string }) {
+  const { command, icon, label } = props
+  return (
+    <Button
+      inToolbar
+      weight="quiet"
+      icon={icon}
+      tooltip={t(`actions.${command}`)}
+      keys={formatShortcut(command)}
+      aria-label={label}
+      onClick={() => runCommand(command)}
+    >
+      <span className="longer">{label}</span>
+    </Button>
+  )
+}
+
 function RunButton({ ready }: { ready: boolean }) {
   const phase = useRun((state) => state.phase)
   const spec = useRun((state) => state.spec)
-  const isLeading = useStore(lessonFollowModeStore, (state) => state.isLeading)
-  // Rerenders when the inputs of the next run change.
-  useStore(runSettingsStore, (state) => state)
-  useStore(labStore, (state) => state)
+  const isNew = useIsRunOutdated()
   if (phase === 'starting' || phase === 'running') {
     return (
       <Button
@@ -97,15 +123,10 @@ function RunButton({ ready }: { ready: boolean }) {
       </Button>
     )
   }
-  const next = getNextRunRequest()
-  // In follow mode, the lesson starts its own runs, so the button is not highlighted before the
-  // first one.
-  const isNew =
-    next !== null && (spec === null ? !isLeading : getRunCacheKey(next) !== getRunCacheKey(spec))
   return (
     <Button
       inToolbar
-      weight={isNew ? 'primary' : 'plain'}
+      weight="primary"
       icon="play"
       tooltip={isNew && spec !== null ? t('stage.runWithChanges') : t('stage.runCurrentCode')}
       aria-label={t('stage.run')}
@@ -132,7 +153,8 @@ function VariantMenu() {
           className="variant"
           aria-label={t('stage.selectedVariant', { variant })}
         >
-          <code className="cut">{variant}</code>
+          <span className="dim longer">{t('layouts.variant')}</span>
+          <span className="cut">{variant}</span>
           <Icon name="down" size={12} />
         </Button>
       }
@@ -168,6 +190,7 @@ function ScenarioMenu(props: {
           className="scenario"
           aria-label={t('stage.scenario', { title: scenario.title })}
         >
+          <span className="dim longer">{t('stage.scenarioHeading')}</span>
           <span className="cut">{scenario.title}</span>
           <Icon name="down" size={12} />
         </Button>

@@ -22,7 +22,7 @@ import { RunTimeline } from '../viewer/timeline/Timeline.tsx'
 import { ExperimentPanel } from './ExperimentPanel.tsx'
 import { InteractiveMap } from './InteractiveMap.tsx'
 import { MapFaultMenu } from './MapFaultMenu.tsx'
-import { MapWithLabViews } from './MapWithLabViews.tsx'
+import { MapOrFigure } from './MapOrFigure.tsx'
 import { RunHistoryPanel } from './RunHistoryPanel.tsx'
 import { RunViewTabs, RunViewWithHeading } from './RunViewTabs.tsx'
 import { SimulationToolbar } from './SimulationToolbar.tsx'
@@ -167,7 +167,7 @@ function TimeSection({ showsTimeline }: { showsTimeline: boolean }) {
 
 function MapPane() {
   return (
-    <MapWithLabViews>
+    <MapOrFigure>
       <InteractiveMap
         tools={
           <span className="map-tools" data-picture="none">
@@ -175,7 +175,7 @@ function MapPane() {
           </span>
         }
       />
-    </MapWithLabViews>
+    </MapOrFigure>
   )
 }
 

@@ -84,7 +84,7 @@ export async function openLab(address: LabUrlState): Promise<void> {
 export function showLayoutOf(address: LabUrlState): void {
   const { opensInExplore, lessonInExplore } = preferencesStore.get()
   showLabLayout(resolveLabLayout(address, opensInExplore))
-  panesStore.set({ showsAllPanes: !lessonInExplore })
+  panesStore.set({ showsAllPanes: !lessonInExplore, instrument: null })
 }
 
 /** Opens a revision of a lab, unless it is already displayed. */

@@ -11,8 +11,9 @@ export const sdkReferenceStore = createStore<{
 
 /** Opens the reference and, unless `query` is empty, searches it. */
 export function showSdkReference(query = ''): void {
-  if (labLayoutStore.get().layout === 'cards') showLabLayout('read')
-  panesStore.set({ showsAllPanes: false })
+  const { layout } = labLayoutStore.get()
+  if (layout === 'cards') showLabLayout('read')
+  if (layout === 'explore') panesStore.set({ showsAllPanes: false })
   showWindowView('note')
   sdkReferenceStore.set({ request: { query } })
 }

@@ -1,6 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { formatLabUrlHash, type LabUrlState, parseLabUrlHash } from './url-state.ts'
+import {
+  formatLabUrlHash,
+  type LabUrlState,
+  parseLabUrlHash,
+  resolveLabLayout,
+} from './url-state.ts'
 
 test('encodes the lab, variant, scenario, seed, and event in the hash', () => {
   const address: LabUrlState = {
@@ -29,4 +34,17 @@ test('ignores invalid lab IDs and parameters', () => {
   expect(parseLabUrlHash('')).toEqual({ lab: null })
   expect(parseLabUrlHash('#../../etc')).toEqual({ lab: null })
   expect(parseLabUrlHash('#a?seed=-1&event=x&variant=../b')).toEqual({ lab: 'a' })
+})
+
+test.each([
+  ['#retry', 'read'],
+  ['#retry?revision=1', 'read'],
+  ['#retry?layout=nonsense', 'read'],
+  ['#retry?layout=cards', 'cards'],
+  ['#retry?exercise=budget&variant=mine', 'solve'],
+  ['#retry?variant=naive&event=318', 'explore'],
+  ['#retry?seed=0', 'explore'],
+  ['#retry?layout=read&variant=naive&event=318', 'read'],
+])('%s opens the layout %s', (hash, layout) => {
+  expect(resolveLabLayout(parseLabUrlHash(hash), false)).toBe(layout)
 })

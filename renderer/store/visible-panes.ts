@@ -1,6 +1,6 @@
 /** Tracks which views and panels are shown below the map. */
 import { createStore } from '../create-store.ts'
-import { revealInstrument } from './lab-layout.ts'
+import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 
 /** The views in tab order. */
 export const runViewIds = [
@@ -22,8 +22,12 @@ export const panesStore = createStore<{
   /** The selected views, most recent first. In each tab group, the most recent one is active. */
   recent: readonly RunView[]
   tool: ToolPanelId | null
+  /** The view that replaces the figure in Read, and whether a link in the lesson opened it. */
+  instrument: { readonly view: RunView; readonly isLinked: boolean } | null
   /** True if Explore hides the lesson and gives its space to the panes. */
   showsAllPanes: boolean
+  /** True if Explore shows the figure in the place of the map. */
+  showsFigure: boolean
   /** True if the editor takes the space of the map and the timeline. */
   isCodeMaximized: boolean
   /** True if the details of the event at the cursor appear next to the sequence. */
@@ -33,23 +37,43 @@ export const panesStore = createStore<{
 }>({
   recent: [],
   tool: null,
+  instrument: null,
   showsAllPanes: false,
+  showsFigure: false,
   isCodeMaximized: false,
   detail: false,
   chart: null,
 })
 
+// Each layout opens with its figure, and so does the editor of an excerpt.
+labLayoutStore.subscribe(() => showFigure())
+
+/** Closes the view that replaces the figure in Read. */
+export function showFigure(): void {
+  panesStore.set({ instrument: null })
+}
+
+/** Makes a view visible. It switches to Explore unless the layout has a place for that view. */
+function revealView(view: RunView): void {
+  const { layout, editedExcerpt } = labLayoutStore.get()
+  if (view === 'code' && (layout === 'solve' || editedExcerpt !== null)) return
+  if (layout !== 'read' || view === 'compare') showLabLayout('explore')
+  else panesStore.set({ instrument: { view, isLinked: false } })
+}
+
 /** Activates a view, in another layout if the current one lacks it. */
 export function showRunView(view: RunView): void {
-  revealInstrument(view)
+  revealView(view)
   panesStore.set(({ recent }) => ({
     recent: [view, ...recent.filter((other) => other !== view)],
     tool: null,
   }))
 }
 
-/** Activates a view and resets all other tab groups to their defaults. */
+/** Activates a view for the lesson and resets all other tab groups to their defaults. */
 export function showOnlyRunView(view: RunView, chart: string | null = null): void {
+  if (labLayoutStore.get().layout === 'read' && view !== 'code')
+    panesStore.set({ instrument: { view, isLinked: true } })
   panesStore.set({ recent: [view], tool: null, chart: chart === null ? null : { name: chart } })
 }
 

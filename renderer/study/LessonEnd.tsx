@@ -2,6 +2,7 @@ import { findNextStep } from '../../app/study/study-progress.ts'
 import { useStore } from '../create-store.ts'
 import { languageStore } from '../i18n/languages.ts'
 import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
 import { usePreference } from '../store/preferences.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { formatReviewUrlHash } from './review-url.ts'
@@ -14,7 +15,9 @@ import './study-paths.css'
 export function LessonEnd({ lab }: { lab: string }) {
   const language = useStore(languageStore, (state) => state.language)
   const chosenId = usePreference('course')
-  const path = useStudyPaths()?.find(({ id }) => id === chosenId)
+  // A custom lab belongs to no study path.
+  const isCustom = useStore(labStore, ({ contents }) => contents?.summary.own === true)
+  const path = useStudyPaths()?.find(({ id }) => id === chosenId && !isCustom)
   const workedThrough = useWorkedThroughLabs()
   const next = path && findNextStep(path.steps, workedThrough, lab)
   const done = path?.labs.filter(({ id }) => workedThrough.has(id)).length ?? 0
@@ -48,7 +51,7 @@ export function LessonEnd({ lab }: { lab: string }) {
             {t('paths.reviewLab')}
           </a>
         )}
-        {!path && (
+        {!path && !isCustom && (
           <a className="btn" href="#/">
             {t('paths.choose')}
           </a>

@@ -82,6 +82,10 @@ async function checkStudyScreens(
   await note.getByRole('button', { name: 'It is shipped after' }).click()
   await expect(note).toContainText('Your answer')
   await expectAccessible('an answered question')
+  await panes.showLayout('Read')
+  await expect(panes.bar.getByRole('figure')).toBeVisible()
+  await expectAccessible('Read')
+  await panes.showLayout('Explore')
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await page.getByRole('button', { name: /^The Complete Cloud Computing/ }).click()
   await expect(page.getByRole('img', { name: /as you left it/ })).toBeVisible()
@@ -105,6 +109,10 @@ test('clips nothing at 1280 × 800', async ({ orrery }) => {
   for (const view of ['Sequence', 'Tables', 'Charts', 'Checks', 'Trace', 'Log', 'Compare']) {
     await panes.show(view)
     expect.soft(await findClippedElements(page), view).toEqual([])
+  }
+  for (const layout of ['Read', 'Cards'] as const) {
+    await panes.showLayout(layout)
+    expect.soft(await findClippedElements(page), layout).toEqual([])
   }
 })
 
@@ -141,5 +149,10 @@ test.describe('at 200% zoom', () => {
     await panes.show('Checks')
     await expect(panes.checks.locator('li').first()).toBeVisible()
     await expectNoClipping('Checks')
+    await panes.showLayout('Read')
+    await expectNoClipping('Read')
+    await panes.show('Figure')
+    await expect(panes.bar.getByRole('figure')).toBeVisible()
+    await expectNoClipping('Figure')
   })
 })

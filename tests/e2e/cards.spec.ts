@@ -9,7 +9,7 @@ test('reviews due cards by keyboard, undoes a grade, and postpones a known card'
   orrery.preferTourDone()
   const data = orrery.dataFolder
   const marks = { 'workedThrough.retry': true, 'workedThrough.indexing': true }
-  const preferences = { tourDone: true, lastLab: 'retry', ...marks }
+  const preferences = { lastLab: 'retry', ...marks }
   writeFileSync(path.join(data, 'preferences.json'), JSON.stringify(preferences))
   const page = await orrery.open()
   const due = page.getByRole('region', { name: /cards are due/ })
@@ -53,7 +53,9 @@ test("pauses a card's run at an event and continues it as the answer", async ({ 
   await card.getByRole('button', { name: 'Previous card' }).click()
   // The rest of the run is hidden because it would reveal the answer.
   await expect(questionLink).toHaveAttribute('aria-current', 'location')
-  await expect(page.getByText('The rest is hidden until you answer')).toBeVisible()
+  await expect(page.locator('[data-pane=run]')).toHaveCount(0)
+  await page.getByRole('button', { name: 'Show the run' }).click()
+  await expect(page.getByText('The run continues when you answer')).toBeVisible()
   // Typing an answer does not trigger the shortcuts that reveal and grade the card.
   await card.getByRole('textbox').pressSequentially('up to 2')
   await expect(card.getByRole('textbox')).toHaveValue('up to 2')
@@ -62,7 +64,7 @@ test("pauses a card's run at an event and continues it as the answer", async ({ 
   await page.keyboard.press('Space')
   const answer = card.getByRole('link', { name: 'a crash repeats it' })
   await expect(answer).toHaveAttribute('aria-current', 'location')
-  await expect(page.getByText('The rest is hidden until you answer')).toBeHidden()
+  await expect(page.getByText('The run continues when you answer')).toBeHidden()
 })
 
 test('creates a card from a failed run and replays the failure as its answer', async ({
@@ -90,9 +92,10 @@ test('creates a card from a failed run and replays the failure as its answer', a
   await expect(page.getByRole('progressbar', { name: 'Cards' })).toHaveText('1 of 10')
   await card.getByRole('button', { name: 'Previous card' }).click()
   await expect(card).toContainText('Which order is never shipped?')
-  await expect(page.getByText('The rest is hidden until you answer')).toBeVisible()
-  await page.keyboard.press('Space')
-  await expect(page.getByText('The rest is hidden until you answer')).toBeHidden()
+  await page.getByRole('button', { name: 'Show the run' }).click()
+  await expect(page.getByText('The run continues when you answer')).toBeVisible()
+  await card.press('Space')
+  await expect(page.getByText('The run continues when you answer')).toBeHidden()
   await expect(card).toContainText('is published')
   if (process.env.ORRERY_SHOTS) await page.screenshot({ path: `${process.env.ORRERY_SHOTS}/c.png` })
 })

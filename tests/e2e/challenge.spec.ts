@@ -19,8 +19,8 @@ handle('disable', async ({ code }) => (await find('update links set url = null w
 
 test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
   test.slow()
-  // The tour is still pending, and it must not open in a challenge.
-  orrery.preferTourDone({ lastLab: 'indexing', tourDone: false })
+  // A challenge has its own layout, whichever one the labs open in.
+  orrery.preferTourDone({ lastLab: 'indexing', opensInExplore: false, lessonInExplore: false })
   const page = await orrery.open()
   const app = new AppPageObject(page)
   const brief = app.note

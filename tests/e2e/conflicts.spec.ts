@@ -75,7 +75,7 @@ browserTest(
     await test.step('the note follows the same rules', async () => {
       const notes = path.join(orrery.folder, 'data', 'notes')
       const noteIn = ({ note }: AppPageObject) => note.getByRole('textbox')
-      for (const panes of [first, second]) await panes.show('My note')
+      for (const panes of [first, second]) await panes.chooseInLabMenu('My note')
       await noteIn(first).fill('one')
       await expect(noteIn(second)).toHaveValue('one')
       await noteIn(second).fill('one two')
@@ -99,7 +99,7 @@ test('conflicts: a custom lab follows an external editor', async ({ orrery }) =>
     const file = path.join(data, 'labs', 'my-cap-theorem', name)
     writeFileSync(file, `${line}\n${readFileSync(file, 'utf8')}`)
   }
-  await panes.show('Sources')
+  await panes.chooseInLabMenu('Sources')
   await page.getByRole('button', { name: 'Copy this lab to customize it' }).click()
   await expect(page.getByRole('heading', { name: / \(copy\)$/, level: 1 })).toBeVisible({
     timeout: 90_000,

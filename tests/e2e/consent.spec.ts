@@ -191,6 +191,8 @@ test('consent: imported labs, workspace files, and cards wait for approval', asy
     await expect(bar).toContainText('This card contains imported code')
     await screenshot(page, 'card')
     await bar.getByRole('button', { name: 'Run their code' }).click()
+    await page.getByRole('button', { name: 'Show the run' }).click()
+    await page.getByRole('button', { name: 'Code', exact: true }).click()
     await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible(longTimeout)
   })
 })

@@ -45,7 +45,7 @@ test('edits a custom lab, reports an error in it, and adds a service', async ({ 
 
   await test.step('the copy opens, and its definition is editable', async () => {
     await expect(page.getByRole('heading', { name: 'Retry' })).toBeVisible({ timeout: 90_000 })
-    await page.getByRole('button', { name: 'Copy this lab' }).click()
+    await panes.chooseInLabMenu('Copy this lab')
     const title = page.getByRole('heading', { name: 'Retry (copy)', level: 1 })
     // The copy must be evaluated first, and on the first start so must all other labs.
     await expect(title).toBeVisible({ timeout: 90_000 })

@@ -197,7 +197,8 @@ test('survives an import, a busy page, a restart, and crashes', async ({ orrery 
       BrowserWindow.getAllWindows()[0]?.setBounds(bounds)
     }, bounds)
     await page.evaluate(() => location.assign('#retry'))
-    await panes.show('My note')
+    await chooseMenuItem(first, 'layout-read')
+    await panes.chooseInLabMenu('My note')
     await page.locator('.own-note textarea').focus()
     await page.evaluate(() => {
       const block = () => {

@@ -77,8 +77,8 @@ test('maximizes the editor next to the task and the reference', async ({ orrery 
 })
 
 test('builds a system from a blank lab', async ({ orrery }) => {
-  orrery.preferTourDone()
-  const page = await orrery.open()
+  orrery.preferTourDone({ opensInExplore: false, lessonInExplore: false, course: 'interview' })
+  const page = await orrery.open('', { viewport: { width: 1440, height: 900 } })
   const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })
   const submit = async (field: string, text: string) => {
@@ -88,9 +88,11 @@ test('builds a system from a blank lab', async ({ orrery }) => {
   await page.getByRole('button', { name: 'New lab' }).click()
   await panes.waitForRunEnd()
   await expect(page.locator('.transport')).toContainText('1 passed')
+  await expect(panes.code.getByRole('tab', { name: 'api.ts', selected: true })).toBeVisible()
+  await expect(panes.note.getByRole('link', { name: /continue with/i })).toHaveCount(0)
 
   await test.step('services and scenarios change together with lab.ts', async () => {
-    await page.getByRole('button', { name: 'Manage lab' }).click()
+    await panes.chooseInLabMenu('Manage lab')
     await submit('New service', 'cache')
     await submit('New scenario', 'Peak load')
     await expect(dialog.getByRole('button', { name: 'Peak load', exact: true })).toBeVisible()

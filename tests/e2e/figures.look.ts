@@ -140,7 +140,7 @@ async function measureFirstFrame(panes: AppPageObject): Promise<number> {
       watch.observe(document.querySelector('.map')!, all)
     })
     const clickedMs = performance.now()
-    document.querySelector<HTMLElement>('[data-tour=run]')!.click()
+    document.querySelector<HTMLElement>('.stage-head .btn.primary')!.click()
     await changed
     return performance.now() - clickedMs
   })

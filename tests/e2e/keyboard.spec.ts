@@ -81,27 +81,22 @@ async function pressUntil(page: Page, key: string, until: () => Promise<boolean>
   throw new Error(`pressed ${key} 20 times in vain`)
 }
 
-test('keeps the tour clear of what it describes and preserves the focus across tools', async ({
-  orrery,
-}) => {
-  const page = await orrery.open('', { viewport: { width: 1440, height: 900 } })
-  const { note, bar } = new AppPageObject(page)
-  await page.getByRole('link', { name: 'Predict what happens' }).press('Enter')
-  for (const step of ['1 of 3', '2 of 3']) {
-    const tour = page.locator('.tour', { hasText: step })
-    await expect(tour.getByRole('button', { name: 'Next' })).toBeFocused()
-    await expect(async () => {
-      const [tourBox, stage] = [(await tour.boundingBox())!, (await bar.boundingBox())!]
-      expect(tourBox.x + tourBox.width).toBeLessThan(stage.x + 12)
-    }).toPass()
-    await page.keyboard.press('Enter')
-  }
-  await expect(page.getByRole('button', { name: 'Get started' })).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(note.getByRole('article')).toBeFocused()
-
-  await expect(bar.getByRole('button', { name: /^The rest is hidden/ })).toBeVisible()
+test('switches layouts by keyboard and preserves the focus across tools', async ({ orrery }) => {
+  const page = await orrery.open('#transactional-outbox', {
+    viewport: { width: 1440, height: 900 },
+  })
+  const { bar } = new AppPageObject(page)
+  const selected = page
+    .getByRole('tablist', { name: 'Layout' })
+    .getByRole('tab', { selected: true })
+  await expect(bar).toContainText('The run continues when you answer.')
   await page.keyboard.press('u')
+  await page.keyboard.press('ControlOrMeta+4')
+  await expect(selected).toHaveText('Cards')
+  await expect(bar).toHaveCount(0)
+  await selected.press('ArrowLeft')
+  await page.keyboard.press('Enter')
+  await expect(selected).toHaveText('Explore')
   const tab = bar.getByRole('tab', { name: /^Code/ })
   await tab.press('b')
   await expect(bar.locator('.kept-name[aria-current]')).toBeFocused()

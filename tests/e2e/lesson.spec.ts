@@ -84,6 +84,8 @@ async function skipQuestion({ page, note, bar }: AppPageObject): Promise<void> {
 async function readByKey(panes: AppPageObject): Promise<void> {
   const { page, note } = panes
   await page.keyboard.press('i')
+  await page.getByRole('button', { name: 'Lesson', pressed: false }).waitFor()
+  await page.keyboard.press('l')
   const line = page.getByRole('region', { name: 'Lesson' })
   await expect(line).toContainText('1 of')
   await page.keyboard.press('j')

@@ -177,9 +177,10 @@ async function captureStudyScreens(panes: AppPageObject, shoot: Shoot): Promise<
   await expect(panes.code.locator('.monaco-diff-editor')).toBeVisible()
   await shoot('5-compare')
   await page.getByRole('button', { name: 'Done' }).click()
-  await panes.show('Exercises')
+  await panes.showLayout('Solve')
   await shoot('part-exercises')
-  await panes.show('Lesson')
+  await panes.showLayout('Read')
+  await shoot('part-read')
   await goToStep(panes, 'crashes')
   // The reading position is saved after a delay.
   await page.waitForTimeout(1_200)

@@ -6,9 +6,10 @@ import { AppPageObject } from './panes.ts'
 test('shows query results for the selected event and updates them with the timeline', async ({
   orrery,
 }) => {
+  orrery.preferTourDone()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
-  await page.getByRole('button', { name: 'Skip', exact: true }).click()
+  await panes.waitForLab()
   await panes.variant('pattern')
   await expect(panes.lines).toContainText('outbox')
   await page.keyboard.press('ControlOrMeta+Enter')

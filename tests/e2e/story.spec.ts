@@ -33,9 +33,10 @@ test('takes a new user from the catalogue to their own code', { tag: '@smoke' },
 async function openLab(panes: AppPageObject): Promise<void> {
   const { page, note } = panes
   await panes.pick('transactional-outbox')
-  await page.getByRole('button', { name: 'Skip', exact: true }).click()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
   await expect(note).toContainText('no transaction spans')
+  await expect(page.getByText('The run continues when you answer.')).toBeVisible()
+  await panes.showLayout('Explore')
   await expect(page.getByRole('button', { name: 'File: order.ts' })).toBeVisible()
 }
 
@@ -177,8 +178,9 @@ async function findTheEdit(panes: AppPageObject): Promise<void> {
   const { page, note, labs } = panes
   await expect(labs.locator('a[href="#transactional-outbox"]')).toContainText('edited')
   await page.getByRole('link', { name: 'Continue reading' }).click()
-  await panes.waitForLab()
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
+  await expect(page.getByRole('button', { name: 'Your code', pressed: true })).toBeVisible()
+  await panes.showLayout('Explore')
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")
   await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible()
 }

@@ -18,7 +18,7 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
   orrery.preferTourDone()
   const file = (name: string) => path.join(orrery.dataFolder, name)
   const readJson = (name: string) => JSON.parse(readFileSync(file(name), 'utf8'))
-  writeFileSync(file('preferences.json'), '{ "tourDone": true, "lastLab": "retry" }')
+  writeFileSync(file('preferences.json'), '{ "lastLab": "retry" }')
   writeFileSync(file('progress.json'), '{ "retry": "run" }')
   const page = await orrery.open()
 

@@ -47,8 +47,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await exercise.scrollIntoViewIfNeeded()
   if (folder) await page.screenshot({ path: `${folder}/targets.png` })
 
-  await page.getByRole('tab', { name: 'Sources' }).click()
-  await page.getByRole('button', { name: 'Copy this lab', exact: true }).click()
+  await new AppPageObject(page).chooseInLabMenu('Copy this lab')
   await expect(page.getByRole('heading', { name: / \(copy\)/, level: 1 })).toBeVisible()
   const copy = path.join(data, 'labs', 'my-bounded-contexts')
   expect(readFileSync(path.join(copy, 'services', 'lib', 'ownership.ts'), 'utf8')).toBe(solved)

@@ -1,22 +1,40 @@
+import { useEffect, useState } from 'react'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
 import { CodeText } from '../controls/CodeText.tsx'
 import { Icon } from '../controls/Icon.tsx'
+import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { useIsRunOutdated } from '../run-settings/use-outdated-run.ts'
+import { runSettingsStore } from '../store/run-settings.ts'
 import { InstallPostgres } from '../viewer/checks/InstallPostgres.tsx'
 
+/** A slider starts its run within this time, so the row does not flash while it moves. */
+const outdatedDelayMs = 500
+
+function useIsLasting(isTrue: boolean): boolean {
+  const [isLasting, setLasting] = useState(false)
+  const knobs = useStore(runSettingsStore, (state) => state.knobs)
+  // Each new value of a parameter restarts the delay.
+  useEffect(() => {
+    const timer = setTimeout(() => setLasting(isTrue), isTrue ? outdatedDelayMs : 0)
+    return () => clearTimeout(timer)
+  }, [isTrue, knobs])
+  return isTrue && isLasting
+}
+
 /** Says why the figure does not show the current code: an error, a stall, or a missing run. */
-export function RunStatusRow() {
+export function FigureStatusRow() {
   const problem = useRun((run) => (run.phase === 'failed' ? run.problem : run.refused?.problem))
   const stall = useRun((run) => (run.phase === 'running' ? run.stallMessage : ''))
   const hasRun = useRun(({ rows }) => rows > 0)
   const hasFailedAsShown = !useIsRunOutdated({ countsRefusedRun: true })
   const isOutdated = useIsRunOutdated()
+  const isLasting = useIsLasting(isOutdated)
   if (problem && hasFailedAsShown) {
     return (
-      <div className="run-status failed" role="alert">
+      <div className="figure-status failed" role="alert">
         <Icon name="cross" size={14} />
         <div className="grow">
           <CodeText text={problem.message} /> {isOutdated && t('layouts.previousRunShown')}
@@ -27,7 +45,7 @@ export function RunStatusRow() {
   }
   if (stall !== '') {
     return (
-      <div className="run-status" role="status">
+      <div className="figure-status" role="status">
         <span className="grow">{t('time.stalledHint', { standing: stall })}</span>
         <Button icon="stop" onClick={() => runCommand('stop')}>
           {t('stage.stop')}
@@ -35,9 +53,9 @@ export function RunStatusRow() {
       </div>
     )
   }
-  if (!isOutdated) return null
+  if (!isLasting) return null
   return (
-    <div className="run-status" role="status">
+    <div className="figure-status" role="status">
       <Icon name="clock" size={14} />
       <span className="grow">{t(hasRun ? 'layouts.outdated' : 'layouts.notRunYet')}</span>
       <Button icon="play" onClick={() => runCommand('run')}>

@@ -1,0 +1,46 @@
+import type { ReactNode } from 'react'
+import { useCommandHandlers } from '../commands/command-registry.ts'
+import { createLazyComponent } from '../controls/lazy-component.tsx'
+import { SegmentedControl } from '../controls/SegmentedControl.tsx'
+import { useStore } from '../create-store.ts'
+import { FigurePane } from '../figure/FigurePane.tsx'
+import { t } from '../i18n/translate.ts'
+import { labStore } from '../store/lab.ts'
+import { panesStore } from '../store/visible-panes.ts'
+
+const DesignMap = createLazyComponent(
+  async () => (await import('../challenge/DesignMap.tsx')).DesignMap,
+)
+
+/** Adds the lab's figure, or the architecture of a design, to the map in `children`. */
+export function MapOrFigure({ children }: { children: ReactNode }) {
+  const challenge = useStore(labStore, ({ contents }) => contents?.challenge)
+  if (challenge === undefined) return <FigureSwitch>{children}</FigureSwitch>
+  return (
+    <DesignMap key={challenge.id} challenge={challenge}>
+      {children}
+    </DesignMap>
+  )
+}
+
+function FigureSwitch({ children }: { children: ReactNode }) {
+  const showsFigure = useStore(panesStore, (state) => state.showsFigure)
+  useCommandHandlers({ 'lab-view': () => panesStore.set({ showsFigure: !showsFigure }) })
+  return (
+    <div className="col">
+      {/* Switching the picture does not end follow mode. */}
+      <div className="picture-switch" data-text>
+        <SegmentedControl
+          label={t('stage.picture')}
+          value={showsFigure ? 'figure' : 'map'}
+          options={[
+            { value: 'figure', label: t('layouts.figure') },
+            { value: 'map', label: t('views.map') },
+          ]}
+          onChange={(value) => panesStore.set({ showsFigure: value === 'figure' })}
+        />
+      </div>
+      <div className="rest">{showsFigure ? <FigurePane /> : children}</div>
+    </div>
+  )
+}

@@ -1,0 +1,90 @@
+/** Tests the Read layout and the ways into the other layouts. */
+import type { Page } from '@playwright/test'
+import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
+
+const viewport = { width: 1440, height: 900 }
+test.use({ viewport })
+
+/** Counts the visible controls outside the lesson and the drawing. */
+function countControls(page: Page): Promise<number> {
+  const controls = 'a[href], button, input, select, summary, [role=slider], [role=separator]'
+  return page
+    .locator(controls)
+    .evaluateAll(
+      (all) => all.filter((one) => one.checkVisibility() && !one.closest('article, svg')).length,
+    )
+}
+
+test('shows a large figure with few controls, and keeps the instruments one click away', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#rate-limiting')
+  const panes = new AppPageObject(page)
+  const { bar } = panes
+  const figure = bar.getByRole('figure')
+  const button = (name: string) => bar.getByRole('button', { name, exact: true })
+  const layout = page.getByRole('tablist', { name: 'Layout' }).getByRole('tab', { selected: true })
+  const variants = bar.getByRole('group', { name: 'Variant' }).getByRole('button')
+
+  await test.step('the variant cannot be switched before the answer', async () => {
+    await expect(bar).toContainText('The run continues when you answer.')
+    await expect(layout).toHaveText('Read')
+    await expect(variants).toHaveCount(0)
+    await page.keyboard.press('u')
+    await expect(variants.first()).toHaveAttribute('aria-pressed', 'true')
+  })
+
+  await test.step('the figure fills 30% of the window, with at most 25 controls', async () => {
+    const { width, height } = (await figure.boundingBox())!
+    expect(width * height).toBeGreaterThan(0.3 * viewport.width * viewport.height)
+    expect(await countControls(page)).toBeLessThanOrEqual(25)
+  })
+
+  await test.step('each instrument replaces the figure until the user goes back', async () => {
+    for (const name of ['Map', 'Code', 'Charts', 'Trace']) {
+      await button(name).click()
+      await expect(bar.locator(`[data-pictured=${name.toLowerCase()}]`)).not.toBeEmpty()
+    }
+    await button('Back to the figure').click()
+    await expect(figure).toBeVisible()
+    await expect(button('Trace')).toBeFocused()
+  })
+
+  await test.step('switching the variant keeps the time', async () => {
+    await button('Map').click()
+    await button('Next event').click({ clickCount: 3 })
+    const time = bar.locator('.transport .readout b')
+    const [before, { of: events }] = [await time.innerText(), await panes.event()]
+    await variants.nth(1).click()
+    await expect.poll(async () => (await panes.event()).of).not.toBe(events)
+    await expect(time).toHaveText(before)
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('a run that differs from the controls is marked as outdated', async () => {
+    await page.keyboard.press('n')
+    await expect(bar).toContainText('This run is outdated')
+    await bar.getByRole('button', { name: /^Run now/ }).click()
+    await expect(bar).not.toContainText('This run is outdated')
+  })
+
+  await test.step('a reload stays in Read, and a shortcut for an instrument leaves it', async () => {
+    await expect(page).toHaveURL(/layout=read&variant=pattern.*event=/)
+    await page.reload()
+    await expect(variants.nth(1)).toHaveAttribute('aria-pressed', 'true')
+    await page.keyboard.press('k')
+    await expect(layout).toHaveText('Explore')
+    await expect(page.getByRole('region', { name: 'Experiment' }).locator(':focus')).toHaveCount(1)
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('Explore shows the figure and the lesson on request', async () => {
+    await button('Figure').click()
+    await expect(bar.locator('.map')).toHaveCount(0)
+    await button('Lesson').click()
+    await expect(page.getByRole('article', { name: 'Lesson' })).toBeVisible()
+    await panes.variant('naive')
+    await expect(bar).toContainText('Outdated run')
+  })
+})
