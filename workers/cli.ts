@@ -130,7 +130,10 @@ function reportError(terminal: Terminal, error: unknown): number {
  * would claim that the checks passed.
  */
 function getStreamErrorExitCode(error: NodeJS.ErrnoException, args: readonly string[]): number {
-  const reportsVerdict = args[0] === 'verify' || args.includes('--fail-on-violation')
+  const reportsVerdict =
+    args[0] === 'verify' ||
+    args.includes('--fail-on-violation') ||
+    args.includes('--require-race-tests')
   return error.code === 'EPIPE' && !reportsVerdict ? 0 : 1
 }
 

@@ -1,4 +1,5 @@
 /** The interface between the engine and a run's databases. It is implemented in `app/postgres`. */
+import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { EventDeferredByPause, ScheduledEvent } from './scheduler/scheduled-event.ts'
@@ -45,6 +46,8 @@ export interface SimulationDatabaseApi {
   getHealth(name: string): DatabaseFaultState | undefined
   /** Holds the traffic between a database and the instances that match `peer` for an interval. */
   addPartition(name: string, peer: string, fromUs: number, untilUs: number): void
+  /** Delays some commits of a database, as an `overlap` fault specifies. */
+  delayCommits(name: string, delayUs: number, endUs: number): void
   /**
    * Breaks a crashed database's connections and rolls back open transactions. `row` is the crash.
    */
@@ -63,4 +66,6 @@ export interface SimulationDatabaseApi {
   hasMetOutage?(instance: ServiceInstance): boolean
   /** Returns the warnings for a run that ended at `endUs`. */
   listWarnings(endUs: number): RunWarning[]
+  /** Returns the embedded databases in which transactions could have overlapped. */
+  listOverlaps(): TransactionOverlap[]
 }

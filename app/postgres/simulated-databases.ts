@@ -9,8 +9,10 @@ import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../engine/simulation-context.ts'
 import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
+import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
+import { CommitDelay } from './commit-delay.ts'
 import {
   connectionLostError,
   crashedDuringStatementError,
@@ -64,6 +66,8 @@ const ownLockTimeoutUs = 1_000_000
 const activeTransaction = '25001'
 /** Marks the expiry of a timeout that the session has set. */
 const sessionTimer = 'session'
+/** Marks the arrival of a commit that an `overlap` fault has delayed. */
+const delayedCommit = 'commit'
 /** The maximum number of result rows stored in the trace. */
 const maxTracedRows = 1_000
 
@@ -108,6 +112,8 @@ export class SimulatedDatabases
   readonly #linkUs: number
   /** Null unless a partition names a database. */
   #partitions: DatabasePartitions | null = null
+  /** Null unless an `overlap` fault delays commits. */
+  #commitDelays: Map<DatabaseHealth, CommitDelay> | null = null
   readonly #prepared: readonly PreparedDatabase[]
   /** The instances that have lost a connection or have been refused one by an outage. */
   readonly #disconnected = new WeakSet<ServiceInstance>()
@@ -163,8 +169,11 @@ export class SimulatedDatabases
       job.database.expire(job)
       return false
     }
-    // This event is the timeout of a wait, which may already have ended.
-    if (event.value !== null) {
+    if (event.value === delayedCommit) {
+      // The connection was lost during the delay, so the transaction has been rolled back.
+      if (job.isAnswered || !job.session.isOpen) return false
+    } else if (event.value !== null) {
+      // This event is the timeout of a wait, which may already have ended.
       this.#expireWait(job, event.value === 'own')
       return false
     }
@@ -183,6 +192,7 @@ export class SimulatedDatabases
       this.respond(job)
       return false
     }
+    if (this.#commitDelays !== null && this.#tryDelayCommit(job)) return false
     job.database.arrive(job)
     const holder = job.database.blockedBy(job)
     if (holder === null) return false
@@ -191,6 +201,24 @@ export class SimulatedDatabases
     return false
   }
   readonly #openers = new WeakMap<DbTransaction, number>()
+
+  delayCommits(name: string, delayUs: number, endUs: number): void {
+    if (delayUs === 0) return
+    this.#commitDelays ??= new Map()
+    this.#commitDelays.set(this.getHealth(name)!, new CommitDelay(delayUs, endUs))
+  }
+
+  #tryDelayCommit(job: PendingStatement): boolean {
+    const sim = this.#sim
+    const delay = this.#commitDelays!.get(job.health)
+    if (!delay?.selects(job, sim.now)) return false
+    const { instance, nameId, row, request } = job
+    sim.record(EventKind.delay, instance.lane, 0, nameId, 0, row, request, delay.delayUs)
+    sim.payload(`fault: the transaction stays open for ${delay.delayUs / 1000} ms`)
+    const atUs = sim.now + delay.delayUs
+    sim.scheduler.add(atUs, ScheduledActionCode.statement, null, job, delayedCommit, row, request)
+    return true
+  }
 
   #isSameRequest(holder: DbTransaction, job: PendingStatement): boolean {
     return (
@@ -413,6 +441,14 @@ export class SimulatedDatabases
 
   listWarnings(endUs: number): RunWarning[] {
     return [...this.#databases.values()].flatMap(({ actor }) => actor.getWarnings(endUs))
+  }
+
+  listOverlaps(): TransactionOverlap[] {
+    return [...this.#databases].flatMap(([database, { actor }]) => {
+      if (!(actor instanceof EmbeddedDatabaseActor)) return []
+      const { score, statements } = actor.overlaps
+      return score === 0 ? [] : [{ database, score, statements }]
+    })
   }
 
   nowUs(): number {

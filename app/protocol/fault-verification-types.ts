@@ -28,6 +28,8 @@ export interface VerificationRun {
   readonly knobs: Readonly<Record<string, number | string>>
   /** The additional fault, if any. */
   readonly fault: Fault | null
+  /** The `overlap` faults, if the run is a race test. */
+  readonly overlaps?: readonly Fault[]
 }
 
 export type VerificationFailure =

@@ -108,6 +108,11 @@ const faultSchemas = {
     by: nth,
     withinMs: z.optional(ms),
   }),
+  overlap: z.strictObject({
+    kind: z.literal('overlap'),
+    target: name,
+    commitDelayMs: z.optional(ms),
+  }),
   skew: z.strictObject({
     kind: z.literal('skew'),
     target: name,

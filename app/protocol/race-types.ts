@@ -1,4 +1,55 @@
 /** The types of the race tests, which repeat runs on a server with overlapping transactions. */
+import type { Fault } from '../sdk/orrery.d.ts'
+
+/** The longest time for which a race test delays a commit. */
+export const maxCommitDelayMs = 1_000
+
+/** Evidence that the transactions of an embedded database would overlap on a server. */
+export interface TransactionOverlap {
+  readonly database: string
+  /** A positive number that grows with the number of statements that could have overlapped. */
+  readonly score: number
+  /** The number of statements that the database executed. */
+  readonly statements: number
+}
+
+/** The settings that distinguish the runs of a sweep, a verification, or a grading job. */
+export interface RaceRunSettings {
+  readonly scenario: string
+  readonly seed: number
+  readonly knobs: Readonly<Record<string, number | string>>
+  readonly faults: readonly Fault[]
+  readonly withoutScenarioFaults: boolean
+}
+
+/** A run on the embedded database that is worth repeating on a server. */
+export interface RaceCandidate {
+  /** The position of the run in its job. */
+  readonly index: number
+  readonly settings: RaceRunSettings
+  /** The names of the databases in which transactions could have overlapped. */
+  readonly databases: readonly string[]
+  /** The sums over these databases. The score is 0 if a server cannot repeat the run. */
+  readonly score: number
+  readonly statements: number
+  readonly endMs: number
+}
+
+/** An invariant that fails only if transactions overlap. */
+export interface RaceFailure {
+  readonly check: string
+  readonly checkId?: string
+  readonly because: string
+  readonly event: number
+}
+
+/** A run with overlapping transactions that failed. Its faults include the `overlap` faults. */
+export interface FailedRaceRun {
+  /** The index of the candidate. */
+  readonly index: number
+  readonly settings: RaceRunSettings
+  readonly failures: readonly RaceFailure[]
+}
 
 /** The result of the race tests. A result omits it if no transactions could have overlapped. */
 export interface RaceTestSummary {

@@ -3,6 +3,7 @@
  */
 import type { Fault } from '../sdk/orrery.d.ts'
 import type { FaultVerificationResult, FaultVerificationSpec } from './fault-verification-types.ts'
+import type { FailedRaceRun, RaceCandidate, RaceTestSummary } from './race-types.ts'
 import type { RunProblem, RunSpec } from './run-types.ts'
 
 /**
@@ -53,7 +54,7 @@ export interface SweepSpec {
   readonly delayMs?: number
   /** The maximum number of schedules. Defaults to 1,000 in the modes that use `bound`. */
   readonly max?: number
-  /** Restricts faults to these services. Defaults to all services. */
+  /** Restricts faults to these services, or to databases such as `database/order`. */
   readonly services?: readonly string[]
   /** The crash points of `crash-points` and `mix`. The default is `all`. */
   readonly crashes?: SweepCrashPointScope
@@ -65,6 +66,8 @@ export interface SweepSpec {
    * Instead of sweeping, shrinks these violations from the same sweep to their smallest schedules.
    */
   readonly reduce?: readonly SweepViolation[]
+  /** Instead of sweeping, repeats these runs of the same sweep with overlapping transactions. */
+  readonly raceCandidates?: readonly RaceCandidate[]
   /** Adds a {@link SweepAudit} to the result, except in `comparisons` mode. */
   readonly audit?: boolean
   /** Instead of sweeping, executes the runs of `orrery verify` in all scenarios of the lab. */
@@ -85,6 +88,14 @@ export interface SweepAudit {
         readonly problem: RunProblem
       })
     | null
+}
+/** A warning or an uncaught error in the runs of a sweep, as it occurred in the first of them. */
+export interface SweepWarning extends Pick<SweepViolation, 'schedule' | 'seed' | 'faults'> {
+  readonly message: string
+  readonly file?: string
+  readonly line?: number
+  /** The number of runs that had it. */
+  readonly runs: number
 }
 /** A check that failed under one schedule of a sweep. */
 export interface SweepViolation {
@@ -213,6 +224,7 @@ export interface SweepResult {
   /** Whether there were more schedules than `max`. */
   readonly limited: boolean
   readonly perSecond: number
+  /** The number of runs that failed a check, including those that `races` counts. */
   readonly violations: number
   /** The number of violations of each check. */
   readonly byCheck: Readonly<Record<string, number>>
@@ -228,6 +240,14 @@ export interface SweepResult {
    * The result of `sweepAndShrink` always has this, but a single process may have reported none.
    */
   readonly coverage?: SweepCoverage
+  /** Absent if no run had a warning. */
+  readonly warnings?: readonly SweepWarning[]
+  /** The runs with overlapping transactions, which `schedules` does not count. */
+  readonly races?: RaceTestSummary
+  /** The runs that the race tests can repeat. Absent once those tests have run. */
+  readonly raceCandidates?: readonly RaceCandidate[]
+  /** Present only if the specification has `raceCandidates`. */
+  readonly failedRaceRuns?: readonly FailedRaceRun[]
   /** Present only in `comparisons` mode. */
   readonly comparisons?: readonly ComparisonResult[]
   /** Present only if the specification requested it. */
@@ -247,6 +267,8 @@ export interface SweepProgress {
    * an upper bound.
    */
   readonly reducing?: boolean
+  /** True during the race tests. The counts then cover only their runs. */
+  readonly racing?: boolean
 }
 /** The final report of a sweep. */
 export interface SweepDoneReport {

@@ -27,7 +27,11 @@ import {
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { RunActivity, RunProblem } from '../protocol/run-types.ts'
 import type { LabSpec } from '../sdk/orrery.d.ts'
-import { getServiceOfInstance, listInitialInstanceNames } from '../trace/fault-target-names.ts'
+import {
+  getServiceOfInstance,
+  listInitialInstanceNames,
+  parseDatabaseTarget,
+} from '../trace/fault-target-names.ts'
 import type { TableDefinition, TableRowChange } from '../trace/format.ts'
 import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
@@ -56,6 +60,7 @@ import {
 import { resetLabLoopBudget } from './loop-budget.ts'
 import type { RunInputs, TraceRecordingSetup } from './run-inputs.ts'
 import { RunSession } from './run-session.ts'
+import { resolveScenarioFaults } from './scenario-lists.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
 import { labDefinitionBuilders } from './sdk/lab-builders.ts'
 import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
@@ -176,6 +181,32 @@ export function listLabDatabases(
     const plan = { name, services, isShared, extensions, sessions }
     return mentionsCurrvalOrLastval(text) ? { ...plan, readsSequences: true } : plan
   })
+}
+
+/** The number of connections per instance to a database that an `overlap` fault targets. */
+const overlapSessions = 4
+
+/** Moves the databases that the `overlap` faults of a run target to a server. */
+export function applyOverlapFaults(plans: DatabasePlan[], inputs: RunInputs): DatabasePlan[] {
+  if (plans.length === 0) return plans
+  const { definition, seed, withoutScenarioFaults } = inputs
+  enterLabContext(definition)
+  try {
+    const scenario = getScenarioSpec(definition, inputs.scenario)
+    const knobs = resolveScenarioKnobs(definition, scenario, inputs.knobs)
+    const own = withoutScenarioFaults ? [] : resolveScenarioFaults(scenario, knobs, seed)
+    const targets = [...own, ...inputs.faults].flatMap((fault) => {
+      if (fault.kind !== 'overlap') return []
+      const target = parseDatabaseTarget(String(fault.target)) ?? ''
+      const named = plans.find(({ name }) => name === target)
+      return named ?? plans.find(({ services }) => services.includes(target)) ?? []
+    })
+    return plans.map((plan) =>
+      targets.includes(plan) ? { ...plan, sessions: plan.sessions ?? overlapSessions } : plan,
+    )
+  } finally {
+    leaveLabCode()
+  }
 }
 
 const getDatabaseCosts = ({ database = {} }: LabSpec): DatabaseCostsUs => ({

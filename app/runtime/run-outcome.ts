@@ -1,5 +1,6 @@
 import type { RequestTally } from '../exercise/failed-requests.ts'
 import type { ExerciseTargetMeasurement } from '../protocol/exercise-types.ts'
+import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type {
   CheckResult,
   MetricTotal,
@@ -34,6 +35,8 @@ export interface FinishedRunOutcome {
   /** The faults that were not triggered. */
   readonly idleFaults: readonly Fault[]
   readonly remarks: readonly RunWarning[]
+  /** The embedded databases in which transactions could have overlapped. */
+  readonly overlaps?: readonly TransactionOverlap[]
   /** The measurements for the targets of the graded exercise. Absent if there are no targets. */
   readonly measured?: readonly ExerciseTargetMeasurement[]
   /** Present if the run finished and the graded exercise declares `editable`. */

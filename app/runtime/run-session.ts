@@ -371,14 +371,21 @@ export class RunSession {
       error,
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#findUntriggeredFaults(),
-      remarks: [
-        ...sim.warnings.list(),
-        ...sim.messaging.connections.groupWarnings.list(),
-        ...(sim.databases?.listWarnings(endUs) ?? []),
-      ].map((warning) => resolveModuleLocation(this.#input.moduleLines, warning)),
+      remarks: this.listWarnings(),
+      overlaps: sim.databases?.listOverlaps() ?? [],
       ...this.#measureTargets(exercise, judged.view),
       ...this.#tallyRequests(exercise, judged.view),
     }
+  }
+
+  /** Returns the warnings of a run that has ended. */
+  listWarnings(): FinishedRunOutcome['remarks'] {
+    const { sim } = this
+    return [
+      ...sim.warnings.list(),
+      ...sim.messaging.connections.groupWarnings.list(),
+      ...(sim.databases?.listWarnings(sim.problem === null ? sim.endUs : sim.now) ?? []),
+    ].map((warning) => resolveModuleLocation(this.#input.moduleLines, warning))
   }
 
   #tallyRequests(

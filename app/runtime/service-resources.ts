@@ -1,6 +1,8 @@
 /** Resolves the database and the number of CPU cores of a service. */
 import type { Knobs, ServiceSpec } from '../sdk/orrery.d.ts'
 
+const labDatabaseOptions = ['sessions', 'pageMs', 'statementMs', 'rowMs', 'commitMs', 'linkMs']
+
 const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>
   typeof database === 'function' ? database(knobs) : database
 
@@ -21,9 +23,17 @@ export function resolveServiceDatabase(
   if (setting === false) return null
   if (setting === true || hasPerInstanceDatabase(spec, knobs)) return service
   if (typeof setting === 'string' && setting !== '') return setting
-  const received = setting === '' ? 'an empty string' : String(setting)
+  const isObject = typeof setting === 'object' && setting !== null
+  const text = isObject ? JSON.stringify(setting) : String(setting)
+  const misplaced = isObject ? labDatabaseOptions.find((option) => option in setting) : undefined
+  const advice =
+    misplaced === undefined
+      ? ''
+      : ` The option ${misplaced} belongs at the top level of the lab, as in ` +
+        `lab({ services: { ${service}: { database: true } }, database: { ${misplaced}: … } }).`
   throw new TypeError(
-    `The database of service '${service}' must be true, false, a name, or { each: 'instance' }, but is ${received}.`,
+    `The database of service '${service}' must be true, false, a name, or { each: 'instance' }, ` +
+      `but is ${text || 'an empty string'}.${advice}`,
   )
 }
 

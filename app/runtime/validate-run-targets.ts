@@ -90,6 +90,13 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, host?: s
       case 'skew':
         requireTarget(fault.target, subject, faultTargets)
         break
+      case 'overlap': {
+        const databases = listDatabaseTargets(services)
+        if (databases.includes(fault.target)) break
+        const known = databases.join(', ') || 'none'
+        const problem = `An overlap fault must target a database, but it targets '${fault.target}'.`
+        throw new LabError(file, `${problem} Databases in this lab: ${known}.`)
+      }
       case 'start':
         requireTarget(fault.service, subject, serviceNames)
         break

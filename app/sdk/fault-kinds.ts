@@ -35,5 +35,6 @@ export const faultKinds = selectFaultKinds({
   delay: true,
   deliver: true,
   overtake: true,
+  overlap: true,
   skew: true,
 } satisfies Record<FaultKind, true>)

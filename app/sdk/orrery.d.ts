@@ -1242,6 +1242,7 @@ export type Fault =
    * `database/<name>`.
    */
   | { kind: 'overtake'; to: string; nth: number; by: number; withinMs?: number }
+  | { kind: 'overlap'; target: string; commitDelayMs?: number }
 /**
  * The trigger of a crash: a time, a trace event, or the moment before or after the nth SDK call
  * that matches `point`, such as `commit`, `publish`, or `call:pay`.
@@ -1367,6 +1368,14 @@ export function deliver(from: string, to: string, nth: number): Fault
  * instance, `broker/<topic or queue>`, or `database/<name>`.
  */
 export function overtake(to: string, nth: number, by: number, withinMs?: number): Fault
+/**
+ * Creates a fault that runs a database, such as `database/order`, on a PostgreSQL server, so that
+ * its transactions overlap. Each instance has four connections, and `pageMs` does not apply.
+ *
+ * With `commitDelayMs`, some transactions in the first half of the run stay open for that much
+ * longer before they commit. Only one commit is delayed at a time.
+ */
+export function overlap(target: string, options?: { commitDelayMs?: number }): Fault
 
 // ---- checks.ts ---------------------------------------------------------------------------
 

@@ -1,12 +1,14 @@
 import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
-import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
+import type { SweepDoneReport, SweepResult, SweepSpec } from '../protocol/sweep-types.ts'
 import { mergeSweepCoverage } from '../sweep/coverage.ts'
+import { mergeSweepResults } from '../sweep/merge-sweep-results.ts'
+import { createAbortedRaceTests, selectRaceCandidates } from '../sweep/race-candidates.ts'
 import { runParallelSweep } from './parallel-sweep.ts'
 import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
 
 /**
- * Runs a sweep in `parts` processes, and then shrinks the example of each failed check in one
- * process. The result does not depend on `parts`. A stopped job keeps what it has found so far.
+ * Runs a sweep in `parts` processes. One process then runs the race tests and shrinks the example
+ * of each failed check. The result does not depend on `parts`. A stopped job keeps what it has found so far.
  */
 export function sweepAndShrink(
   supervisor: Supervisor,
@@ -20,8 +22,26 @@ export function sweepAndShrink(
   })
   let current = sweepJob
   const { id } = sweepJob
+  const addRaceTests = async ({ raceCandidates, ...swept }: SweepResult): Promise<SweepResult> => {
+    if (stopped || swept.error !== null || raceCandidates === undefined) return swept
+    const selected = { ...spec, raceCandidates: selectRaceCandidates(raceCandidates) }
+    current = supervisor.sweep(selected, (report) => {
+      if (report.type === 'sweep-progress') listener({ ...report, run: id })
+      else if (report.type !== 'sweep-done') listener(report)
+    })
+    const { failedRaceRuns: _, ...raced } = (await current.done).result
+    // A process that was terminated has reported nothing.
+    if (raced.races === undefined) {
+      const races = { runs: 0, untested: createAbortedRaceTests(raced.error!.message) }
+      return { ...swept, races, error: stopped ? raced.error : null }
+    }
+    // A failure on the embedded database is the simpler example, and it needs no server to replay.
+    const examples = raced.examples.filter(({ check }) => !Object.hasOwn(swept.byCheck, check))
+    const first = swept.first === null ? raced.first : null
+    return mergeSweepResults([swept, { ...raced, examples, first }], raced.error)
+  }
   const runToCompletion = async (): Promise<SweepDoneReport> => {
-    const { result: found } = await sweepJob.done
+    const found = await addRaceTests((await sweepJob.done).result)
     const result = {
       ...found,
       coverage: found.coverage ?? mergeSweepCoverage(spec, [found], found),

@@ -28,6 +28,8 @@ const sweptKinds = selectFaultKinds({
   start: false,
   stop: false,
   deliver: false,
+  // The race tests have their own summary.
+  overlap: false,
 })
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] }

@@ -14,6 +14,7 @@ import {
   planCrashesAtCalls,
   sweepCrashRestartDelayMs,
 } from './crash-points.ts'
+import { listSelectedDatabases } from './selected-databases.ts'
 
 /** A component and its crash points. */
 export interface CrashTarget {
@@ -79,10 +80,13 @@ export function findCrashTargets(
     if (allReplicas.length === 0) exclude(name, 'never-started')
   }
 
+  const named = listSelectedDatabases({ services }, sim).map((name) => databaseTargetPrefix + name)
   /** Databases and the broker can crash only at a time, so their points are times. */
   const addServer = (target: string, users: Replica[], steps: 'statementsUs' | 'messagesUs') => {
     if (callsOnly) return exclude(target, 'calls-only')
-    const selected = users.filter(({ service }) => isSelected(service.name))
+    const selected = users.filter(
+      ({ service }) => named.includes(target) || isSelected(service.name),
+    )
     if (selected.length === 0) return exclude(target, 'not-selected')
     const stepsUs = selected.flatMap(({ lane }) => activity[lane]![steps])
     // The engine treats a failed first start as an error in the lab and gives no verdict.

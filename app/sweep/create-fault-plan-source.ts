@@ -23,6 +23,7 @@ import {
 } from './message-faults.ts'
 import { generateMixedFaultPlans } from './mixed-fault-plans.ts'
 import { groupBy, interleave, sampleEvenlyFromGroups } from './sampling.ts'
+import { listSelectedDatabases } from './selected-databases.ts'
 
 /** The default delay of a message in virtual time. */
 const defaultMessageDelayMs = 250
@@ -186,6 +187,7 @@ function createDestinationFilter(
   const databases = instances
     .filter(({ service }) => services.includes(service.name))
     .map(getInstanceDatabaseName)
+    .concat(listSelectedDatabases({ services }, sim))
   return (to) => {
     if (to.startsWith('broker/')) return true
     const [, database] = to.split('database/')

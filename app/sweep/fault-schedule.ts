@@ -47,6 +47,7 @@ export function getFaultTargetName(fault: Fault): string {
     case 'pause':
     case 'slow':
     case 'skew':
+    case 'overlap':
       return fault.target
     case 'start':
       return fault.service

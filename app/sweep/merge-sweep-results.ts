@@ -6,6 +6,8 @@ import type {
   UnfinishedSweepSchedules,
 } from '../protocol/sweep-types.ts'
 import { mergeComparisonResults } from './merge-comparison-results.ts'
+import { mergeRaceSummaries } from './race-candidates.ts'
+import { SweepRunObservations } from './run-observations.ts'
 import { mergeAudits } from './summarize-verified-checks.ts'
 
 const bySchedule = (a: { schedule: number }, b: { schedule: number }): number =>
@@ -30,6 +32,7 @@ export function mergeSweepResults(
   const shrunk = parts.flatMap((part) => part.shrunk)
   const firsts = parts.flatMap(({ first }) => first ?? []).sort(bySchedule)
   const audits = parts.flatMap(({ audit }) => audit ?? [])
+  const failedRaceRuns = parts.flatMap((part) => part.failedRaceRuns ?? [])
   return {
     ...parts[0]!,
     ...(audits.length === 0 ? {} : { audit: mergeAudits(audits) }),
@@ -47,6 +50,9 @@ export function mergeSweepResults(
     ),
     unfinished: mergeUnfinished(parts),
     error: failure,
+    ...SweepRunObservations.merge(parts),
+    ...mergeRaceSummaries(parts),
+    ...(failedRaceRuns.length === 0 ? {} : { failedRaceRuns }),
     ...mergeVerifications(parts),
     ...(parts[0]!.comparisons === undefined
       ? {}

@@ -61,6 +61,7 @@ export function listSimplerFaults(fault: Fault): Fault[] {
         ...listSmallerValues(fault.withinMs ?? 0, 1).map((withinMs) => ({ ...fault, withinMs })),
       ]
     case 'deliver':
+    case 'overlap':
       return []
     default:
       fault satisfies never

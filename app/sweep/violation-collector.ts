@@ -1,3 +1,4 @@
+import type { RaceFailure } from '../protocol/race-types.ts'
 import { type CheckResult, isCheckViolated, type RunProblem } from '../protocol/run-types.ts'
 import type { SweepViolation, UnfinishedSweepSchedules } from '../protocol/sweep-types.ts'
 import type { SweepSchedule } from './fault-schedule.ts'
@@ -34,28 +35,31 @@ export class SweepViolationCollector {
   }
 
   add(schedule: SweepSchedule, checks: readonly CheckResult[]): void {
-    const { index, seed, faults } = schedule
     this.schedules++
     const unevaluated = checks.find(({ judged }) => !judged)
     if (unevaluated !== undefined)
       this.#recordUnfinished(schedule, `${unevaluated.name}: ${unevaluated.witness?.because}`)
-    let hasViolation = false
-    for (const check of checks) {
-      // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
-      if (!isCheckViolated(check)) continue
-      const { id: checkId, name, witness } = check
-      hasViolation = true
-      this.byCheck.set(name, (this.byCheck.get(name) ?? 0) + 1)
-      const because = witness?.because ?? ''
-      const event = witness?.event ?? 0
-      const violation = { seed, faults, check: name, checkId, because, event, schedule: index }
+    // A `sometimes` check must be observed in the shipped scenario, but not in every schedule.
+    const failures = checks.filter(isCheckViolated).map(({ id, name, witness }) => {
+      const { because = '', event = 0 } = witness ?? {}
+      return { check: name, checkId: id, because, event }
+    })
+    this.addFailures(schedule, failures)
+  }
+
+  /** Records the failed checks of one run, without counting its schedule. */
+  addFailures({ index, seed, faults }: SweepSchedule, failures: readonly RaceFailure[]): void {
+    for (const failure of failures) {
+      const { check } = failure
+      this.byCheck.set(check, (this.byCheck.get(check) ?? 0) + 1)
+      const violation = { seed, faults, ...failure, schedule: index }
       if (this.first === null || index < this.first.schedule) this.first = violation
-      const known = this.#examples.get(name)
+      const known = this.#examples.get(check)
       if (known !== undefined && index >= known.schedule) continue
       // Deleting the entry first keeps the examples of one schedule in the order of the checks.
-      this.#examples.delete(name)
-      this.#examples.set(name, violation)
+      this.#examples.delete(check)
+      this.#examples.set(check, violation)
     }
-    if (hasViolation) this.violations++
+    if (failures.length > 0) this.violations++
   }
 }

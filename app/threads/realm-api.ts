@@ -71,6 +71,7 @@ const supportedFaultKinds = selectFaultKinds({
   delay: true,
   deliver: false,
   overtake: false,
+  overlap: false,
   skew: false,
 })
 

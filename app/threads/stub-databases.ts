@@ -20,6 +20,7 @@ export class StubDatabases implements SimulationDatabaseApi {
   disconnect(): void {}
   getHealth(): undefined {}
   addPartition(): void {}
+  delayCommits(): void {}
   abortConnections(): void {}
   wipe(): void {}
   blockedBy(): string {
@@ -27,6 +28,9 @@ export class StubDatabases implements SimulationDatabaseApi {
   }
   isStandby(): boolean {
     return false
+  }
+  listOverlaps(): [] {
+    return []
   }
   listWarnings(): [] {
     return []

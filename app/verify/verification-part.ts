@@ -8,6 +8,7 @@ import type {
 import type { VerificationRun, VerificationSample } from '../protocol/fault-verification-types.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { SourceAnalyzer } from '../protocol/mutation-types.ts'
+import type { RaceTestSummary } from '../protocol/race-types.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import type { SweepResult, SweepShare, SweepSpec } from '../protocol/sweep-types.ts'
 
@@ -49,6 +50,7 @@ export interface PartResult {
   readonly skipped: boolean
   /** The problem that kept the part from finishing. */
   readonly error: RunProblem | null
+  readonly races?: RaceTestSummary
 }
 
 export const createSkippedResult = (reason: string): PartResult => ({

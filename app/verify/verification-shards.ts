@@ -18,7 +18,9 @@ export interface VerificationRecord {
   viewProblems?: Record<string, readonly string[]>
 }
 
-const getSweepKey = (spec: Omit<SweepSpec, 'base'>): string => hashText(JSON.stringify(spec))
+/** Each shard runs the race tests on its own candidates, so these are not part of the key. */
+const getSweepKey = (spec: Omit<SweepSpec, 'base'>): string =>
+  hashText(JSON.stringify({ ...spec, raceCandidates: spec.raceCandidates && [] }))
 
 function getAnswerKey({ exercise, code, enoughEvents }: GradingRequest): string {
   const files = Object.keys(code).sort()

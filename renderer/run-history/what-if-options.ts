@@ -87,6 +87,7 @@ function findCausingFault({ trace, faults }: WhatIfContext, row: number): Fault 
       case 'delay':
       case 'deliver':
       case 'overtake':
+      case 'overlap':
         return false
       default:
         fault satisfies never

@@ -72,6 +72,12 @@ export function formatFaultDescription(fault: Fault): string {
         message: formatMessage(fault),
         by: formatFaultDuration(fault.byMs),
       })
+    case 'overlap': {
+      const { target, commitDelayMs = 0 } = fault
+      return commitDelayMs === 0
+        ? t('faults.overlap', { target })
+        : t('faults.overlapWithDelay', { target, by: formatFaultDuration(commitDelayMs) })
+    }
     case 'overtake':
       return t('faults.overtake', { nth: fault.nth, to: fault.to, by: fault.by })
   }

@@ -84,6 +84,7 @@ test('formats every kind of fault as text', () => {
       "the 1st message from order#1 to broker is delayed by 500 ms",
       "the 1st message from order#1 to broker is delivered despite other faults",
       "the 1st message to order#1 is overtaken by the next one",
+      "transactions overlap in database/order",
       "another order starts at 1 s",
       "order#1 shuts down at 1 s",
       "order#1 restarts at 1 s",

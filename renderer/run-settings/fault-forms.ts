@@ -246,6 +246,17 @@ const formsByKind: {
       ...('withinMs' in values ? { withinMs: readNumber(values, 'withinMs') } : {}),
     }),
   },
+  overlap: {
+    fields: [
+      { ...process, kind: 'disk' },
+      { name: 'commitDelayMs', labelKey: 'commitDelay', kind: 'ms', start: 0 },
+    ],
+    build: (values) => {
+      const commitDelayMs = readNumber(values, 'commitDelayMs')
+      const delay = commitDelayMs > 0 ? { commitDelayMs } : {}
+      return { kind: 'overlap', target: readText(values, 'target'), ...delay }
+    },
+  },
   start: {
     fields: [{ name: 'service', labelKey: 'service', kind: 'service', start: '' }, at],
     build: (values) => ({
@@ -284,6 +295,7 @@ const formGroups: Readonly<Record<FaultForm['id'], FormGroup>> = {
   'lose-disk': 'crashes',
   pause: 'slowdowns',
   slow: 'slowdowns',
+  overlap: 'slowdowns',
   skew: 'clocks',
   partition: 'network',
   drop: 'network',

@@ -26,6 +26,8 @@ export function formatFaultAsCode(fault: Fault): string {
     case 'duplicate':
     case 'deliver':
       return `${fault.kind}(${formatMessageArgs(fault)})`
+    case 'overlap':
+      return `overlap(${quote(fault.target)}${formatOptions(fault, ['commitDelayMs'])})`
     case 'overtake': {
       const { to, nth, by, withinMs } = fault
       const within = withinMs === undefined ? '' : `, ${formatNumber(withinMs)}`

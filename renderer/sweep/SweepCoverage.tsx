@@ -22,7 +22,7 @@ const reasonKeys: ReadonlyMap<SweepSkipReason, string> = new Map([
 
 /** The "Tried" and "Not tried" sections of the sweep dialog. */
 export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result: SweepResult }) {
-  const { coverage, limited } = result
+  const { coverage, limited, races } = result
   if (coverage === undefined) return null
   const tried = coverage.targets.filter(({ runs }) => runs > 0)
   return (
@@ -32,6 +32,7 @@ export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result:
         {describeTried(coverage).map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}
+        {!!races?.runs && <p>{t('search.coverageRaces', { runs: races.runs })}</p>}
         {tried.length > 0 && (
           <table aria-label={t('search.coverageTargets')}>
             <tbody>
@@ -53,6 +54,7 @@ export function SweepCoverageReport({ mode, result }: { mode: SweepMode; result:
       </section>
       <section aria-label={t('search.notTried')}>
         <h3>{t('search.notTried')}</h3>
+        {races?.untested && <p>{t('search.coverageNoRaces')}</p>}
         {describeNotTried(coverage, limited || mode === 'mix').map((sentence) => (
           <p key={sentence}>{sentence}</p>
         ))}

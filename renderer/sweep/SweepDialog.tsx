@@ -19,6 +19,7 @@ import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
 import { SweepCoverageReport } from './SweepCoverage.tsx'
+import { SweepWarnings } from './SweepWarnings.tsx'
 import { formatSweepProgressText, formatSweepSummary } from './status-text.ts'
 import {
   openSweepViolation,
@@ -30,6 +31,7 @@ import {
   sweepStore,
   updateSweepOptions,
 } from './sweep-store.ts'
+import { UntestedRaces } from './UntestedRaces.tsx'
 import './sweep.css'
 
 const getModeOptions = (): readonly { value: SweepMode; label: string; about: string }[] => [
@@ -219,7 +221,12 @@ function Outcome() {
           <CodeText text={problem} />
         </p>
       )}
+      <UntestedRaces
+        races={result.races}
+        retry={{ label: t('search.search'), run: () => void startCurrentSweep() }}
+      />
       <Findings result={result} />
+      <SweepWarnings result={result} />
       <SweepCoverageReport mode={request.mode} result={result} />
     </section>
   )

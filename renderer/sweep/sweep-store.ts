@@ -161,7 +161,9 @@ export function stopCurrentSweep(): void {
 }
 
 /** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
-export function openSweepViolation(finding: SweepViolation): void {
+export function openSweepViolation(
+  finding: Pick<SweepViolation, 'seed' | 'faults' | 'event'>,
+): void {
   const { request } = sweepStore.get()
   if (request === null) return
   const { lab, revision, variant, base, exercise, scenario, knobs, code } = request

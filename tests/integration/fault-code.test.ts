@@ -60,6 +60,10 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
   drop: fc.record({ kind: kind('drop'), ...way }),
   duplicate: fc.record({ kind: kind('duplicate'), ...way }),
   deliver: fc.record({ kind: kind('deliver'), ...way }),
+  overlap: fc.record(
+    { kind: kind('overlap'), target: name, commitDelayMs: ms },
+    { requiredKeys: ['kind', 'target'] },
+  ) as fc.Arbitrary<Fault>,
   overtake: fc.record(
     { kind: kind('overtake'), to: name, nth, by: fc.integer({ min: 1, max: 50 }), withinMs: ms },
     { requiredKeys: ['kind', 'to', 'nth', 'by'] },

@@ -69,6 +69,11 @@ export class DatabasePool {
     return this.#entries.length > 0
   }
 
+  /** Whether this computer has a PostgreSQL server that runs can use. */
+  isServerInstalled(): boolean {
+    return this.#servers.isInstalled()
+  }
+
   /** Discards the prepared databases and makes their instances available for reuse. */
   discardPrepared(): void {
     for (const { database } of this.#entries.splice(0)) this.#renew(database)

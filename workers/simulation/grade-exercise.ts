@@ -13,6 +13,7 @@ import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
 import {
   defaultTrialSeeds,
   listDefaultFaultKinds,
+  isSingleRunExercise,
   type PlannedGradingTrial,
   planGradingTrials,
   planOtherScenarios,
@@ -25,12 +26,18 @@ import type {
   ExerciseVerdict,
   FailedExerciseRun,
 } from '../../app/protocol/exercise-types.ts'
-import type { RunProblem } from '../../app/protocol/run-types.ts'
+import type {
+  FailedRaceRun,
+  RaceCandidate,
+  RaceTestSummary,
+} from '../../app/protocol/race-types.ts'
+import { isCheckViolated, type RunProblem } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
 import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
+import { createRaceCandidate, selectRaceCandidates } from '../../app/sweep/race-candidates.ts'
 import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import { explainGradingFailure } from './explain-grading-failure.ts'
 import {
@@ -38,9 +45,12 @@ import {
   GradingRunExecutor,
   type GradingRunObserver,
   type GradingRunSettings,
+  stoppedProblem,
 } from './grading-run-executor.ts'
 import type { SimulationRunner } from './simulation-runner.ts'
 import { getRunAbortProblem } from './sweep/run-schedule.ts'
+import { RaceTester } from './sweep/test-races.ts'
+import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** Grades a submission and reports the verdict. */
 export async function gradeExerciseSubmission(
@@ -104,6 +114,9 @@ class Grader {
   readonly #waived: FailedExerciseRun[] = []
   /** The runs of the answer that had an unhandled error. */
   readonly #unhandled: FailedExerciseRun[] = []
+  /** The runs of the answer in which transactions could have overlapped. */
+  readonly #raceCandidates: RaceCandidate[] = []
+  #races: RaceTestSummary | null = null
   #measured: readonly ExerciseTargetMeasurement[] = []
   /** The runs of the answer that were executed, and those that are known to be planned. */
   #runs = 0
@@ -153,6 +166,7 @@ class Grader {
       ...(context && { context }),
       trials: this.#log.list(failed !== null),
       error,
+      ...(this.#races === null ? {} : { races: this.#races }),
       ...(this.#waived.length === 0 ? {} : { waived: this.#waived }),
     }
   }
@@ -174,14 +188,54 @@ class Grader {
       if (result !== passed) return result
       this.#log.finish(trial.name)
     }
-    if (this.#code.reference === null) return passed
+    if (this.#code.reference === null) return this.#gradeRaces()
     const result = await this.#forEachSeed(
       { ...trials[0]!, seeds: defaultTrialSeeds },
       (settings) => this.#gradeDefaultFaults(settings),
     )
     if (result !== passed) return result
     this.#log.finish(...faultKinds)
-    return this.#gradeUnhandledErrors()
+    const unhandled = await this.#gradeUnhandledErrors()
+    return unhandled === passed ? this.#gradeRaces() : unhandled
+  }
+
+  /** Repeats a few runs with overlapping transactions. This comes last, because it is slow. */
+  async #gradeRaces(): Promise<GradingResult> {
+    const { id: exercise, level } = this.#exercise
+    const candidates = selectRaceCandidates(this.#raceCandidates)
+    if (level === 'warm-up' || candidates.length === 0) return passed
+    const { runner, run, post } = this.#job
+    const { lab, limits = {} } = this.#spec
+    const { variant, answer: code } = this.#code
+    const base = { ...candidates[0]!.settings, faults: [], lab, limits, variant, code, exercise }
+    const tester = new RaceTester(runner, base, new TraceBufferPool(run, post))
+    this.#total += 2 * candidates.length
+    let result = passed
+    for await (const race of tester.findRaces(candidates, () => this.#countRun())) {
+      result = await this.#gradeRace(race)
+      if (result !== passed) break
+    }
+    if (runner.stopping) throw new GradingInterrupted(stoppedProblem)
+    this.#races = tester.summary
+    return result
+  }
+
+  /** As in a default trial, the answer is excused for a check that the reference fails too. */
+  async #gradeRace({ settings, failures }: FailedRaceRun): Promise<GradingResult> {
+    const required = failures.filter(({ check, checkId = check }) => {
+      if (check === this.#exercise.check.name) return true
+      const isSuspended = this.#suspended.has(check) || this.#suspended.has(checkId)
+      return !isSuspended && !isSingleRunExercise(this.#exercise)
+    })
+    if (required.length === 0) return passed
+    this.#executor.forgetPreparation()
+    const reference = this.#code.reference && (await this.#runReference(settings))
+    const excused = reference?.checks.filter(isCheckViolated).map(({ name }) => name) ?? []
+    const failure = required.find(({ check }) => !excused.includes(check))
+    const failed = { ...settings, ...(failure ?? required[0]!), problem: null }
+    if (failure !== undefined) return { failed, error: null }
+    this.#waived.push(failed)
+    return passed
   }
 
   /**
@@ -322,16 +376,28 @@ class Grader {
     settings: GradingRunSettings,
     observer?: GradingRunObserver,
   ): Promise<FinishedRunOutcome> {
-    const outcome = await this.#executor.execute(this.#code.answer, settings, observer)
+    let faults = settings.faults
+    const outcome = await this.#executor.execute(this.#code.answer, settings, {
+      ...observer,
+      onFinish: (session) => {
+        faults = session.faults
+      },
+    })
     if (isRunProblem(outcome)) throw new GradingInterrupted(outcome)
+    const candidate = createRaceCandidate(this.#runs, settings, outcome, faults)
+    if (candidate !== null) this.#raceCandidates.push(candidate)
     this.#events += outcome.events
     this.#log.recordRun(outcome.checks)
     const unhandled = findUnhandledError(outcome)
     if (unhandled !== null) this.#unhandled.push(describeFailedRun(settings, outcome, unhandled))
+    this.#countRun()
+    return outcome
+  }
+
+  #countRun(): void {
     const { run, post } = this.#job
     const counts = { done: ++this.#runs - this.#waived.length, total: this.#total, violations: 0 }
     post({ type: 'report', report: { type: 'sweep-progress', run, ...counts } })
-    return outcome
   }
 
   async #runReference(

@@ -5,10 +5,11 @@ import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
+import { isOverlapFault } from '../../app/sweep/race-candidates.ts'
 import { isRunProblem } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
-import { runSweepSchedule } from './sweep/run-schedule.ts'
+import { prepareSchedule, runSweepSchedule } from './sweep/run-schedule.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** The settings that distinguish the runs of a grading job. */
@@ -31,7 +32,7 @@ export interface GradingJob {
   readonly post: (message: SimulationThreadMessage) => void
 }
 
-const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
+export const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
 
 type SharedSpec = Pick<RunSpec, 'lab' | 'variant' | 'limits'> & { readonly exercise: string }
 
@@ -51,6 +52,11 @@ export class GradingRunExecutor {
     this.#shared = shared
   }
 
+  /** Call this after another part of the job has prepared databases. */
+  forgetPreparation(): void {
+    this.#latest = null
+  }
+
   /** Returns a problem if the run cannot start or if the user stops the job. */
   async execute(
     code: LabFileMap,
@@ -59,10 +65,15 @@ export class GradingRunExecutor {
   ): Promise<FinishedRunOutcome | RunProblem> {
     const { runner, run, post } = this.#job
     const { exercise, ...shared } = this.#shared
-    const key = JSON.stringify([settings.scenario, settings.knobs, settings.withoutScenarioFaults])
+    const key = JSON.stringify([
+      settings.scenario,
+      settings.knobs,
+      settings.withoutScenarioFaults,
+      faults.filter(isOverlapFault),
+    ])
     if (this.#latest?.code !== code || this.#latest.key !== key) {
       this.#latest = null
-      const prepared = await runner.prepare({ ...shared, ...settings, code })
+      const prepared = await prepareSchedule(runner, { ...shared, ...settings, code }, faults)
       if (isRunProblem(prepared)) return prepared
       this.#latest = { code, key, prepared, memory: new TraceBufferPool(run, post) }
     }

@@ -14,6 +14,7 @@ import type {
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
 import type { ComparedRun, NamedComparison } from '../../app/sdk/orrery.d.ts'
 import { mergeComparisonResults } from '../../app/sweep/merge-comparison-results.ts'
+import { SweepRunObservations } from '../../app/sweep/run-observations.ts'
 import { getProcessShare } from '../../app/sweep/sweep-shares.ts'
 import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
@@ -63,6 +64,7 @@ export async function runLabComparisons(
     unfinished: summarizeUnevaluated(unevaluated),
     error,
     comparisons,
+    ...evaluator.observations.summarize(),
   }
   post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
@@ -78,6 +80,7 @@ function summarizeUnevaluated([
 
 class ComparisonEvaluator {
   runCount = 0
+  readonly observations = new SweepRunObservations()
   readonly results: ComparisonResult[] = []
   readonly violations: SweepViolation[] = []
   readonly #runner: SimulationRunner
@@ -167,6 +170,9 @@ class ComparisonEvaluator {
     if (problem !== null) return problem
     const fingerprint = session.sim.recorder.fingerprint()
     const measured = { fingerprint, numbers: session.measureComparisons(tables()) }
+    const schedule = { index: request.seed - this.#spec.base.seed, seed: request.seed, faults: [] }
+    const uncaught = session.sim.failures.problems.values()
+    this.observations.addWarnings(schedule, [...session.listWarnings(), ...uncaught])
     session.release()
     this.#cache.set(key, measured)
     this.runCount++

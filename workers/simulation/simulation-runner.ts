@@ -94,7 +94,11 @@ export class SimulationRunner {
   ): Promise<PreparedRun | RunProblem> {
     const inputs = buildRunInputs(this.realm, spec)
     if (isRunProblem(inputs)) return inputs
-    const plans = this.planDatabases(inputs)
+    const declared = this.planDatabases(inputs)
+    if (isRunProblem(declared)) return declared
+    const plans = this.#catchLabErrors(inputs, () =>
+      this.realm.api.applyOverlapFaults(declared, inputs),
+    )
     if (isRunProblem(plans)) return plans
     if (plans.length === 0) return { inputs, databases: [] }
     const migrations = await this.discoverMigrations(inputs, recording)

@@ -31,6 +31,7 @@ import { applyDatabasePauseOrSlowdown, prepareDatabasePartition } from './databa
 
 /** The parts of a simulation that faults affect. */
 export interface FaultSchedulingContext extends CrashFaultContext {
+  readonly endUs: number
   readonly crashPoints: SdkCallCrashTriggers
   readonly crashRows: EventCrashTriggers
 }
@@ -100,6 +101,15 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
       case 'deliver':
         // The network applies these faults when it sends a message.
         break
+      case 'overlap':
+        // The host has already placed the database on a server.
+        sim.triggeredFaults.add(fault)
+        sim.databases?.delayCommits(
+          parseDatabaseTarget(fault.target)!,
+          msToUs(fault.commitDelayMs ?? 0),
+          sim.endUs,
+        )
+        break
       case 'overtake':
         // The delivery reorderer applies this fault when a message arrives.
         break
@@ -113,6 +123,7 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
 const brokerFaultKinds = selectFaultKinds({
   crash: true,
   restart: true,
+  overlap: false,
   start: false,
   stop: false,
   pause: false,
@@ -132,6 +143,7 @@ const databaseFaultKinds = selectFaultKinds({
   restart: true,
   pause: true,
   slow: true,
+  overlap: true,
   start: false,
   stop: false,
   partition: false,

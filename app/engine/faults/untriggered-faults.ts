@@ -7,7 +7,6 @@ import type { FaultSchedulingContext } from './schedule-faults.ts'
 
 /** The fault state of a finished run. */
 export interface UntriggeredFaultContext extends FaultSchedulingContext {
-  readonly endUs: number
   readonly orders: DeliveryReorderer | null
 }
 
@@ -41,6 +40,7 @@ function listTriggeredFaults(
     case 'pause':
     case 'slow':
     case 'skew':
+    case 'overlap':
       return [...sim.triggeredFaults]
     case 'partition':
       return [...sim.triggeredFaults, ...faults.filter((fault) => isOngoingPartition(sim, fault))]

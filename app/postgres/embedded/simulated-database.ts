@@ -28,6 +28,7 @@ import {
 } from './connection.ts'
 import { EmbeddedSqlJobExecutor, type SqlExecutionOptions } from './job-executor.ts'
 import { AdvisoryLockWaiters } from './lock-waiters.ts'
+import { TransactionOverlapDetector } from './overlap-detector.ts'
 import {
   createTableLocator,
   type EndOfRunTables,
@@ -67,6 +68,8 @@ export interface EmbeddedDatabaseActorState {
 /** Schedules the jobs of one embedded database on its single connection. */
 export class EmbeddedDatabaseActor<J extends DatabaseJob> {
   readonly connection: EmbeddedConnection
+  /** This covers the whole run, even if the disk is lost. */
+  readonly overlaps = new TransactionOverlapDetector()
   readonly #history: RowChangeLog | null
   readonly #locateTable: (schema: string, table: string) => TableLocation
   readonly #host: DatabaseActorHost<J>
@@ -137,15 +140,15 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     if (this.#execution.timeouts.isInUse) this.#arrivedUs.set(job, this.#host.nowUs())
     if (control === 'gone') this.#disconnect(job)
     else if (!session.isOpen) abandonDatabaseJob(job)
-    else if (control === 'begin') this.#enqueueBegin(job, transaction!)
+    else if (control === 'begin') this.#enqueue(job)
     else if (transaction !== null && transaction === this.#execution.holder)
       this.#transactionQueue.push(job)
-    else this.#queue.push(job)
+    else this.#enqueue(job)
     this.#runNext()
   }
 
-  #enqueueBegin(job: J, transaction: DbTransaction): void {
-    this.#warnings.arrived(transaction, this.#host.nowUs())
+  #enqueue(job: J): void {
+    this.#warnings.arrived(job, this.#execution.holder, this.#host.nowUs())
     this.#queue.push(job)
   }
 
@@ -372,6 +375,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     if (holder === null && this.#execution.holder !== null) {
       this.#warnings.recordTransactionStart(this.#execution.holder, nowUs)
     }
+    this.overlaps.record(job, this.#warnings.executed(job, nowUs), nowUs)
     if (job.error === null) {
       if (listenPattern.test(job.sql)) this.#warnings.warnAboutListen(job)
       for (const message of findSqlWarnings(job, 'embedded')) this.#warnings.warn(job, message)

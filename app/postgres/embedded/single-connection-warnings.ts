@@ -4,6 +4,7 @@
 
 import type { RunWarning } from '../../protocol/run-types.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
+import { pluralize } from '../../trace/text/format-value.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 
 /** Shorter waits are ordinary database latency and are not reported. */
@@ -11,38 +12,63 @@ const longWaitUs = 10_000
 /** A transaction that has been open this long at the end of a run is considered stuck. */
 const longOpenUs = 1_000_000
 
-/** Statistics for the transactions that were opened at one source line and had to wait. */
+/** Statistics for the transactions or standalone writes at one source line that had to wait. */
 interface WaitStats {
   readonly service: string
   readonly line: number
+  readonly isTransaction: boolean
   count: number
   longestUs: number
 }
 
 /** Observes the transactions of one database and collects warnings for the end of the run. */
 export class EmbeddedDatabaseWarningCollector {
+  /** The BEGIN statements that have not been executed, and when they arrived. */
   readonly #arrivedUs = new Map<DbTransaction, number>()
+  /** When each job arrived that had another transaction ahead of it. */
+  readonly #blockedSinceUs = new Map<DatabaseJob, number>()
   readonly #waits = new Map<string, WaitStats>()
   readonly #listening = new Map<string, RunWarning>()
   readonly #warnings = new Map<string, RunWarning>()
   #openedUs = 0
 
-  /** Records when a transaction's BEGIN reached the database. */
-  arrived(transaction: DbTransaction, nowUs: number): void {
-    this.#arrivedUs.set(transaction, nowUs)
+  /** Records a job that joins the queue. `open` is the transaction that has the connection. */
+  arrived(job: DatabaseJob, open: DbTransaction | null, nowUs: number): void {
+    if (open !== null || this.#hasWaitingTransaction()) this.#blockedSinceUs.set(job, nowUs)
+    if (job.control === 'begin') this.#arrivedUs.set(job.transaction!, nowUs)
+  }
+
+  #hasWaitingTransaction(): boolean {
+    if (this.#arrivedUs.size === 0) return false
+    for (const { state } of this.#arrivedUs.keys()) if (state === 'waiting') return true
+    return false
   }
 
   /** Records that a transaction has acquired the connection. */
   recordTransactionStart(transaction: DbTransaction, nowUs: number): void {
-    const waitedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
+    transaction.queuedUs = nowUs - (this.#arrivedUs.get(transaction) ?? nowUs)
     this.#arrivedUs.delete(transaction)
     this.#openedUs = nowUs
-    transaction.queuedUs = waitedUs
+    this.#recordWait(transaction, true, transaction.queuedUs)
+  }
+
+  /** Records a job that has been executed, and returns how long it waited for transactions. */
+  executed(job: DatabaseJob, nowUs: number): number {
+    if (this.#blockedSinceUs.size === 0) return 0
+    const waitedUs = nowUs - (this.#blockedSinceUs.get(job) ?? nowUs)
+    this.#blockedSinceUs.delete(job)
+    if (job.control === 'none' && job.hasCommitted) this.#recordWait(job, false, waitedUs)
+    return waitedUs
+  }
+
+  #recordWait(
+    { line, session: { service } }: DatabaseJob | DbTransaction,
+    isTransaction: boolean,
+    waitedUs: number,
+  ): void {
     if (waitedUs < longWaitUs) return
-    const { line, session } = transaction
-    const { service } = session
-    const key = `${service} ${line}`
-    const waits = this.#waits.get(key) ?? { service, line, count: 0, longestUs: 0 }
+    const key = `${service} ${line} ${isTransaction}`
+    const waits = this.#waits.get(key) ?? { service, line, isTransaction, count: 0, longestUs: 0 }
     waits.count++
     waits.longestUs = Math.max(waits.longestUs, waitedUs)
     this.#waits.set(key, waits)
@@ -80,16 +106,23 @@ export class EmbeddedDatabaseWarningCollector {
 
   clear(): void {
     this.#arrivedUs.clear()
+    this.#blockedSinceUs.clear()
     this.#waits.clear()
     this.#listening.clear()
     this.#warnings.clear()
   }
 }
 
-function createWaitWarning({ service, line, count, longestUs }: WaitStats): RunWarning {
-  const subject = count === 1 ? 'A transaction' : `${count} transactions`
-  const duration = `${count === 1 ? '' : 'up to '}${Math.round(longestUs / 1000)} ms`
-  const message = `${subject} opened here waited ${duration} for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.`
+function createWaitWarning(stats: WaitStats): RunWarning {
+  const { service, line, isTransaction, count, longestUs } = stats
+  const subject = isTransaction
+    ? `${pluralize(count, 'transaction')} opened here`
+    : `${pluralize(count, 'write')} here`
+  const message =
+    `${subject} waited up to ${Math.round(longestUs / 1000)} ms for other transactions, because ` +
+    'the embedded database runs one transaction at a time. On a PostgreSQL server, they would ' +
+    'overlap, which can cause lost updates. A sweep tests for such races. To overlap transactions ' +
+    'in every run, set database: { sessions: 4 } at the top level of the lab.'
   return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }
 

@@ -82,6 +82,11 @@ export const faultBuilders: Pick<typeof Sdk, FaultKind> = {
     byMs,
   }),
   deliver: (from: string, to: string, nth: number): Fault => ({ kind: 'deliver', from, to, nth }),
+  overlap: (target: string, options?: { commitDelayMs?: number }): Fault => ({
+    kind: 'overlap',
+    target,
+    ...options,
+  }),
   overtake: (to: string, nth: number, by: number, withinMs?: number): Fault => ({
     kind: 'overtake',
     to,

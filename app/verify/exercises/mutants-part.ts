@@ -3,6 +3,7 @@ import { isWarmUp } from '../../exercise/plan-grading-runs.ts'
 import type { ExerciseVerdict } from '../../protocol/exercise-types.ts'
 import { type Mutation, mutationKinds, type SourceAnalyzer } from '../../protocol/mutation-types.ts'
 import type { RunLimits } from '../../protocol/run-limits.ts'
+import { mergeRaceSummaries } from '../../sweep/race-candidates.ts'
 import { groupBy, sampleEvenlyFromGroups } from '../../sweep/sampling.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
 import {
@@ -18,6 +19,8 @@ import {
   collectExercises,
   createExerciseFinding,
   describeRejection,
+  describeUntestedRaces,
+  lacksServer,
   type VerifiedExercise,
 } from './exercise-answers.ts'
 
@@ -77,9 +80,11 @@ export const mutantsPart: VerificationPart = {
       ...(omitted > 0 ? [`Grading omitted ${omitted} of the ${planned.length} mutants.`] : []),
       ...(sample === null ? [] : ['A sample does not confirm that the unchanged solutions pass.']),
       ...(exercises.length < all.length ? ['Warm-ups were not mutated.'] : []),
+      ...describeUntestedRaces(verdicts),
       'No mutant had two defects or changed a condition, a number, or a call to a library.',
     ]
-    return { ...result, tried: describeTried(graded), notTried, error }
+    const races = mergeRaceSummaries(graded.map(({ verdict }) => verdict))
+    return { ...result, ...races, tried: describeTried(graded), notTried, error }
   },
 }
 
@@ -172,7 +177,7 @@ function judgeMutants(group: readonly GradedMutant[], isComplete: boolean): Find
     const message = `equivalentMutants lists '${id}', but grading rejects it. Remove the entry.`
     return [createExerciseFinding(exercise, 'rejected-equivalent', message)]
   }
-  if (isRecordedAsEquivalent) return []
+  if (isRecordedAsEquivalent || lacksServer(survivor.verdict)) return []
   const { mutation, solution } = survivor
   const message = `In line ${mutation.line} of ${solution.name}, ${mutation.effect}.`
   const title = `Exercise ${exercise} accepts mutants that equivalentMutants does not list`

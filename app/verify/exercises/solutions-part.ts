@@ -9,6 +9,7 @@ import type { ExerciseVerdict } from '../../protocol/exercise-types.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { SourceAnalyzer } from '../../protocol/mutation-types.ts'
 import type { LabFiles } from '../../protocol/run-types.ts'
+import { mergeRaceSummaries } from '../../sweep/race-candidates.ts'
 import { sampleEvenlyFromGroups } from '../../sweep/sampling.ts'
 import { pluralize } from '../../trace/text/format-value.ts'
 import { toStandardWording } from '../../trace/text/standard-wording.ts'
@@ -19,6 +20,8 @@ import {
   collectExercises,
   createExerciseFinding,
   describeRejection,
+  describeUntestedRaces,
+  lacksServer,
   type VerifiedExercise,
 } from './exercise-answers.ts'
 
@@ -71,14 +74,17 @@ export const solutionsPart: VerificationPart = {
     const omitted = planned.flat().length - gradedCount
     const runCount = verdicts.reduce((sum, verdict) => sum + (verdict?.runs ?? 0), 0)
     const graded = `${pluralize(gradedCount, 'answer')} to ${pluralize(exercises.length, 'exercise')}`
+    const { races } = mergeRaceSummaries(verdicts.flatMap((verdict) => verdict ?? []))
     return {
       findings,
+      ...(races && { races }),
       warnings: [],
       skipped: false,
       error,
       tried: [`Grading ${graded} took ${pluralize(runCount, 'run')}.`],
       notTried: [
         ...(omitted > 0 ? [`Grading omitted ${pluralize(omitted, 'answer')}.`] : []),
+        ...describeUntestedRaces(verdicts),
         'Only a reviewer can tell whether a task states every requirement that is graded.',
       ],
     }
@@ -197,6 +203,7 @@ function findRejectionProblems(
   told: string,
 ): Problem[] {
   const subject = capitalize(name)
+  if (lacksServer(verdict)) return []
   if (verdict.solved)
     return [['answer-accepted', `${subject} is accepted. Add a trial or tighten the check.`]]
   if (verdict.failed === null)

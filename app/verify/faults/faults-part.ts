@@ -9,6 +9,7 @@ import {
   verifiedFaultKinds,
 } from '../../protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
+import type { SweepWarning } from '../../protocol/sweep-types.ts'
 import { groupBy } from '../../sweep/sampling.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
 import { formatCount, pluralize } from '../../trace/text/format-value.ts'
@@ -19,6 +20,7 @@ import {
   listFaultTargets,
   UntoleratedFaultMatcher,
 } from './untolerated-faults.ts'
+import { verifyRaces } from './verify-races.ts'
 
 interface FailedRun {
   readonly run: VerificationRunResult
@@ -33,11 +35,15 @@ export const faultsPart: VerificationPart = {
     const variant = context.variant ?? patternVariantId
     const isReference = variant === patternVariantId
     const selection = { sample, scenario }
-    const result = await context.sweep({ mode: 'seeds', seeds: 1, verification: selection })
-    const { verification = { plannedRuns: 0, omissions: [], runs: [] }, error } = result
+    const spec = { mode: 'seeds', seeds: 1, verification: selection } as const
+    const result = await context.sweep(spec)
+    const { verification = { plannedRuns: 0, omissions: [], runs: [] }, warnings = [] } = result
+    const { races, failedRuns, error } = await verifyRaces(context, spec, result)
     const { runs, plannedRuns } = verification
     const matcher = new UntoleratedFaultMatcher(description)
-    const failed = runs.flatMap((run) => run.failures.map((failure) => ({ run, failure })))
+    const failed = [...runs, ...failedRuns].flatMap((run) =>
+      run.failures.map((failure) => ({ run, failure })),
+    )
     const unexcused = failed.filter(({ run, failure }) => !matcher.excuses(run, failure))
     const isComplete =
       error === null &&
@@ -56,9 +62,16 @@ export const faultsPart: VerificationPart = {
         // The declarations describe the reference solution, so another variant need not use them.
         ...(isComplete && isReference ? matcher.findUnusedDeclarations() : []),
       ],
-      warnings: findRoleWarnings(description),
-      tried: describeTried(context, runs, failed.length - unexcused.length),
-      notTried: describeNotTried(context, verification, isComplete),
+      warnings: [...findRoleWarnings(description), ...warnings.map(formatRunWarning)],
+      tried: [
+        ...describeTried(context, runs, failed.length - unexcused.length),
+        ...(races?.runs ? [`${pluralize(races.runs, 'run')} had overlapping transactions.`] : []),
+      ],
+      notTried: [
+        ...(races?.untested ? [races.untested.message] : []),
+        ...describeNotTried(context, verification, isComplete),
+      ],
+      ...(races && { races }),
       skipped: false,
       error,
     }
@@ -69,8 +82,12 @@ const unique = <T>(items: readonly T[]): T[] => [...new Set(items)]
 const countPlannedRuns = (runs: readonly VerificationRunResult[]) =>
   runs.filter(({ isBaseline }) => !isBaseline).length
 
+const formatRunWarning = ({ file, line, message, runs }: SweepWarning): string =>
+  `${file}:${line}: ${message} (${pluralize(runs, 'run')})`
+
 /** Describes a run without its times and instance numbers, so that similar runs are grouped. */
-function describeCause({ fault, knobs }: VerificationRun): string {
+function describeCause({ fault, knobs, overlaps }: VerificationRun): string {
+  if (overlaps !== undefined) return 'overlapping transactions'
   const [knob] = Object.entries(knobs)
   if (fault === null) return knob === undefined ? 'no additional fault' : `parameter ${knob[0]}`
   const [a, b] = listFaultTargets(fault).map(getServiceOfInstance)
@@ -96,12 +113,12 @@ function groupFailures(failed: readonly FailedRun[]): Finding[] {
   return [...problems.values()].flatMap((ofProblem) =>
     [...groupBy(ofProblem, ({ run }) => describeCause(run))].map(([cause, group]) => {
       const { run, failure } = group[0]!
-      const { scenario, seed, knobs, fault } = run
+      const { scenario, seed, knobs, fault, overlaps } = run
       return {
         code: failure.type === 'builtin' ? failure.check : failure.type,
         title: formatTitle(failure),
         message: failure.message,
-        example: { scenario, seed, knobs, fault },
+        example: { scenario, seed, knobs, fault, ...(overlaps && { overlaps }) },
         occurrences: {
           cause,
           runs: group.length,

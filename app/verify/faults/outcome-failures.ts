@@ -2,9 +2,10 @@
 import type { VerificationFailure } from '../../protocol/fault-verification-types.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { FinishedRunOutcome } from '../../runtime/run-outcome.ts'
+import type { Check } from '../../sdk/orrery.d.ts'
 
 /** An `always` or `eventually` check without a role counts as an invariant. */
-export const isInvariant = ({ kind, role }: LabDescription['checks'][number]): boolean =>
+export const isInvariant = ({ kind, role }: Pick<Check, 'kind' | 'role'>): boolean =>
   kind !== 'sometimes' && (role ?? 'invariant') === 'invariant'
 
 /** `eventually` checks count only if the fault has healed, because they may need every instance. */

@@ -29,9 +29,15 @@ async function install(): Promise<void> {
 
 /**
  * Offers to install the PostgreSQL server that a run could not find. `retry` replaces the action
- * that is offered afterward, which is to run again.
+ * that is offered afterward, which is to run again, and `reason` replaces the explanation.
  */
-export function InstallPostgres({ retry }: { retry?: { label: string; run: () => void } }) {
+export function InstallPostgres({
+  retry,
+  reason,
+}: {
+  retry?: { label: string; run: () => void }
+  reason?: string
+}) {
   const { isInstalling, line, result } = useStore(installStore, (state) => state)
   const isInstalled = result !== null && 'version' in result
   const [label, onClick] = isInstalling
@@ -41,7 +47,7 @@ export function InstallPostgres({ retry }: { retry?: { label: string; run: () =>
       : [t('postgres.install'), () => void install()]
   return (
     <div className="install-postgres">
-      <p>{t('postgres.required')}</p>
+      <p>{reason ?? t('postgres.required')}</p>
       {/* One button changes its purpose, so that it keeps the keyboard focus. */}
       <Button onClick={onClick}>{label}</Button>
       <p role="status">

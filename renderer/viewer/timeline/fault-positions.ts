@@ -41,6 +41,7 @@ export function locateFaultInRun(fault: Fault, run: FaultLookupContext): FaultTi
       return locateRow(sent?.row ?? 0, run)
     }
     case 'overtake':
+    case 'overlap':
       return null
     default:
       fault satisfies never

@@ -89,7 +89,8 @@ export class LabSession {
     const parts = await verifyLab({ ...this.verificationOptions, ...selection })
     return parts.flatMap((part) => [
       ...(part.error === null ? [] : [part.error.message]),
-      ...part.warnings,
+      // Additional faults make even correct code wait, so the warnings of runs are acceptable.
+      ...part.warnings.filter((warning) => !/^\S+:\d+: /.test(warning)),
       ...part.findings.map((finding) => {
         const command = formatReproduceCommand(this.lab, part.id, finding)
         return [finding.title, finding.mutant, finding.message, command].filter(Boolean).join('\n')

@@ -22,6 +22,8 @@ const evaluatorSources: Readonly<Record<StageName, readonly string[]>> = {
   ),
   exercises: [
     'workers/simulation/grade-exercise.ts',
+    'workers/simulation/sweep/test-races.ts',
+    'app/sweep/race-candidates.ts',
     'app/exercise/draw-default-faults.ts',
     'app/exercise/failed-requests.ts',
     'app/exercise/find-grading-failure.ts',

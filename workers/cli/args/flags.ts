@@ -31,6 +31,9 @@ export const jsonFlag = { help: 'Print the result as JSON (all commands except t
 export const failOnViolationFlag = {
   help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, sweep, trace, merge, exercise, and challenge only).',
 }
+const requireRaceTestsFlag = {
+  help: 'Exit with code 4 if races between transactions could not be tested.',
+}
 const replayLabFlag = { value: 'DIR', help: 'Repeat saved runs with the lab in this folder.' }
 
 /** The flags of each command, in the order of the usage text. */
@@ -46,7 +49,13 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     save: { value: 'FILE', help: 'Also save the run as a replay file (.orrery).' },
     'fail-on-violation': failOnViolationFlag,
   },
-  sweep: { ...runFlags, ...sweepFlags, json: jsonFlag, 'fail-on-violation': failOnViolationFlag },
+  sweep: {
+    ...runFlags,
+    ...sweepFlags,
+    'require-race-tests': requireRaceTestsFlag,
+    json: jsonFlag,
+    'fail-on-violation': failOnViolationFlag,
+  },
   trace: {
     ...runFlags,
     format: { value: traceExportFormats.join('|'), help: 'Use this format (required).' },
@@ -97,9 +106,10 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,
   },
-  verify: { ...verifyFlags, json: jsonFlag },
+  verify: { ...verifyFlags, 'require-race-tests': requireRaceTestsFlag, json: jsonFlag },
   merge: {
     lab: { value: 'DIR', help: 'Merge the verification of the lab in this folder.' },
+    'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },

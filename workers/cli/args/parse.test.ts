@@ -232,7 +232,7 @@ describe('usage errors', () => {
     [
       'run a --fault {"kind":"crush"}',
       'The fault has no valid "kind": the valid values are crash, restart, start, stop, pause, slow, partition, ' +
-        'drop, duplicate, delay, deliver, overtake and skew. Did you mean crash?',
+        'drop, duplicate, delay, deliver, overtake, overlap and skew. Did you mean crash?',
     ],
     [
       'run a --fault {"kind":"restart","target":"a"}',

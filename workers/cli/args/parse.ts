@@ -60,6 +60,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
+  const races = has('require-race-tests') ? ({ requireRaceTests: true } as const) : {}
   if (known === 'note') {
     const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)
@@ -67,12 +68,13 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   if (known === 'verify') {
     const lab = parseLabArg(known, positionals)
-    return { command: 'verify', lab, json: has('json'), ...parseVerifyArgs(flagValues) }
+    return { command: 'verify', lab, json: has('json'), ...races, ...parseVerifyArgs(flagValues) }
   }
   if (known === 'merge') {
     if (positionals.length === 0)
       throw new UsageError('Missing results. Use merge FILE … or merge DIR.')
-    return { command: 'merge', paths: positionals, ...replayLab, ...strictness, json: has('json') }
+    const options = { ...replayLab, ...strictness, ...races }
+    return { command: 'merge', paths: positionals, ...options, json: has('json') }
   }
   if (known === 'exercise')
     return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }
@@ -123,6 +125,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
       run,
       sweep: parseSweepArgs(flagValues),
       ...strictness,
+      ...races,
       json: has('json'),
     }
   }

@@ -32,4 +32,5 @@ export interface MergeArgs {
   readonly lab?: string
   readonly json: boolean
   readonly failOnViolation?: true
+  readonly requireRaceTests?: true
 }

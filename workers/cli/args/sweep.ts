@@ -63,7 +63,7 @@ export const sweepFlags: CliFlagTable = {
     value: 'N',
     help: 'Inject at most N faults per run (default: 3 in mix mode, otherwise 1).',
   },
-  services: { value: 'a,b', help: 'Inject only faults that involve these services.' },
+  services: { value: 'a,b', help: 'Inject only faults that involve these services or databases.' },
   max: {
     value: 'N',
     help: 'Run at most N schedules (default: 1,000 in messages, orders, and mix).',

@@ -110,5 +110,5 @@ Exit codes:
      has an error.
   2  The arguments are invalid.
   3  With --fail-on-violation, a check failed. With verify, there are findings.
-  4  With --fail-on-violation, the result is inconclusive, as when the lab has no checks.
+  4  With --fail-on-violation or --require-race-tests, the result is inconclusive.
 `

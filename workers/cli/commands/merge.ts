@@ -21,7 +21,9 @@ export function executeMergeCommand(context: CliCommandContext, args: MergeArgs)
   if (files[0]!.shard.settings.command === 'sweep') return mergeSweep(context, files, args)
   const { lab, selection, records } = loadVerificationShards(context, files, args.lab)
   const executor = createMergingExecutor(records)
-  return verifyAndReport(context, lab, { ...selection, json: args.json }, executor)
+  const { json, requireRaceTests } = args
+  const request = { ...selection, json, ...(requireRaceTests && { requireRaceTests }) }
+  return verifyAndReport(context, lab, request, executor)
 }
 
 async function mergeSweep(
@@ -41,5 +43,5 @@ async function mergeSweep(
       ...formatSweepCoverage(spec.mode, result, terminal.width),
     )
   }
-  return reportSweepOutcome(terminal, spec, result, { code, failOnViolation })
+  return reportSweepOutcome(terminal, spec, result, code, args)
 }

@@ -7,6 +7,7 @@ import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
 import type { SweepProgress, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import { sweepAndShrink } from '../../../app/supervisor/sweep-and-shrink.ts'
+import { parseDatabaseTarget } from '../../../app/trace/fault-target-names.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
@@ -68,8 +69,7 @@ export async function executeSweepCommand(
   else await terminal.print(stringifyLosslessJson(result))
   if (file !== undefined)
     terminal.printError(await saveSmallestFailure(context, file, spec, result))
-  const failOnViolation = request.failOnViolation === true
-  return reportSweepOutcome(terminal, spec, result, { code, failOnViolation })
+  return reportSweepOutcome(terminal, spec, result, code, request)
 }
 
 function createSweepSpec(
@@ -78,7 +78,7 @@ function createSweepSpec(
 ): SweepSpec {
   const { file: _, ...options } = sweep
   for (const name of options.services ?? []) {
-    if (description.services.includes(name)) continue
+    if (description.services.includes(name) || parseDatabaseTarget(name) !== null) continue
     const known = description.services.join(', ')
     throw new UsageError(
       `Unknown service "${name}". The services of ${description.id} are: ${known}.`,
@@ -106,7 +106,8 @@ async function saveSmallestFailure(
 
 function formatProgress(latest: SweepProgress | null, elapsedMs: number): string {
   if (latest === null) return `Starting the sweep … ${formatElapsedMs(elapsedMs)}`
-  const { done, total, violations, reducing } = latest
+  const { done, total, violations, reducing, racing } = latest
+  if (racing) return `Testing races between transactions … ${done} of ${total} runs`
   if (reducing) return `Shrinking the failing schedules … ${pluralize(done, 'attempt')}`
   const perSecond = formatSignificantDigits(done / Math.max(0.001, elapsedMs / 1000))
   const counts = `${groupDigits(done)} of ${groupDigits(total)} schedules, ${perSecond} per second`

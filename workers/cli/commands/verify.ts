@@ -1,6 +1,7 @@
 /** The `verify` command reports where a lab does not meet the standard for labs. */
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
+import { mergeRaceSummaries } from '../../../app/sweep/race-candidates.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { VerificationProgress } from '../../../app/verify/verification-jobs.ts'
 import type { VerificationExecutor } from '../../../app/verify/verification-part.ts'
@@ -17,6 +18,7 @@ import { loadLab } from '../load-lab.ts'
 import { formatProblemLine } from '../output/run-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import { formatPartReport, formatReproduceCommand } from '../output/verification-report.ts'
+import { listRaceGaps, reportVerdict } from '../output/violation-exit-code.ts'
 import {
   assertKnownName,
   type CliCommandContext,
@@ -27,7 +29,10 @@ import { describeShard } from '../shards/shard-files.ts'
 import { serializeVerificationShard } from '../shards/verification-shards.ts'
 import { getProcessCount } from './sweep.ts'
 
-/** Returns the exit code: 1 if a part did not finish, 3 if there are findings, and otherwise 0. */
+/**
+ * Returns the exit code: 1 if a part did not finish, 3 if there are findings, 4 if required race
+ * tests did not run, and otherwise 0.
+ */
 export function executeVerifyCommand(
   context: CliCommandContext,
   request: Extract<CliRequest, { command: 'verify' }>,
@@ -119,7 +124,9 @@ export async function verifyAndReport(
   for (const problem of errors)
     terminal.printError(terminal.style('red', formatProblemLine(problem, { lab })))
   if (errors.length > 0) return 1
-  return findingCount > 0 ? 3 : 0
+  if (findingCount > 0) return 3
+  const gaps = request.requireRaceTests ? listRaceGaps(mergeRaceSummaries(parts)) : []
+  return reportVerdict(terminal, { violations: [], gaps })
 }
 
 function formatProgress(progress: VerificationProgress | null): string {

@@ -31,6 +31,11 @@ export function formatFaultForTerminal(fault: Fault): string {
       return `${fault.a} and ${fault.b} are partitioned ${describeInterval(fault)}`
     case 'delay':
       return `message ${fault.nth} from ${fault.from} to ${fault.to} is delayed by ${fault.byMs} ms`
+    case 'overlap': {
+      const { target, commitDelayMs } = fault
+      const delay = commitDelayMs ? `, and some commits are delayed by ${commitDelayMs} ms` : ''
+      return `transactions overlap in ${target}${delay}`
+    }
     case 'overtake': {
       const others = fault.by === 1 ? 'the next message' : `the next ${fault.by} messages`
       return `message ${fault.nth} to ${fault.to} is overtaken by ${others}`

@@ -20,9 +20,14 @@ const reasons: Readonly<Record<SweepSkipReason, string>> = {
   stopped: 'not reached before the sweep ended',
 }
 
+const raceReasons = {
+  'no-server': 'no PostgreSQL server is installed',
+  aborted: 'a run on the PostgreSQL server did not finish',
+} as const
+
 /** Returns the sections "Tried" and "Not tried", or nothing if the sweep could not start. */
 export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width: number): string[] {
-  const { coverage, schedules, error, limited } = result
+  const { coverage, schedules, error, limited, races } = result
   if (coverage === undefined) return []
   if (schedules === 0 && error !== null && error.code !== 'stopped') return []
   const indent = (sentence: string): string[] =>
@@ -32,7 +37,15 @@ export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width:
     'Tried',
     ...describeTried(mode, coverage).flatMap(indent),
     ...targetTable(coverage),
+    ...(races?.runs
+      ? indent(
+          `Overlapping transactions: ${pluralize(races.runs, 'run')} on a PostgreSQL server, with invariants only.`,
+        )
+      : []),
     'Not tried',
+    ...(races?.untested
+      ? indent(`Overlapping transactions: ${raceReasons[races.untested.reason]}.`)
+      : []),
     ...describeNotTried(coverage, limited || mode === 'mix').flatMap(indent),
   ]
 }

@@ -6,14 +6,16 @@ import type {
   SweepSpec,
   SweepViolation,
 } from '../../../app/protocol/sweep-types.ts'
+import { isOverlapFault } from '../../../app/sweep/race-candidates.ts'
 import { pluralize } from '../../../app/trace/text/format-value.ts'
 import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
+import { resolveSourcePath } from '../lab-folder/source-paths.ts'
 import { formatComparisonResults } from './comparisons-report.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import { formatProblemLine, formatRerunCommand, formatRunTitle } from './run-report.ts'
 import { formatSignificantDigits, formatTextTable, groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
-import { evaluateSweep, reportVerdict } from './violation-exit-code.ts'
+import { evaluateSweep, listRaceGaps, reportVerdict } from './violation-exit-code.ts'
 
 /** Comparisons define their own runs, so their title omits the settings of the base run. */
 export const formatSweepTitle = (terminal: Terminal, title: string, spec: SweepSpec): string =>
@@ -29,16 +31,21 @@ export function reportSweepOutcome(
   terminal: Terminal,
   spec: SweepSpec,
   result: SweepResult,
-  { code, failOnViolation }: { code: string | null; failOnViolation: boolean },
+  code: string | null,
+  { failOnViolation, requireRaceTests }: { failOnViolation?: true; requireRaceTests?: true },
 ): number {
   if (result.error !== null) {
     terminal.printError(terminal.style('red', formatProblemLine(result.error, spec.base)))
     return 1
   }
-  if (!failOnViolation) return 0
-  const verdict = evaluateSweep(spec, result)
+  const raceGaps = requireRaceTests ? listRaceGaps(result) : []
+  if (!failOnViolation) return reportVerdict(terminal, { violations: [], gaps: raceGaps })
+  const { violations, gaps } = evaluateSweep(spec, result)
   // Only the merged result shows whether a sweep is inconclusive.
-  const exitCode = reportVerdict(terminal, spec.shard ? { ...verdict, gaps: [] } : verdict)
+  const exitCode = reportVerdict(terminal, {
+    violations,
+    gaps: [...(spec.shard ? [] : gaps), ...raceGaps],
+  })
   const uncaught = result.audit?.uncaught
   if (!uncaught) return exitCode
   // As in a single run, an uncaught error takes precedence over the results of the checks.
@@ -77,16 +84,24 @@ export function formatSweepFindings(
 ): string[] {
   if (result.schedules === 0 && result.comparisons === undefined) return []
   if (result.comparisons !== undefined) {
-    return formatComparisonResults(terminal, spec.base.lab, result.comparisons, code)
+    return [
+      ...formatComparisonResults(terminal, spec.base.lab, result.comparisons, code),
+      ...formatWarnings(terminal, spec, result, code),
+    ]
   }
   const count = pluralize(result.schedules, ...nouns[spec.mode])
-  const head = `${count} (${formatSignificantDigits(result.perSecond)} per second)`
+  const { runs = 0, untested = null } = result.races ?? {}
+  const races = runs === 0 ? '' : ` and ${pluralize(runs, 'run')} with overlapping transactions`
+  const head = `${count} (${formatSignificantDigits(result.perSecond)} per second)${races}`
   const verdict =
     result.violations === 0
       ? terminal.style('green', 'no check failed')
       : terminal.style('red', `${groupDigits(result.violations)} failed a check`)
   const lines = ['', `${head}: ${verdict}`, ...formatCaveats(result)]
-  if (result.violations === 0) return lines
+  for (const line of untested ? wrapText(untested.message, terminal.width - 4) : [])
+    lines.push(`  ${terminal.style('yellow', line)}`)
+  const warnings = formatWarnings(terminal, spec, result, code)
+  if (result.violations === 0) return [...lines, ...warnings]
   const byCheck = Object.entries(result.byCheck).map(([name, times]) => [
     `  ${name}`,
     groupDigits(times),
@@ -101,7 +116,32 @@ export function formatSweepFindings(
       lines.push(`  ${line}`)
     lines.push(...formatFinding(spec, result, found, code))
   }
-  return lines
+  return [...lines, ...warnings]
+}
+
+function formatWarnings(
+  terminal: Terminal,
+  spec: SweepSpec,
+  { warnings = [] }: SweepResult,
+  code: string | null,
+): string[] {
+  if (warnings.length === 0) return []
+  // A schedule does not identify a run of a comparison.
+  const commands =
+    spec.mode === 'comparisons'
+      ? []
+      : warnings.map((warning) => formatScheduleCommand(spec, warning, code))
+  const lines = warnings.flatMap(({ file, line, message, runs }, at) => {
+    const location = file === undefined ? '' : `${resolveSourcePath(spec.base, file)}:${line}: `
+    // The message of an uncaught error already contains its location.
+    const prefix = message.includes(`${file}:${line}`) ? '' : location
+    const text = `${prefix}${toStandardWording(message)} (${pluralize(runs, 'run')})`
+    return [
+      ...wrapText(text, terminal.width - 4).map((part, i) => `${i === 0 ? '  ' : '    '}${part}`),
+      ...(commands[at] === commands[at + 1] ? [] : [`    reproduce  ${commands[at]}`]),
+    ]
+  })
+  return ['', terminal.style('bold', 'Warnings'), ...lines]
 }
 
 /** Describes the schedules that were pruned, skipped, or left without a verdict. */
@@ -127,7 +167,8 @@ function formatFinding(
 ): string[] {
   const { seed, faults, event } = found
   const lines: string[] = []
-  if ('tries' in found && found.from > 0) lines.push(`  shrunk to    ${formatShrinkResult(found)}`)
+  if ('tries' in found && found.from > faults.filter(isOverlapFault).length)
+    lines.push(`  shrunk to    ${formatShrinkResult(found)}`)
   lines.push(`  seed         ${seed}`)
   for (const fault of faults) lines.push(`  fault        ${formatFaultForTerminal(fault)}`)
   lines.push(`  event        ${groupDigits(event)}`)

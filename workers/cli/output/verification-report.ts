@@ -20,8 +20,8 @@ export function formatReproduceCommand(lab: LabFiles, part: string, finding: Fin
     const filter = exercise === undefined ? '' : ` --exercise ${exercise}`
     return `${cliCommandPrefix} verify ${formatLabArgument(lab)} --only ${part}${filter}`
   }
-  const { fault, ...settings } = example
-  const faults = fault === null ? [] : [fault]
+  const { fault, overlaps = [], ...settings } = example
+  const faults = fault === null ? overlaps : [fault, ...overlaps]
   return formatRerunCommand({ lab, variant, ...settings }, { code: null, faults })
 }
 

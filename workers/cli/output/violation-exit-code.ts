@@ -77,6 +77,10 @@ export function evaluateSweep(spec: SweepSpec, result: SweepResult): Verdict {
   return { violations: Object.keys(result.byCheck).map(describeFailed), gaps }
 }
 
+/** Returns the reasons why a result is inconclusive with `--require-race-tests`. */
+export const listRaceGaps = ({ races }: Pick<SweepResult, 'races'>): string[] =>
+  races?.untested ? [races.untested.message] : []
+
 /** Prints the reasons to stderr and returns the exit code. */
 export function reportVerdict(terminal: Terminal, { violations, gaps }: Verdict): number {
   for (const line of violations) terminal.printError(terminal.style('red', line))

@@ -43,7 +43,7 @@ test('reports queued transactions by line, with the longest wait', () => {
     ])
   }
   expect(collectWarnings()).toEqual([
-    '7: 2 transactions opened here waited up to 50 ms for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would run concurrently, which can cause lost updates.',
+    '7: 2 transactions opened here waited up to 50 ms for other transactions, because the embedded database runs one transaction at a time. On a PostgreSQL server, they would overlap, which can cause lost updates. A sweep tests for such races. To overlap transactions in every run, set database: { sessions: 4 } at the top level of the lab.',
   ])
 })
 

@@ -100,6 +100,10 @@ export class PostgresServerPool {
     return prepared
   }
 
+  isInstalled(): boolean {
+    return this.#getLaunchOptions() !== null
+  }
+
   /** Stops every server. */
   close(): void {
     for (const { database } of this.#entries.splice(0)) database.close()

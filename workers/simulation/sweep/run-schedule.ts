@@ -5,7 +5,9 @@ import type { StartableRun } from '../../../app/runtime/realm-api.ts'
 import type { RunInputs, TraceRecordingSetup } from '../../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../../app/runtime/run-session.ts'
+import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import type { SweepSchedule } from '../../../app/sweep/fault-schedule.ts'
+import { isOverlapFault } from '../../../app/sweep/race-candidates.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import { createTraceHash, type PreparedRun, type SimulationRunner } from '../simulation-runner.ts'
 import { getTraceLimits } from '../single-run.ts'
@@ -43,6 +45,19 @@ export async function runWithFingerprint(
   if (isRunProblem(ready)) return ready
   await runner.advance(ready.session)
   return runner.stopping ? stoppedProblem : ready
+}
+
+/** Prepares `base` for schedules that have the same `overlap` faults as `faults`. */
+export async function prepareSchedule(
+  runner: SimulationRunner,
+  base: RunSpec,
+  faults: readonly Fault[],
+): Promise<PreparedRun | RunProblem> {
+  const { faults: shared = [] } = base
+  const all = [...shared, ...faults.filter(isOverlapFault)]
+  const prepared = await runner.prepare({ ...base, faults: all })
+  if (isRunProblem(prepared)) return prepared
+  return { ...prepared, inputs: { ...prepared.inputs, faults: shared } }
 }
 
 export interface SweepScheduleRunOptions {

@@ -18,6 +18,9 @@ import type {
   SweepPartition,
   SweepSchedule,
 } from '../../../app/sweep/fault-schedule.ts'
+import { createRaceCandidate } from '../../../app/sweep/race-candidates.ts'
+import { SweepRunObservations } from '../../../app/sweep/run-observations.ts'
+import { findUnknownDatabase } from '../../../app/sweep/selected-databases.ts'
 import { auditRun, mergeAudits } from '../../../app/sweep/summarize-verified-checks.ts'
 import { getSeedShare } from '../../../app/sweep/sweep-shares.ts'
 import { SweepViolationCollector } from '../../../app/sweep/violation-collector.ts'
@@ -25,7 +28,9 @@ import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import { runLabComparisons } from '../run-comparisons.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
+import { runRaceTests } from './run-race-tests.ts'
 import {
+  type EvaluatedScheduleRun,
   getRunAbortProblem,
   runSweepSchedule,
   type SweepScheduleRunOptions,
@@ -37,6 +42,9 @@ import { runFaultVerification } from './verify-faults.ts'
 const progressMs = 100
 /** This problem takes precedence over the outcome of the interrupted run. */
 const stoppedProblem: RunProblem = { code: 'stopped', message: 'The sweep was stopped.' }
+const idleFaultWarning = {
+  message: 'A fault did not trigger, because its time, call, or message never came.',
+}
 type PostMessage = (message: SimulationThreadMessage) => void
 
 /**
@@ -49,12 +57,14 @@ export async function executeSweep(
   post: PostMessage,
 ): Promise<void> {
   if (request.mode === 'comparisons') return runLabComparisons(runner, run, request, post)
-  if (request.verification !== undefined) return runFaultVerification(runner, run, request, post)
   const startMs = performance.now()
   const findings = new SweepViolationCollector()
   const withoutScenarioFaults =
     request.mode !== 'seeds' || request.base.withoutScenarioFaults === true
   const spec: SweepSpec = { ...request, base: { ...request.base, withoutScenarioFaults } }
+  const { raceCandidates, verification } = spec
+  if (raceCandidates !== undefined) return runRaceTests(runner, run, spec, raceCandidates, post)
+  if (verification !== undefined) return runFaultVerification(runner, run, request, post)
   const executor = new SweepExecutor(runner, run, spec, post, findings)
   const reduced = spec.reduce === undefined ? null : await shrinkViolations(runner, run, spec, post)
   const problem = reduced === null ? await executor.all() : reduced.problem
@@ -81,6 +91,7 @@ export async function executeSweep(
     unfinished,
     error: problem,
     coverage: executor.coverage.summarize(findings.schedules, problem !== null),
+    ...executor.observations.summarize(),
     ...(spec.audit ? { audit: executor.audit } : {}),
   }
   post({ type: 'report', report: { type: 'sweep-done', run, result } })
@@ -91,6 +102,7 @@ class SweepExecutor {
   pruned = 0
   limited = false
   audit = mergeAudits([])
+  readonly observations = new SweepRunObservations()
   readonly coverage: SweepCoverageRecorder
   readonly #runner: SimulationRunner
   readonly #run: number
@@ -153,6 +165,8 @@ class SweepExecutor {
       if (getRunAbortProblem(completed.outcome) !== null)
         return getRunAbortProblem(completed.outcome)
       baseline = { sim: completed.session.sim }
+      const unknown = findUnknownDatabase(this.#spec, baseline.sim)
+      if (unknown !== null) return unknown
     }
     const source = createFaultPlanSource(this.#spec, seed, baseline, share)
     this.#seeds++
@@ -171,6 +185,7 @@ class SweepExecutor {
       if (this.#runner.stopping) return stoppedProblem
       // The ordering choices of a watched run generate further plans.
       if (watched) source.recordRun(completed.session.sim.orders!)
+      this.#observe(schedule, completed)
       completed.session.release()
       const problem = this.#recordOutcome(schedule, completed.outcome)
       if (problem !== null) return problem
@@ -180,6 +195,18 @@ class SweepExecutor {
     this.pruned += source.pruned
     this.limited ||= source.limited
     return null
+  }
+
+  #observe(schedule: SweepSchedule, { session, outcome }: EvaluatedScheduleRun): void {
+    const { base, mode } = this.#spec
+    const { remarks, uncaught, idleFaults } = outcome
+    // The other modes report the faults that they injected in their coverage.
+    const idle = mode === 'seeds' && idleFaults.length > 0 ? [idleFaultWarning] : []
+    this.observations.addWarnings(schedule, [...remarks, ...uncaught, ...idle])
+    const { index, seed, faults } = schedule
+    const { scenario, knobs, withoutScenarioFaults = false } = base
+    const settings = { scenario, seed, knobs, faults, withoutScenarioFaults }
+    this.observations.addCandidate(createRaceCandidate(index, settings, outcome, session.faults))
   }
 
   #recordOutcome(schedule: SweepSchedule, outcome: FinishedRunOutcome): RunProblem | null {

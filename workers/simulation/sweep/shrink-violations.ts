@@ -6,17 +6,20 @@ import type {
   SweepSpec,
   SweepViolation,
 } from '../../../app/protocol/sweep-types.ts'
+import { isOverlapFault } from '../../../app/sweep/race-candidates.ts'
 import { type ShrinkCandidate, shrinkSchedule } from '../../../app/sweep/shrink-failing-schedule.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationThreadMessage } from '../messages.ts'
 import type { PreparedRun, SimulationRunner } from '../simulation-runner.ts'
-import { runSweepSchedule, runWithFingerprint } from './run-schedule.ts'
+import { prepareSchedule, runSweepSchedule, runWithFingerprint } from './run-schedule.ts'
 import { TraceBufferPool } from './trace-buffer-pool.ts'
 
 type PostMessage = (message: SimulationThreadMessage) => void
 
 /** The maximum number of runs per violation. */
 const maxTries = 300
+/** Runs on a server are much slower. */
+const maxTriesOnServer = 12
 
 /** Shrinks each violation in `spec.reduce`. If it is stopped, it returns the results so far. */
 export async function shrinkViolations(
@@ -27,9 +30,9 @@ export async function shrinkViolations(
 ): Promise<{ shrunk: ShrunkViolation[]; problem: RunProblem | null }> {
   const shrunk: ShrunkViolation[] = []
   const violations = spec.reduce ?? []
-  const prepared = await runner.prepare(spec.base)
-  if (isRunProblem(prepared)) return { shrunk, problem: prepared }
   for (const [index, violation] of violations.entries()) {
+    const prepared = await prepareSchedule(runner, spec.base, violation.faults)
+    if (isRunProblem(prepared)) return { shrunk, problem: prepared }
     const progress = (tries: number) => {
       const counts = { done: index * maxTries + tries, total: violations.length * maxTries }
       const report = { type: 'sweep-progress', run, ...counts, violations: index } as const
@@ -63,7 +66,10 @@ async function shrinkViolation(
 ): Promise<ShrunkViolation | null> {
   const memory = new TraceBufferPool(run, post)
   let attempts = 0
-  const findViolation = async (candidate: ShrinkCandidate): Promise<SweepViolation | null> => {
+  // These faults stay, because the databases have been prepared for them.
+  const overlaps = violation.faults.filter(isOverlapFault)
+  const findViolation = async (smaller: ShrinkCandidate): Promise<SweepViolation | null> => {
+    const candidate = { seed: smaller.seed, faults: [...smaller.faults, ...overlaps] }
     progress(++attempts)
     if (runner.stopping) return null
     const completed = await runSweepSchedule(runner, prepared, candidate, memory)
@@ -85,7 +91,11 @@ async function shrinkViolation(
   }
   const fails = async (candidate: ShrinkCandidate) => (await findViolation(candidate)) !== null
   const { seed, faults } = violation
-  const { smallest, tries } = await shrinkSchedule({ seed, faults }, fails, maxTries)
+  const { smallest, tries } = await shrinkSchedule(
+    { seed, faults: faults.filter((fault) => !isOverlapFault(fault)) },
+    fails,
+    overlaps.length === 0 ? maxTries : maxTriesOnServer,
+  )
   const last = await findViolation(smallest)
   if (last === null) return null
   const fingerprint = await computeScheduleFingerprint(runner, run, base, last, post)

@@ -13,6 +13,8 @@ import type {
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { RunProblem } from '../../../app/protocol/run-types.ts'
 import type { SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
+import { createRaceCandidate } from '../../../app/sweep/race-candidates.ts'
+import { SweepRunObservations } from '../../../app/sweep/run-observations.ts'
 import { groupBy, sampleEvenlyFromGroups } from '../../../app/sweep/sampling.ts'
 import { getProcessShare } from '../../../app/sweep/sweep-shares.ts'
 import {
@@ -81,10 +83,11 @@ export async function runFaultVerification(
   const definition = loadLabDefinition(runner.realm, lab)
   let verification: FaultVerificationResult = { plannedRuns: 0, omissions: [], runs: [] }
   let error: RunProblem | null
+  const observations = new SweepRunObservations()
   if (isRunProblem(definition)) error = definition
   else {
     const description = runner.realm.api.describeLab(definition, listVariantNames(lab.files))
-    const verifier = new FaultVerifier(runner, run, spec, description, post)
+    const verifier = new FaultVerifier(runner, run, spec, description, observations, post)
     error = await verifier.verify()
     // A cost that one scenario never charges can be charged in another.
     const isPartial = error !== null || Boolean(spec.verification?.scenario)
@@ -109,6 +112,7 @@ export async function runFaultVerification(
     unfinished: null,
     error,
     verification,
+    ...observations.summarize(),
   }
   post({ type: 'report', report: { type: 'sweep-done', run, result } })
 }
@@ -119,6 +123,7 @@ class FaultVerifier {
   readonly #run: number
   readonly #spec: SweepSpec
   readonly #description: LabDescription
+  readonly #observations: SweepRunObservations
   readonly #post: PostMessage
   readonly #memory: TraceBufferPool
   readonly #plan: PlannedRun[] = []
@@ -134,12 +139,14 @@ class FaultVerifier {
     run: number,
     spec: SweepSpec,
     description: LabDescription,
+    observations: SweepRunObservations,
     post: PostMessage,
   ) {
     this.#runner = runner
     this.#run = run
     this.#spec = spec
     this.#description = description
+    this.#observations = observations
     this.#post = post
     this.#memory = new TraceBufferPool(run, post)
   }
@@ -274,6 +281,11 @@ class FaultVerifier {
     const requests = isComplete ? readClientRequests(trace, endMs, isBaseline) : null
     const profile = isBaseline && !isAborted ? createRunProfile(trace, endMs) : null
     if (isBaseline) this.cpuCosts.observe(trace)
+    if (!isBaseline || getProcessShare(this.#spec).index === 0) {
+      const settings = { scenario, knobs, ...schedule, withoutScenarioFaults: false }
+      this.#observations.addWarnings({ index, ...schedule }, outcome.remarks)
+      this.#observations.addCandidate(createRaceCandidate(index, settings, outcome, session.faults))
+    }
     session.release()
 
     const expected = planned === null ? requests : (baseline?.requests ?? null)

@@ -1,0 +1,109 @@
+/**
+ * Repeats runs on a PostgreSQL server with overlapping transactions. Sweeps, verification, and
+ * grading all use this to find the races that the embedded database hides.
+ */
+import type {
+  FailedRaceRun,
+  RaceCandidate,
+  RaceFailure,
+  RaceRunSettings,
+  RaceTestSummary,
+} from '../../../app/protocol/race-types.ts'
+import { isCheckViolated, type RunProblem, type RunSpec } from '../../../app/protocol/run-types.ts'
+import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
+import { createAbortedRaceTests, planOverlapFaults } from '../../../app/sweep/race-candidates.ts'
+import { isInvariant } from '../../../app/verify/faults/outcome-failures.ts'
+import { isRunProblem } from '../compile-lab.ts'
+import type { SimulationRunner } from '../simulation-runner.ts'
+import { getRunAbortProblem, prepareSchedule, runSweepSchedule } from './run-schedule.ts'
+import type { TraceBufferPool } from './trace-buffer-pool.ts'
+
+const noServer: RaceTestSummary['untested'] = {
+  reason: 'no-server',
+  message:
+    'Races between transactions were not tested, because no PostgreSQL server was found. ' +
+    'To install one, run “orrery postgres install”.',
+}
+
+/** The outcome of a run, with only the results of its invariants. */
+type InvariantOutcome = Pick<FinishedRunOutcome, 'checks'>
+
+export class RaceTester {
+  summary: RaceTestSummary = { runs: 0, untested: null }
+  readonly #runner: SimulationRunner
+  readonly #base: RunSpec
+  readonly #memory: TraceBufferPool
+
+  /** The faults of each candidate are added to those of `base`. */
+  constructor(runner: SimulationRunner, base: RunSpec, memory: TraceBufferPool) {
+    this.#runner = runner
+    this.#base = base
+    this.#memory = memory
+  }
+
+  /** Yields each run that has a race. It ends early if the job is stopped. */
+  async *findRaces(
+    candidates: readonly RaceCandidate[],
+    onRun: () => void,
+  ): AsyncGenerator<FailedRaceRun> {
+    if (!this.#runner.pool.isServerInstalled()) {
+      this.summary = { runs: 0, untested: noServer }
+      return
+    }
+    for (const candidate of candidates) {
+      for (const overlaps of planOverlapFaults(candidate)) {
+        const faults = [...candidate.settings.faults, ...overlaps]
+        const settings = { ...candidate.settings, faults }
+        const failures = await this.#findFailures(settings)
+        if (this.#runner.stopping) return
+        if (isRunProblem(failures)) {
+          this.summary = { ...this.summary, untested: createAbortedRaceTests(failures.message) }
+          break
+        }
+        this.summary = { ...this.summary, runs: this.summary.runs + 1 }
+        onRun()
+        if (failures.length > 0) yield { index: candidate.index, settings, failures }
+      }
+    }
+  }
+
+  /**
+   * A check that also fails on the embedded database does not show a race. For example, a delayed
+   * commit exceeds a latency limit whether or not transactions overlap.
+   */
+  async #findFailures(settings: RaceRunSettings): Promise<RaceFailure[] | RunProblem> {
+    const overlapping = await this.#run(settings, 'server')
+    if (isRunProblem(overlapping)) return overlapping
+    const failed = overlapping.checks.filter(isCheckViolated)
+    if (failed.length === 0) return []
+    const serial = await this.#run(settings, 'embedded')
+    const excused = isRunProblem(serial) ? [] : serial.checks.filter(isCheckViolated)
+    return failed
+      .filter(({ name }) => !excused.some((other) => other.name === name))
+      .map(({ name, id, witness }) => {
+        const { because = '', event = 0 } = witness ?? {}
+        return { check: name, checkId: id, because, event }
+      })
+  }
+
+  async #run(
+    { faults, ...settings }: RaceRunSettings,
+    database: 'server' | 'embedded',
+  ): Promise<InvariantOutcome | RunProblem> {
+    const runner = this.#runner
+    const spec = { ...this.#base, ...settings }
+    // An `overlap` fault that the preparation does not know about only delays commits.
+    const prepared = await prepareSchedule(runner, spec, database === 'server' ? faults : [])
+    if (isRunProblem(prepared)) return prepared
+    const { seed, exercise } = spec
+    const options = exercise === undefined ? {} : { exercise }
+    const run = await runSweepSchedule(runner, prepared, { seed, faults }, this.#memory, options)
+    if (isRunProblem(run)) return run
+    runner.realm.api.leaveLabCode()
+    const { session, outcome } = run
+    const invariants = session.listApplicableChecks(exercise).filter(isInvariant)
+    session.release()
+    const checks = outcome.checks.filter(({ name }) => invariants.some((one) => one.name === name))
+    return getRunAbortProblem(outcome) ?? { checks }
+  }
+}
