@@ -37,9 +37,12 @@ export function createRaceCandidate(
   }
 }
 
-/** A run that exceeds its share of the budget ranks by its score per statement. */
-const getRank = ({ score, statements }: RaceCandidate): number =>
-  score / Math.max(statements, statementsPerCandidate)
+/**
+ * A run that exceeds its share of the budget ranks by its score per statement. Additional faults
+ * lower the rank, because they make a failure harder to understand.
+ */
+const getRank = ({ score, statements, settings }: RaceCandidate): number =>
+  score / Math.max(statements, statementsPerCandidate) / (1 + settings.faults.length / 3)
 
 /**
  * Keeps the best runs of each scenario, with the best run of every scenario first. The result does
