@@ -30,7 +30,9 @@ export async function verifyRaces(
   const result = await context.sweep({ ...spec, raceCandidates }, 1)
   return {
     races: result.races ?? { runs: 0, untested: createAbortedRaceTests(result.error!.message) },
-    failedRuns: (result.failedRaceRuns ?? []).toSorted((a, b) => a.settings.faults.length - b.settings.faults.length).map(toVerificationRun),
+    failedRuns: (result.failedRaceRuns ?? [])
+      .toSorted((a, b) => a.settings.faults.length - b.settings.faults.length)
+      .map(toVerificationRun),
     error: result.error?.code === 'stopped' ? result.error : null,
   }
 }

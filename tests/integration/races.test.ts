@@ -1,0 +1,177 @@
+/** Tests that sweeps, verification, and grading find the races that the embedded database hides. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { SweepSpec } from '../../app/protocol/sweep-types.ts'
+import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
+
+const createWallet = (lock: string) => `import { db, handle, sleep } from 'orrery'
+await db.migrate('create table wallets (balance int); insert into wallets values (0)')
+handle('deposit', () => db.transaction(async (tx) => {
+  const { rows } = await tx.query('select balance from wallets${lock}')
+  await sleep(50)
+  await tx.query('update wallets set balance = $1', [rows[0].balance + 1])
+}))
+handle('refund', async () => { await db.query('update wallets set balance = balance + 1') })`
+const [racy, locked] = [createWallet(''), createWallet(' for update')]
+
+const files = {
+  'lab.ts': `import { burst, lab, scenario } from 'orrery'
+    const send = (method, startMs) => burst({ to: 'wallet', method, size: 1, startMs })
+    const after = (method, atMs) =>
+      scenario({ title: 'T', about: 'A.', endMs: 4000, load: [send('deposit', 100), send(method, atMs)] })
+    export default lab({
+      services: { wallet: { database: true } },
+      database: { pageMs: 0.1 },
+      scenarios: {
+        together: after('deposit', 110),
+        refund: after('refund', 110),
+        close: after('deposit', 300),
+        apart: after('deposit', 2000),
+      },
+    })`,
+  'checks.ts': `import { always } from 'orrery'
+    const findLoss = (run) => {
+      const confirmed = run.requests().filter(({ outcome }) => outcome === 'ok').length
+      return run.table('wallet', 'wallets')[0].balance < confirmed ? { because: 'Lost.' } : undefined
+    }
+    export default [
+      always('no deposit is lost', findLoss),
+      always('a performance check', findLoss, { role: 'performance' }),
+      always('requests are fast', (run) =>
+        run.requests().some(({ latencyMs }) => latencyMs > 300) ? { because: 'Slow.' } : undefined),
+    ]`,
+  'exercises.ts': `import { always, exercise } from 'orrery'
+    const create = (id, more) => exercise({
+      id, title: 'T', task: 'T.', scenario: 'close', editable: ['wallet.ts'],
+      check: always('own', () => undefined),
+      solution: [{ file: 'wallet.ts', find: "from wallets'", put: "from wallets for update'" }],
+      skip: { crash: 'No.', duplicate: 'No.', scenarios: { together: 'No.', refund: 'No.', apart: 'No.' } },
+      ...more,
+    })
+    export default [create('lock'), create('first', { level: 'warm-up' })]`,
+  'services/wallet.ts': racy,
+}
+const lab = { id: 'wallet', files }
+
+let supervisor: Supervisor
+let cwd = ''
+beforeAll(() => {
+  supervisor = createRealSupervisor(0, 1)
+  cwd = mkdtempSync(path.join(tmpdir(), 'orrery-races-'))
+  mkdirSync(path.join(cwd, 'wallet/services'), { recursive: true })
+  for (const [name, text] of Object.entries(files))
+    writeFileSync(path.join(cwd, 'wallet', name), text)
+})
+afterAll(() => {
+  supervisor.close()
+  rmSync(cwd, { recursive: true, force: true })
+})
+afterEach(() => vi.unstubAllEnvs())
+
+const orrery = (command: string) => runOrreryCliIn(cwd, ...command.split(' '))
+const createSpec = (scenario: string, code = racy) => {
+  return { lab, variant: 'pattern', scenario, seed: 1, knobs: {}, code: { 'wallet.ts': code } }
+}
+async function sweep(scenario: string, code = racy, more: Partial<SweepSpec> = {}) {
+  const spec = { base: createSpec(scenario, code), mode: 'seeds', seeds: 1, ...more } as const
+  return (await sweepAndShrink(supervisor, spec, 1).done).result
+}
+const grade = async (exercise: string, code: string) =>
+  (await supervisor.grade({ lab, exercise, seeds: 1, code: { 'wallet.ts': code } }).done).verdict
+const overlap = { kind: 'overlap', target: 'database/wallet' } as const
+
+test('a sweep reports each warning and uncaught error once, with its number of runs', async () => {
+  const code = `${locked}\nsetTimeout(() => { throw new Error('Oops') }, 3000)`
+  const { warnings } = await sweep('refund', code, { seeds: 2 })
+  expect(warnings?.map(({ line, runs, message }) => [line, runs, message])).toEqual([
+    [8, 2, expect.stringMatching(/^1 write here waited .* database: \{ sessions: 4 \}/)],
+    [9, 2, expect.stringContaining('Oops')],
+  ])
+})
+
+test('there are no race tests if no transactions could overlap, or in a warm-up', async () => {
+  const [result, verdict] = [await sweep('apart'), await grade('first', racy)]
+  expect([result.schedules, result.races]).toEqual([1, undefined])
+  expect([verdict.solved, verdict.races]).toEqual([true, undefined])
+})
+
+test('a sweep can be limited to a database', async () => {
+  const limit = (name: string) => ({ mode: 'crash-points', max: 2, services: [name] }) as const
+  const { coverage } = await sweep('apart', locked, limit('database/wallet'))
+  const tried = coverage!.targets.filter(({ runs }) => runs > 0).map(({ target }) => target)
+  expect(tried).toEqual(['database/wallet'])
+  expect((await sweep('apart', locked, limit('database/bank'))).error?.message).toBe(
+    'Unknown database "database/bank". This run uses: database/wallet.',
+  )
+})
+
+test('a misplaced option and an invalid overlap fault are explained', async () => {
+  const misplaced = files['lab.ts'].replace('database: true', 'database: { sessions: 4 }')
+  const specs = [
+    { ...createSpec('apart'), lab: { ...lab, files: { ...files, 'lab.ts': misplaced } } },
+    { ...createSpec('apart'), faults: [{ ...overlap, target: 'wallet' }] },
+  ]
+  const messages: unknown[] = []
+  for (const spec of specs) messages.push((await supervisor.run(spec).done).result.error?.message)
+  expect(messages).toEqual([
+    expect.stringContaining('is {"sessions":4}. The option sessions belongs at the top level'),
+    expect.stringContaining("targets 'wallet'. Databases in this lab: database/wallet."),
+  ])
+})
+
+describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
+  test.each([
+    ['together', overlap],
+    ['refund', overlap],
+    ['close', { ...overlap, commitDelayMs: 400 }],
+  ])(
+    'a sweep finds the lost update in %s, and a single run repeats it',
+    async (scenario, fault) => {
+      const { byCheck, shrunk } = await sweep(scenario)
+      expect(Object.keys(byCheck)).toEqual(['no deposit is lost'])
+      expect(shrunk[0]!.faults).toEqual([fault])
+      const spec = { ...createSpec(scenario), faults: [fault], history: true }
+      const { result } = await supervisor.run(spec).done
+      expect([result.fingerprint, result.checks[0]!.held]).toEqual([shrunk[0]!.fingerprint, false])
+    },
+  )
+
+  test('a delayed commit does not fail a correct design that has a latency limit', async () => {
+    const { violations, races } = await sweep('together', locked)
+    expect([violations, races]).toEqual([0, { runs: 2, untested: null }])
+  })
+
+  test('grading rejects a racy answer and accepts one that locks the row', async () => {
+    const { failed } = await grade('lock', racy)
+    expect(failed).toMatchObject({ check: 'no deposit is lost', faults: [overlap] })
+    expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 2 } })
+  })
+
+  test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {
+    const verified = await orrery('verify ./wallet --only faults --scenario together --sample 1')
+    expect(verified.code).toBe(3)
+    expect(verified.out).toMatch(/overlapping transactions: .*"kind":"overlap".*opened here/s)
+    const swept = await orrery('sweep ./wallet --seeds 1 --fail-on-violation -o race.orrery')
+    expect(swept.code).toBe(3)
+    expect((await orrery('replay race.orrery --lab ./wallet')).out).toContain('identical')
+  })
+})
+
+test('without a server, the results say that races were not tested', { tags: 'slow' }, async () => {
+  vi.stubEnv('ORRERY_POSTGRES', path.join(cwd, 'missing'))
+  const notice = /Races between transactions were not tested.*postgres\s+install/s
+  const command = 'sweep ./wallet --seeds 1 --fail-on-violation'
+  expect(await orrery(command)).toMatchObject({ code: 0, out: expect.stringMatching(notice) })
+  const inconclusive = { code: 4, error: expect.stringMatching(notice) }
+  expect(await orrery(`${command} --require-race-tests`)).toMatchObject(inconclusive)
+  const verify = 'verify ./wallet --only faults --scenario close --sample 1 --json'
+  const { parts } = JSON.parse((await orrery(verify)).out)
+  expect(parts.find(({ id }: { id: string }) => id === 'faults').notTried[0]).toMatch(notice)
+  const graded = await orrery('exercise ./wallet lock --code ./wallet/services --json')
+  expect(graded.out).toMatch(/"solved":true.*"reason":"no-server"/s)
+})
