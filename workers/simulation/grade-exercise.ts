@@ -93,6 +93,8 @@ interface GradingResult {
 }
 const passed: GradingResult = { failed: null, error: null }
 
+const raceTrialName = 'races'
+
 /** Ends grading when a run cannot start or the user stops the job. */
 class GradingInterrupted extends Error {
   readonly problem: RunProblem
@@ -233,9 +235,14 @@ class Grader {
     const excused = reference?.checks.filter(isCheckViolated).map(({ name }) => name) ?? []
     const failure = required.find(({ check }) => !excused.includes(check))
     const failed = { ...settings, ...(failure ?? required[0]!), problem: null }
-    if (failure !== undefined) return { failed, error: null }
-    this.#waived.push(failed)
-    return passed
+    if (failure === undefined) {
+      this.#waived.push(failed)
+      return passed
+    }
+    // Race tests depend on the computer, so they are listed as a trial only if they fail.
+    this.#log.plan([raceTrialName])
+    this.#log.enter(raceTrialName, true)
+    return { failed, error: null }
   }
 
   /**
