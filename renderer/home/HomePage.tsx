@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { ChallengeList } from '../catalogue/ChallengeList.tsx'
 import { ChapterList } from '../catalogue/ChapterList.tsx'
 import { getLabTitle, listChaptersWithLabs } from '../catalogue/chapters.ts'
@@ -60,7 +60,9 @@ function FirstLaunch() {
           {t('front.startPrediction')}
         </PrimaryLink>
         <p className="front-about">{t('front.introduction')}</p>
-        <StudyPathsDisclosure />
+        <div className="front-paths">
+          <StudyPaths />
+        </div>
         <Chapters />
       </section>
       <section className="front-stage" aria-label={t('front.demoLabel')}>
@@ -131,22 +133,6 @@ function PrimaryLink(props: { href: string; onClick?: () => void; children: stri
       <Icon name="play" />
       {children}
     </a>
-  )
-}
-
-/** Offers the study paths on first launch. */
-function StudyPathsDisclosure() {
-  const [isOpen, setOpen] = useState(usePreference('course') !== null)
-  return (
-    <>
-      <p className="path-offer">
-        {t('front.studyPathQuestion')}{' '}
-        <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-          {t('paths.choose')}
-        </button>
-      </p>
-      {isOpen && <StudyPaths />}
-    </>
   )
 }
 

@@ -39,11 +39,11 @@ export function StudyPaths() {
   )
 }
 
-/** Formats an estimate in minutes or, from 90 minutes, to the nearest half hour. */
+/** Rounds an estimate to five minutes, to half an hour from one hour, or to an hour from five. */
 function formatStudyTime(minutes: number): string {
-  return minutes < 90
-    ? t('paths.minutes', { minutes: Math.round(minutes / 5) * 5 })
-    : t('paths.hours', { hours: Math.round(minutes / 30) / 2 })
+  if (minutes < 60) return t('paths.minutes', { minutes: Math.round(minutes / 5) * 5 })
+  const step = minutes < 300 ? 0.5 : 1
+  return t('paths.hours', { hours: Math.round(minutes / 60 / step) * step })
 }
 
 function describeSource({ course }: StudyPath): string {
@@ -170,17 +170,7 @@ function ChosenPath({ path }: { path: StudyPath }) {
       {path.groups.map((group, index) => (
         <Fragment key={index}>
           {group === firstBeyondCore && <p className="path-core-end">{t('paths.coreEnd')}</p>}
-          <section className="path-group">
-            <div>
-              <h3 lang="en">{group.title}</h3>
-              <small>{t('paths.estimate', { time: formatTotalTime(group.steps) })}</small>
-            </div>
-            <ol>
-              {group.steps.map((step) => (
-                <Step key={step.title} step={step} isNext={step === next} />
-              ))}
-            </ol>
-          </section>
+          <Group {...group} next={next} />
         </Fragment>
       ))}
     </>
@@ -205,11 +195,34 @@ function Plan({ title, steps }: { title: string; steps: readonly PathStep[] }) {
   )
 }
 
+/** Only the group with the next step starts open, so that the whole path fits on a screen. */
+function Group(props: StudyPath['groups'][number] & { next: PathStep | undefined }) {
+  const { title, steps, next } = props
+  const workedThrough = useWorkedThroughLabs()
+  const done = steps.filter((step) => getStepCompletion(step, workedThrough) === 1).length
+  return (
+    <details className="path-group" open={steps.some((step) => step === next)}>
+      <summary>
+        <Icon name="right" size={12} />
+        <h3 lang="en">{title}</h3>
+        <small className="num">
+          {t('paths.groupSize', { done, count: steps.length, time: formatTotalTime(steps) })}
+        </small>
+      </summary>
+      <ol>
+        {steps.map((step) => (
+          <Step key={step.title} step={step} isNext={step === next} />
+        ))}
+      </ol>
+    </details>
+  )
+}
+
 function Step({ step, isNext }: { step: PathStep; isNext: boolean }) {
   const { id, title, reason, minutes, lab, stages } = step
   const completion = getStepCompletion(step, useWorkedThroughLabs())
   return (
-    <li className={stages && 'path-challenge'} aria-current={isNext ? 'step' : undefined}>
+    <li aria-current={isNext ? 'step' : undefined}>
       {completion === 1 ? (
         <Icon name="check" size={12} />
       ) : (
