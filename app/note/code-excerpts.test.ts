@@ -61,6 +61,7 @@ const lab = {
   variants: ['pattern'],
   scenarios: [{ id: 'rush', variant: 'pattern', seed: 1 }],
   charts: [],
+  views: [],
 } as unknown as LabDescription
 const listProblems = (note: string): string[] =>
   verifyNoteReferences({ ...files, 'note.md': note }, lab, ['retry']).flatMap(

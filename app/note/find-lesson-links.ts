@@ -1,6 +1,6 @@
 /** Finds the event links and live numbers in a lesson, and their source positions. */
 import { iterateProseLines } from '../lab/parse-note.ts'
-import type { MarkdownInline } from './markdown-inline-types.ts'
+import type { LiveNumber, MarkdownInline } from './markdown-inline-types.ts'
 import type { MarkdownBlock, ParsedPredictionQuestion } from './parse-markdown-blocks.ts'
 
 /** An event link or a live number. */
@@ -41,6 +41,13 @@ export function* iterateLessonLinks(parts: readonly Part[]): Generator<LessonRun
     if (part.kind === 'number' || part.kind === 'instant') yield part
     else yield* iterateLessonLinks(getChildren(part))
   }
+}
+
+/** Returns the live numbers that are sliders. */
+export function findSliders(parts: readonly Part[]): readonly LiveNumber[] {
+  return [...iterateLessonLinks(parts)].flatMap((link) =>
+    link.kind === 'number' && link.title === 'slider' ? link : [],
+  )
 }
 
 export function findPredictionQuestions(

@@ -10,7 +10,7 @@ export interface CollapsedSection {
   readonly blocks: readonly MarkdownBlock[]
 }
 
-const goDeeperId = 'go-deeper'
+export const goDeeperId = 'go-deeper'
 
 /** Returns the blocks before `## Go deeper`, or null if the lesson has no such heading. */
 export function findLessonCore(blocks: readonly MarkdownBlock[]): readonly MarkdownBlock[] | null {

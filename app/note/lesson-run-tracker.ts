@@ -17,22 +17,27 @@ export class LessonRunTracker {
   #run: RunReference | null = null
   #lastLink: EventLink | null = null
   #isInParagraph = false
+  #sliderParagraphCount = 0
+  #hasSlider = false
 
   /** The run that applies at the current position. */
   get run(): RunReference | null {
-    return this.#run
+    if (this.#run === null || !this.#hasSlider) return this.#run
+    return { ...this.#run, sliderParagraph: this.#sliderParagraphCount }
   }
 
   /**
    * Reads a paragraph. Nested content, such as the answers in a quote, is part of the same
-   * paragraph.
+   * paragraph. Only an ordinary paragraph can have a slider.
    */
-  paragraph<T>(tokens: readonly Token[], read: () => T): T {
+  paragraph<T>(tokens: readonly Token[], read: () => T, isOrdinary = false): T {
     if (this.#isInParagraph) return read()
     const first = findFirstEventAddress(tokens)
     this.#defaultRun = first?.run ?? this.#defaultRun
     this.#run = this.#defaultRun
     this.#lastLink = null
+    this.#hasSlider = isOrdinary && tokens.some(containsSlider)
+    if (this.#hasSlider) this.#sliderParagraphCount += 1
     this.#isInParagraph = true
     const result = read()
     this.#isInParagraph = false
@@ -54,7 +59,7 @@ export class LessonRunTracker {
       this.#run = run
       this.#lastLink = null
     }
-    const instant = { run: this.#run, selector, pane, after: this.#lastLink }
+    const instant = { run: this.run, selector, pane, after: this.#lastLink }
     this.#lastLink = instant
     return instant
   }
@@ -96,6 +101,11 @@ function findFirstEventAddress(tokens: readonly Token[]): EventLinkAddress | nul
     if (found !== null) return found
   }
   return null
+}
+
+function containsSlider(token: Token): boolean {
+  if (token.type !== 'link') return getChildTokens(token).some(containsSlider)
+  return token.title === 'slider' && token.href.startsWith('=')
 }
 
 function getChildTokens(token: Token): readonly Token[] {

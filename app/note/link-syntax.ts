@@ -7,6 +7,8 @@ export interface RunReference {
   readonly seed?: number
   /** The raw values. The lab's definition determines their types. */
   readonly knobs: Readonly<Record<string, string>>
+  /** Present in a paragraph that has a slider. It counts such paragraphs from one. */
+  readonly sliderParagraph?: number
 }
 
 /** A parsed but unresolved address of the form `@scenario/variant?knob=value/selector:target,n`. */

@@ -29,3 +29,5 @@ export type MarkdownInline =
   /** A glossary term. `term` is the name of its entry. */
   | { readonly kind: 'term'; readonly term: string; readonly text: string }
   | { readonly kind: 'break' }
+
+export type LiveNumber = Extract<MarkdownInline, { kind: 'number' }>

@@ -205,6 +205,16 @@ test('accepts only a numeric parameter as a slider', async () => {
   ])
 })
 
+test('accepts a slider only in an ordinary paragraph about one run', async () => {
+  const slider = '[1 s](=openMs "slider")'
+  const text = `${slider} [a](@outage/pattern?openMs=5/end) [b](@outage/pattern/end)\n\n> ${slider}`
+  const assertions = await verifyNoteLinks(buildNote(text), lab, async () => run)
+  expect(assertions.flatMap(({ problem }) => problem ?? [])).toEqual([
+    'A paragraph with a slider can refer to only one run. Split the paragraph.',
+    'A slider cannot be in a quotation, a table, a heading, or a card.',
+  ])
+})
+
 test('verifies the numbers in the feedback of a prediction', async () => {
   const text = `> **What happens?**
 > 1. Nothing

@@ -268,8 +268,8 @@ function convertParagraph(token: Tokens.Paragraph, context: MarkdownParseContext
   const lines = token.raw.trim().split('\n')
   if (!lines.some((line) => parseLiveBlock(line) !== null)) {
     const tokens = token.tokens ?? createTextParagraph(token.text).tokens
-    const inlines = context.runTracker.paragraph(tokens, () => convertInlineTokens(tokens, context))
-    return [{ kind: 'paragraph', children: inlines }]
+    const convert = () => convertInlineTokens(tokens, context)
+    return [{ kind: 'paragraph', children: context.runTracker.paragraph(tokens, convert, true) }]
   }
   const blocks: MarkdownBlock[] = []
   let text: string[] = []

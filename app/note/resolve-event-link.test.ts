@@ -69,6 +69,7 @@ const lab = {
   scenarios: [{ id: 'rush', variant: 'pattern', seed: 1 }],
   knobs: [],
   charts: [{ title: 'Waits' }],
+  views: [],
   checks: run.result.checks,
 } as unknown as LabDescription
 

@@ -8,14 +8,6 @@ export interface ViewCue {
   readonly part: string | null
 }
 
-interface LabPanes extends Pick<LabDescription, 'charts'> {
-  readonly views?: readonly {
-    readonly title: string
-    readonly scenarios: readonly string[] | null
-    readonly parts: readonly string[]
-  }[]
-}
-
 /** The panes that a title can name, in addition to the lab's views and charts. */
 const paneNames = ['latency', 'errors', 'throughput', 'histogram', 'sequence', 'tables', 'checks']
 
@@ -26,7 +18,7 @@ const paneNames = ['latency', 'errors', 'throughput', 'histogram', 'sequence', '
 export function resolveFigureCue(
   title: string,
   scenario: string,
-  { charts, views = [] }: LabPanes,
+  { charts, views }: Pick<LabDescription, 'charts' | 'views'>,
 ): ViewCue | string | null {
   const otherPanes = [...paneNames, ...charts.map((chart) => chart.title)]
   const exact = views.filter((view) => view.title === title)

@@ -13,7 +13,7 @@ import {
   type LocatedLessonLink,
   locateLessonLinks,
 } from './find-lesson-links.ts'
-import type { MarkdownInline } from './markdown-inline-types.ts'
+import type { LiveNumber, MarkdownInline } from './markdown-inline-types.ts'
 import { canNumberFormatRepresent, formatLiveNumber } from './number-format.ts'
 import {
   type MarkdownBlock,
@@ -123,11 +123,12 @@ async function verifyLinks(
     line: getLineAtOffset(file, link.at),
   }))
   const eventAssertions = new Map<EventLink, NoteAssertion>()
-  for (const { link, ...location } of locateLessonLinks(file, parts)) {
+  const links = locateLessonLinks(file, parts)
+  for (const { link, ...location } of links) {
     if (link.kind === 'number' && scope === 'instants') continue
     const outcome =
       link.kind === 'number'
-        ? await verifyNumber(link, lab, figures, runner)
+        ? (verifySliderParagraph(link, links) ?? (await verifyNumber(link, lab, figures, runner)))
         : await verifyEventLink(link.at, lab, runner)
     const assertion = { ...location, text: inlinesToPlainText([link]), ...outcome }
     if (link.kind === 'instant') eventAssertions.set(link.at, assertion)
@@ -171,7 +172,7 @@ export function updateLiveNumbers(file: string, assertions: readonly NoteAsserti
 }
 
 async function verifyNumber(
-  { text, source, run: name, title }: MarkdownInline & { kind: 'number' },
+  { text, source, run: name, title }: LiveNumber,
   lab: LabDescription,
   figures: LiveNumberSqlQueries,
   runner: LessonRunner,
@@ -189,6 +190,22 @@ async function verifyNumber(
     ? `The lesson has ${text}, but the run produced ${found} (\`${source}\`, ${formatResolvedRunReference(run)}).`
     : `"${text}" is not a number. Write ${found}, and move any words outside the brackets.`
   return { run, found, event: null, problem }
+}
+
+/** A slider repeats one run, so every number and link in its paragraph must refer to that run. */
+function verifySliderParagraph(
+  { title, run }: LiveNumber,
+  links: readonly LocatedLessonLink[],
+): Outcome | null {
+  if (title !== 'slider' || run === null) return null
+  if (run.sliderParagraph === undefined)
+    return createFailure('A slider cannot be in a quotation, a table, a heading, or a card.')
+  const hasOtherRun = links
+    .map(({ link }) => (link.kind === 'number' ? link.run : link.at.run))
+    .filter((other) => other?.sliderParagraph === run.sliderParagraph)
+    .some((other) => JSON.stringify(other) !== JSON.stringify(run))
+  const problem = 'A paragraph with a slider can refer to only one run. Split the paragraph.'
+  return hasOtherRun ? createFailure(problem) : null
 }
 
 /** Any title that does not resemble `slider` is an ordinary Markdown title. */

@@ -67,10 +67,10 @@ export function createLabSearchDocuments({
   const predictions = [...new Set(passages.flatMap(({ location }) => location.hiddenBy ?? []))]
   return [
     createLabSummaryDocument(lab, note),
-    ...passages.map(({ heading, location }): LabDocument => {
+    ...passages.map(({ heading, text, location }): LabDocument => {
       const place = { ...location, lab }
       const isCitation = heading === 'Sources'
-      return { kind: 'lesson', lab, title: heading, text: location.text, place, isCitation }
+      return { kind: 'lesson', lab, title: heading, text, place, isCitation }
     }),
     ...exercises.map(({ id, title, task }): LabDocument => {
       const text = blocksToPlainText(parseMarkdownBlocks(task))

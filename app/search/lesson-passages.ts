@@ -24,6 +24,7 @@ export interface PassageLocation {
 /** A heading, paragraph, list item, or table cell. */
 export interface LessonPassage {
   readonly heading: string
+  readonly text: string
   /** False for headings, tables, and questions, which do not explain a term. */
   readonly isProse: boolean
   readonly boldPhrases: readonly string[]
@@ -63,11 +64,18 @@ function splitIntoPassages(
       const hiddenBy = questions.map(getQuestionText)
       return {
         heading,
+        text,
         isProse: block.kind === 'paragraph' || block.kind === 'list',
         boldPhrases: inlines.flatMap((inline) =>
           inline.kind === 'strong' ? toLine([inline]) : [],
         ),
-        location: { kind: 'text', part, text, ...(hiddenBy.length > 0 && { hiddenBy }) },
+        location: {
+          kind: 'text',
+          part,
+          // A skipped question shows no feedback, so the result opens the question itself.
+          text: isFeedback ? getQuestionText(block) : text,
+          ...(hiddenBy.length > 0 && { hiddenBy }),
+        },
       }
     })
   })

@@ -138,6 +138,8 @@ function isOnScreen(match: Range): boolean {
 function reveal(match: Range | undefined): void {
   if (match === undefined || isOnScreen(match)) return
   const element = match.startContainer.parentElement
+  for (let box = element?.closest('details'); box; box = box.parentElement?.closest('details'))
+    if (!box.querySelector('summary')?.contains(element)) box.open = true
   element?.scrollIntoView({ block: 'center', inline: 'nearest' })
   // The element can be taller than its pane, as a long code block is.
   const offsetPx = match.getBoundingClientRect().top - innerHeight / 2

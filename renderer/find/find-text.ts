@@ -30,13 +30,18 @@ export function findInPieces(
   })
 }
 
+/** The search includes the text of closed `details` elements that have `data-searchable`. */
 export function findVisibleText(scope: Element, query: string): Range[] {
   const nodes: Node[] = []
   const pieces: string[] = []
-  const visit = (element: Element) => {
+  const visit = (element: Element, isCollapsed: boolean) => {
     if (element.matches(skippedSelector)) return
     const { display } = getComputedStyle(element)
-    if (display !== 'contents' && !element.checkVisibility({ visibilityProperty: true })) return
+    const isVisible = isCollapsed
+      ? display !== 'none'
+      : display === 'contents' || element.checkVisibility({ visibilityProperty: true })
+    if (!isVisible) return
+    const collapsesChildren = isCollapsed || element.matches('[data-searchable]:not([open])')
     // No query contains this character, so a match never continues into another block.
     const separate = () => {
       if (display.startsWith('inline')) return
@@ -45,7 +50,7 @@ export function findVisibleText(scope: Element, query: string): Range[] {
     }
     separate()
     for (const child of element.childNodes) {
-      if (child instanceof Element) visit(child)
+      if (child instanceof Element) visit(child, collapsesChildren)
       else if (child instanceof Text) {
         nodes.push(child)
         pieces.push(child.data)
@@ -53,7 +58,7 @@ export function findVisibleText(scope: Element, query: string): Range[] {
     }
     separate()
   }
-  visit(scope)
+  visit(scope, false)
   return findInPieces(pieces, query).map(([[first, start], [last, end]]) => {
     const range = new Range()
     range.setStart(nodes[first]!, start)

@@ -3,6 +3,7 @@ import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import {
   computeProgressRailStops,
   findProgressRailStopForKey,
@@ -23,7 +24,9 @@ export function LessonProgressRail({
   const stops = useMemo(() => computeProgressRailStops(blocks, lab), [blocks, lab])
   const at = useStore(readingPositionStore, (state) => (state.lab?.id === lab.id ? state.at : -1))
   const answers = useStore(predictionAnswerStore, (state) => state.answers)
-  if (stops.length < 2) return null
+  // In Read, the bar beside the current paragraph is the only marker.
+  const isInRead = useStore(labLayoutStore, ({ layout }) => layout === 'read')
+  if (stops.length < 2 || isInRead) return null
   const isWithheld = ({ after }: LessonProgressRailStop) =>
     after.some((question) => !answers.has(getQuestionKey(lab.id, question)))
   const formatLabel = (index: number) => {

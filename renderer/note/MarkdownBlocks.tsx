@@ -1,6 +1,8 @@
 import { Fragment, type ReactNode } from 'react'
+import type { CodeExcerptSettings } from '../../app/note/code-excerpts.ts'
+import { findSliders } from '../../app/note/find-lesson-links.ts'
 import type { LiveMarkdownBlock } from '../../app/note/lesson-run-tracker.ts'
-import type { MarkdownInline } from '../../app/note/markdown-inline-types.ts'
+import type { LiveNumber, MarkdownInline } from '../../app/note/markdown-inline-types.ts'
 import type {
   MarkdownBlock,
   ParsedPredictionQuestion,
@@ -9,6 +11,7 @@ import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { WithTooltip } from '../controls/Tooltip.tsx'
 import { t } from '../i18n/translate.ts'
+import { showLessonHeading } from './note-navigation.ts'
 
 /** Diagrams load separately, because their layout library would add 50 kB to the first bundle. */
 export const LazyDiagram = createLazyComponent(
@@ -21,7 +24,13 @@ export interface LessonContext {
   readonly definitions: ReadonlyMap<string, string>
   onFootnote(number: number): void
   /** Renders a number link, such as `[21](=stillOut)`. */
-  number(part: MarkdownInline & { kind: 'number' }): ReactNode
+  number(part: LiveNumber): ReactNode
+  /** Renders the control of a number link whose title is `slider`. */
+  slider?(part: LiveNumber): ReactNode
+  /** Renders a code block that quotes the lab's code. */
+  excerpt?(settings: CodeExcerptSettings, text: string): ReactNode
+  /** The IDs of the headings that a link such as `[lease](#leases)` can open. */
+  readonly headings?: ReadonlySet<string>
   /** Renders an event link, such as `[killed](@crash:order)`, around its text. */
   renderEventLink(at: EventLink, children: ReactNode): ReactNode
   /** Renders a prediction question. */
@@ -98,9 +107,13 @@ function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
       return (
         <p data-moment={context.moments.get(block)}>
           <InlineMarkdown inlines={block.children} context={context} />
+          {findSliders(block.children).map((part, index) => (
+            <Fragment key={index}>{context.slider?.(part)}</Fragment>
+          ))}
         </p>
       )
     case 'code':
+      if (block.excerpt && context.excerpt) return context.excerpt(block.excerpt, block.text)
       return block.language === 'mermaid' ? (
         <LazyDiagram source={block.text} />
       ) : (
@@ -206,6 +219,11 @@ function renderInline(part: MarkdownInline, context: LessonContext): ReactNode {
         <a
           href={part.href}
           {...(part.href.startsWith('#') ? {} : { target: '_blank', rel: 'noreferrer' })}
+          onClick={(click) => {
+            if (!part.href.startsWith('#') || !context.headings?.has(part.href.slice(1))) return
+            click.preventDefault()
+            showLessonHeading(part.href.slice(1))
+          }}
         >
           <InlineMarkdown inlines={part.children} context={context} />
         </a>

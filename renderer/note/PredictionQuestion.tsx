@@ -8,31 +8,31 @@ import type { ResolvedRunReference } from '../../app/note/resolve-run-reference.
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { formatShortcut } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
-import { CodeText } from '../controls/CodeText.tsx'
-import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
 import { backgroundRunStore } from '../run-history/background-runs.ts'
-import {
-  InlineMarkdown,
-  type LessonContext,
-  MarkdownBlocks,
-  StaticPredictionQuestion,
-} from './MarkdownBlocks.tsx'
+import { type LessonContext, MarkdownBlocks, StaticPredictionQuestion } from './MarkdownBlocks.tsx'
 import { describeRunDifference, isExactLessonRun } from './match-lesson-run.ts'
-import { describeLessonRun, describePredictionEvidence } from './prediction-evidence.ts'
+import { MarkedOptions, Measurement, type PredictionResult, Verdict } from './PredictionResult.tsx'
+import { describePredictionEvidence } from './prediction-evidence.ts'
 import {
   getQuestionKey,
   type PredictionAnswer,
   predictionAnswerStore,
   recordPredictionAnswer,
 } from './quiz-answers.ts'
-import { readingPositionStore, resetQuestion, skipQuestion } from './reading-position.ts'
+import {
+  markQuestionAsCurrent,
+  readingPositionStore,
+  resetQuestion,
+  showOpenQuestion,
+  skipQuestion,
+} from './reading-position.ts'
 import { playRunToPredictionAnswer, withLessonRunForAnswer } from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
+import './prediction.css'
 
 interface Props {
   readonly question: ParsedPredictionQuestion
@@ -81,63 +81,66 @@ function InteractiveQuestion({
   const choose = (chosen: string) => {
     if (isDeciding) return
     recordPredictionAnswer(lab.id, question, { chosen, verdict: null })
-    lessonFollowModeStore.set({ isLeading: true })
+    markQuestionAsCurrent(question)
     void evaluateAnswer(question, chosen, target, lab)
     // The buttons are about to be removed, which would lose the focus.
     box.current?.focus({ preventScroll: true })
   }
-  const hasVerdict = response?.verdict && !isDeciding
+  const preview = () => answer === undefined && showOpenQuestion(question)
+  const options = orderPredictionOptions(question, optionSeed)
+  const result: PredictionResult | null =
+    response?.verdict && !isDeciding
+      ? { ...response.verdict, chosen: response.chosen, options, lab, lessonRun: target, context }
+      : null
   return (
     <section
       ref={box}
       tabIndex={-1}
-      className={hasVerdict ? 'question judged' : 'question'}
+      className={result ? 'question judged' : 'question'}
       aria-label={t('note.predictionPrompt')}
       data-moment={context.moments.get(question as ParsedPredictionQuestion & { kind: 'question' })}
     >
-      {answer === undefined || isDeciding ? (
-        <b className="question-head">{t('note.beforeYouContinue')}</b>
-      ) : null}
       <MarkdownBlocks blocks={question.prompt} context={{ ...context, moments: new Map() }} />
-      <div className="answers">
-        {hasVerdict ? (
-          <AnswerResult question={question} prediction={response} context={context} />
-        ) : (
-          <ol>
-            {orderPredictionOptions(question, optionSeed).map(({ children }, index) => (
-              <li key={index}>
-                {/* Answers are plain text, because a link would reveal the correct one. */}
-                <button
-                  type="button"
-                  aria-pressed={response?.chosen === inlinesToPlainText(children)}
-                  aria-disabled={isDeciding}
-                  onClick={() => choose(inlinesToPlainText(children))}
-                >
-                  {inlinesToPlainText(children)}
-                </button>
-              </li>
-            ))}
-          </ol>
-        )}
-        <footer>
-          <p role="status">
-            {isDeciding ? (
-              t('note.predictionRunning')
-            ) : (
-              <AnswerStatus
-                answer={answer}
-                question={question}
-                context={context}
-                lab={lab}
-                lessonRun={target}
-              />
-            )}
-          </p>
-          {!isDeciding && <SkipOrRetryButton question={question} isOpen={answer === undefined} />}
-        </footer>
-      </div>
+      {result ? (
+        <MarkedOptions {...result} />
+      ) : (
+        // Scrolling moves the options below a resting pointer, which is not a movement of its own.
+        <ol
+          onFocus={preview}
+          onPointerMove={(move) => (move.movementX || move.movementY) && preview()}
+        >
+          {options.map(({ children }, index) => (
+            <li key={index}>
+              {/* Answers are plain text, because a link would reveal the correct one. */}
+              <button
+                type="button"
+                aria-pressed={response?.chosen === inlinesToPlainText(children)}
+                aria-disabled={isDeciding}
+                onClick={() => choose(inlinesToPlainText(children))}
+              >
+                {inlinesToPlainText(children)}
+              </button>
+            </li>
+          ))}
+        </ol>
+      )}
+      <p role="status">{result ? <Verdict {...result} /> : describeProgress(answer, isDeciding)}</p>
+      <footer>
+        {result && <Measurement {...result} />}
+        {!isDeciding && <SkipOrRetryButton question={question} isOpen={answer === undefined} />}
+      </footer>
     </section>
   )
+}
+
+/** Describes the state of a question that has no verdict. */
+function describeProgress(
+  answer: PredictionAnswer | 'passed' | undefined,
+  isDeciding: boolean,
+): string {
+  if (isDeciding) return t('note.predictionRunning')
+  if (answer === undefined) return ''
+  return answer === 'passed' ? t('note.questionSkipped') : t('note.noResult')
 }
 
 /** Skips the question or asks it again, and moves the focus accordingly. */
@@ -205,67 +208,4 @@ async function evaluateAnswer(
     if (answer === null || moment === undefined) runStore.uncover()
     else playRunToPredictionAnswer(moment, answer, run, lab)
   })
-}
-
-/** Shows the user's answer and the actual outcome, which links to its event. */
-function AnswerResult({
-  question,
-  prediction: response,
-  context,
-}: Omit<Props, 'contents'> & { prediction: PredictionAnswer }) {
-  const { chosen, verdict } = response
-  const right = verdict?.right ?? []
-  const isCorrect = right.includes(chosen)
-  // A saved answer can name an option that the lesson no longer has.
-  const renderOption = (text: string) => {
-    const option = question.answers.find(({ children }) => inlinesToPlainText(children) === text)
-    return option ? <InlineMarkdown inlines={option.children} context={context} /> : text
-  }
-  return (
-    <>
-      <p className={isCorrect ? 'right' : 'wrong'}>
-        <b>{t('note.yourAnswer')}</b> {isCorrect ? renderOption(chosen) : chosen}
-        <Icon name={isCorrect ? 'check' : 'cross'} size={14} />
-      </p>
-      {right
-        .filter((text) => text !== chosen)
-        .map((text) => (
-          <p key={text} className="right">
-            <b>{t('note.actualResult')}</b> {renderOption(text)}
-          </p>
-        ))}
-    </>
-  )
-}
-
-/** Shows the state of an answer. A verdict says what was measured and in which run. */
-function AnswerStatus(
-  props: Omit<InteractiveQuestionProps, 'optionSeed'> & {
-    answer: PredictionAnswer | 'passed' | undefined
-  },
-) {
-  const { answer, question, context, lab, lessonRun } = props
-  if (answer === undefined) return t('note.chooseAnswer')
-  if (answer === 'passed') return t('note.questionSkipped')
-  if (answer.verdict === null) return t('note.noResult')
-  const { right, difference, because } = answer.verdict
-  const run =
-    difference === ''
-      ? describeLessonRun(lessonRun, lab)
-      : t('note.runWithDifference', { difference })
-  if (right.length !== 1) return <CodeText text={t('note.resultDiffers', { which: run })} />
-  const link = question.answers.find(
-    ({ children }) => inlinesToPlainText(children) === right[0],
-  )?.at
-  const sentences = [
-    right.includes(answer.chosen) ? t('note.predictionCorrect') : t('note.predictionIncorrect'),
-    because || (link && describePredictionEvidence(link, lab, null)),
-    t('note.measuredIn', { run }),
-  ]
-  return (
-    <>
-      <CodeText text={sentences.filter(Boolean).join(' ')} />{' '}
-      {link && context.renderEventLink(link, t('note.showEvidence'))}
-    </>
-  )
 }

@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
+import { slugify } from '../../app/lab/slugify.ts'
+import { goDeeperId } from '../../app/note/lesson-outline.ts'
 import {
   extractMarkdownSection,
   type MarkdownBlock,
@@ -12,10 +14,12 @@ import { labStore } from '../store/lab.ts'
 import { getVariantFileText, listCodeFiles, listLabVariants } from '../store/variant-files.ts'
 import { findFootnoteLocation, parseCodeFootnotes } from './footnotes.ts'
 import { InlineRunMeasurement } from './InlineRunMeasurement.tsx'
+import { LessonCodeExcerpt } from './LessonCodeExcerpt.tsx'
 import { LessonEventLink } from './LessonEventLink.tsx'
 import { LessonRunDirective } from './LessonRunDirective.tsx'
 import { removeRedundantDirectives } from './lesson-run-anchors.ts'
 import type { LessonContext } from './MarkdownBlocks.tsx'
+import { ParagraphSlider } from './ParagraphSlider.tsx'
 import { PredictionQuestion } from './PredictionQuestion.tsx'
 
 /** Parses a lab's `note.md` into the lesson and its exercises section. */
@@ -34,6 +38,8 @@ export function useLessonBlocks({ summary, note, glossary }: LabContents) {
 }
 
 export function useLessonContext(contents: LabContents): LessonContext {
+  const { markdown } = contents.note
+  const headings = useMemo(() => listLinkableHeadings(markdown), [markdown])
   return useMemo(() => {
     const numbers = Object.keys(contents.variants).flatMap((variant) =>
       listCodeFiles(contents, {}, variant).flatMap((file) =>
@@ -51,6 +57,7 @@ export function useLessonContext(contents: LabContents): LessonContext {
       ),
       footnotes: new Set(numbers),
       moments: new Map(),
+      headings,
       onFootnote: (number) => {
         const { edits, variant } = labStore.get()
         const location = findFootnoteLocation(contents, edits, variant, number)
@@ -58,6 +65,10 @@ export function useLessonContext(contents: LabContents): LessonContext {
           revealSourceLocation(location)
       },
       number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
+      slider: (part) => <ParagraphSlider part={part} contents={contents} />,
+      excerpt: (settings, text) => (
+        <LessonCodeExcerpt settings={settings} text={text} contents={contents} />
+      ),
       renderEventLink: (at, children) => (
         <LessonEventLink at={at} contents={contents}>
           {children}
@@ -70,5 +81,12 @@ export function useLessonContext(contents: LabContents): LessonContext {
         <LessonRunDirective block={block} contents={contents} moment={moment} />
       ),
     }
-  }, [contents])
+  }, [contents, headings])
+}
+
+/** In a lesson without a core, a link that starts with `#` always opens a lab. */
+function listLinkableHeadings(markdown: string): ReadonlySet<string> {
+  const ids = markdown.matchAll(/^#{2,} +(.*)/gm)
+  const headings = new Set([...ids].map(([, text]) => slugify(text!)))
+  return headings.has(goDeeperId) ? headings : new Set()
 }

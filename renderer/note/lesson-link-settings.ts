@@ -1,5 +1,5 @@
 /**
- * Tells the settings that a lesson's links make from those that the learner makes. Only the
+ * Tells the settings that a lesson's links and sliders make from those that the learner makes. Only the
  * learner's settings can change the numbers in a paragraph that does not name them.
  */
 import type { ApiParams, LabContents } from '../../app/contract/api.ts'
@@ -13,6 +13,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { isChosenKnobValue, isChosenSeed } from '../store/chosen-settings.ts'
 import { labStore } from '../store/lab.ts'
 import { type KnobValues, resolveKnobValue } from '../store/run-settings.ts'
+import { isSliderValue } from './lesson-sliders.ts'
 
 /** Omits the values that a scenario has anyway, so that equal runs have equal knobs. */
 export function omitDefaultKnobs(scenarioId: string, knobs: KnobValues): KnobValues {
@@ -26,8 +27,8 @@ export function omitDefaultKnobs(scenarioId: string, knobs: KnobValues): KnobVal
 }
 
 /**
- * Returns whether a run differs from `target` in a knob or a seed that came from another link. The
- * decision uses the values, so it also holds for a run that is shown again from the history.
+ * Returns whether a run differs from `target` in a knob or a seed that came from another link or
+ * from a slider. The decision uses the values, so it also holds for a run from the history.
  */
 export function hasSettingOfOtherLink(
   { scenario, seed, knobs }: ApiParams<'startRun'>,
@@ -38,6 +39,7 @@ export function hasSettingOfOtherLink(
     ([id, value]) => target.knobs[id] !== value && !isChosenKnobValue(id, value),
   )
   if (!hasOtherSeed && otherKnobs.length === 0) return false
+  if (otherKnobs.some(([id, value]) => isSliderValue(id, value))) return true
   return listLinkedRuns().some(
     (linked) =>
       (hasOtherSeed && linked.scenario === scenario && linked.seed === seed) ||

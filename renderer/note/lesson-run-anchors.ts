@@ -99,5 +99,6 @@ export function extractEventLinks(
 }
 
 export function linksToSameRun(a: EventLink | undefined, b: EventLink | null | undefined): boolean {
-  return a !== undefined && JSON.stringify(a.run) === JSON.stringify(b?.run)
+  const identify = ({ run }: EventLink) => JSON.stringify({ ...run, sliderParagraph: undefined })
+  return a !== undefined && !!b && identify(a) === identify(b)
 }

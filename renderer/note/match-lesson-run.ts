@@ -10,12 +10,10 @@ import {
   type TracedRun,
 } from '../../app/note/resolve-event-link.ts'
 import type { SqlQueryableRun } from '../../app/note/resolve-live-number.ts'
-import {
-  type ResolvedRunReference,
-  resolveRunReference,
-} from '../../app/note/resolve-run-reference.ts'
+import type { ResolvedRunReference } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { isRealTimeHost, type RunResult } from '../../app/protocol/run-types.ts'
+import { useStore } from '../create-store.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
@@ -25,6 +23,7 @@ import { createRunRequest, getRunCacheKey } from '../store/run-settings.ts'
 import { inferBaseVariant, userVariant } from '../store/variant-files.ts'
 import { findExerciseCode } from '../store/workspaces.ts'
 import { hasSettingOfOtherLink, omitDefaultKnobs } from './lesson-link-settings.ts'
+import { getSliderValues, lessonSliderStore, resolveLessonRun } from './lesson-sliders.ts'
 
 /** A finished run that can be queried, together with the request that started it. */
 export interface QueryableRun extends SqlQueryableRun, TracedRun {
@@ -42,10 +41,8 @@ export function useResolvedRun(
   name: RunReference | null,
   lab: LabDescription | null,
 ): ResolvedRunReference | null {
-  return useMemo(() => {
-    const run = name && lab && resolveRunReference(name, lab)
-    return typeof run === 'object' ? run : null
-  }, [name, lab])
+  const sliders = useStore(lessonSliderStore, () => getSliderValues(name))
+  return useMemo(() => resolveLessonRun(name, lab, sliders), [name, lab, sliders])
 }
 
 /** Returns the current run if it has finished and is `target` or a variation of it. */

@@ -65,3 +65,9 @@ const extractLetters = (text: string) => text.replace(/[^\p{L}]+/gu, '').slice(0
 export function showFootnoteInLesson(number: number): void {
   showLessonTab('lesson', { selector: `[data-footnote="${number}"]`, focus: true })
 }
+
+/** Scrolls to a heading of the lesson, and opens its section. */
+export function showLessonHeading(id: string): void {
+  const heading = `#note-${CSS.escape(id)}`
+  showLessonTab('lesson', { selector: `summary:has(${heading}), ${heading}`, focus: true })
+}

@@ -1,4 +1,4 @@
-/** Prints a whole lesson, including the text that unanswered predictions hide on the screen. */
+/** Prints a whole lesson, including collapsed sections and the text that predictions hide. */
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import type { LabContents } from '../../app/contract/api.ts'
@@ -8,6 +8,7 @@ import {
   parseMarkdownBlocks,
 } from '../../app/note/parse-markdown-blocks.ts'
 import { printPage } from '../controls/print-page.ts'
+import { LessonCodeExcerpt } from './LessonCodeExcerpt.tsx'
 import {
   emptyLessonContext,
   LazyDiagram,
@@ -36,14 +37,14 @@ export async function printLesson(contents: LabContents): Promise<void> {
   }
 }
 
-function PrintedLesson({
-  contents: { summary, note, optionSeed = '' },
-}: {
-  contents: LabContents
-}) {
+function PrintedLesson({ contents }: { contents: LabContents }) {
+  const { summary, note, optionSeed = '' } = contents
   const [blocks] = extractMarkdownSection(parseMarkdownBlocks(note.markdown), 'exercises')
   const context: LessonContext = {
     ...emptyLessonContext,
+    excerpt: (settings, text) => (
+      <LessonCodeExcerpt settings={settings} text={text} contents={contents} />
+    ),
     question: (question) => (
       <StaticPredictionQuestion
         question={{ ...question, answers: orderPredictionOptions(question, optionSeed) }}

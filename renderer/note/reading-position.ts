@@ -3,16 +3,20 @@
 import { type RefObject, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabContents } from '../../app/contract/api.ts'
+import type { RunReference } from '../../app/note/link-syntax.ts'
 import type {
   MarkdownBlock,
   ParsedPredictionQuestion,
 } from '../../app/note/parse-markdown-blocks.ts'
+import { inlinesToPlainText } from '../../app/note/parse-markdown-inline.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { forgetChosenSettings } from '../store/chosen-settings.ts'
 import { labStore } from '../store/lab.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { getLabRevisionKey } from '../store/lab-revision.ts'
 import { showWindowView } from '../store/window-view.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
@@ -22,12 +26,13 @@ import {
   type LessonRunAnchor,
 } from './lesson-run-anchors.ts'
 import {
+  getQuestionKey,
   isQuestionUnanswered,
   predictionAnswerStore,
   recordPredictionAnswer,
 } from './quiz-answers.ts'
 import { computeReadingLinePx, computeScrollForReadingLine } from './reading-line-offset.ts'
-import { seekToLessonRunAnchor } from './seek-to-lesson-event.ts'
+import { type SeekCause, seekToLessonRunAnchor } from './seek-to-lesson-event.ts'
 import { findRunForQuestion } from './split-at-questions.ts'
 import { extractLessonCaptions, type LessonCaption } from './split-lesson-into-captions.ts'
 
@@ -89,14 +94,61 @@ export function syncViewToLesson(): void {
 
 /** Seeks to an event link that the user chose. */
 export function seekToEventLink(instant: EventLink): void {
-  chosenPx = scrollArea?.scrollTop ?? -1
   const { moments, at } = readingPositionStore.get()
   const momentIndex = moments.findIndex(({ links }) => links.includes(instant))
-  readingPositionStore.set({ at: momentIndex < 0 ? at : momentIndex, chosen: instant })
-  lessonFollowModeStore.set({ isLeading: true })
+  selectMoment(momentIndex < 0 ? at : momentIndex, instant)
   if (momentIndex >= 0 || !seekToFlashcard(instant))
     showMoment(momentIndex < 0 ? at : momentIndex, instant)
   showWindowView('run')
+}
+
+/** Shows the run of a paragraph whose slider has moved. Without a link, it shows the run's end. */
+export function showSliderRun(run: RunReference): void {
+  const { moments, at: before, chosen } = readingPositionStore.get()
+  const isInParagraph = (link: EventLink) => link.run?.sliderParagraph === run.sliderParagraph
+  const at = moments.findIndex(({ links }) => links.some(isInParagraph))
+  const link = (chosen && isInParagraph(chosen) ? chosen : moments[at]?.eventLinks[0]) ?? {
+    run,
+    selector: 'end',
+    pane: null,
+    after: null,
+  }
+  forgetChosenSettings()
+  selectMoment(at < 0 ? before : at, link)
+  showMoment(at, link, 'slider')
+}
+
+/** Makes a question the current moment, so that the text beside its result is marked. */
+export function markQuestionAsCurrent(question: ParsedPredictionQuestion): void {
+  const at = readingPositionStore.get().moments.findIndex((moment) => moment.question === question)
+  selectMoment(at, null)
+}
+
+/**
+ * Shows the moment of an open question that the user points at. A question near the start of a
+ * lesson can be answered before any scrolling has made it current.
+ */
+export function showOpenQuestion(question: ParsedPredictionQuestion): void {
+  const { moments, at: before } = readingPositionStore.get()
+  const at = moments.findIndex((moment) => moment.question === question)
+  if (at <= before || labLayoutStore.get().layout !== 'read') return
+  chosenPx = scrollArea?.scrollTop ?? -1
+  setCurrentMoment(at)
+}
+
+/** Shows the first moment of a section that the user opens. */
+export function showFirstMomentIn(section: HTMLElement): void {
+  const first = queryMoments(section).find((element) => element.closest('[hidden]') === null)
+  if (first === undefined) return
+  chosenPx = scrollArea?.scrollTop ?? -1
+  setCurrentMoment(Number(first.dataset.moment))
+}
+
+/** Turns follow mode on, and keeps a moment current until the user scrolls. */
+function selectMoment(at: number, chosen: EventLink | null): void {
+  chosenPx = scrollArea?.scrollTop ?? -1
+  lessonFollowModeStore.set({ isLeading: true })
+  readingPositionStore.set({ at, chosen })
 }
 
 /** Moves to the next or previous caption. Moving past a question skips it. */
@@ -173,8 +225,10 @@ export function resetQuestion(question: ParsedPredictionQuestion): void {
   resumeLessonFollowMode()
 }
 
-/** Skips the questions that hide an element of the lesson. */
-export function skipQuestionsHidingElement(element: HTMLElement): void {
+/** Opens the section that contains an element, and skips the questions that hide it. */
+export function revealLessonElement(element: HTMLElement): void {
+  element.closest('details')?.setAttribute('open', '')
+  if (element.closest('[hidden]') === null) return
   const after = element.closest<HTMLElement>('[data-after]')?.dataset.after ?? ''
   for (const at of after.split(' ')) {
     for (const question of findUnanswered(Number(at), Number(at) + 1)) skipQuestion(question)
@@ -190,20 +244,36 @@ function findUnanswered(from: number, to?: number): readonly ParsedPredictionQue
   })
 }
 
-function showMoment(at: number, chosen?: EventLink): void {
+function showMoment(at: number, chosen?: EventLink, cause?: SeekCause): void {
   const { lab, moments } = readingPositionStore.get()
   const moment = moments[at]
   // Another lab may have been opened in the meantime.
   if (lab === null || lab.id !== labStore.get().id) return
   const isInMoment = chosen === undefined || moment?.eventLinks.includes(chosen)
   if (moment === undefined || !isInMoment) {
-    if (chosen !== undefined) seekToLessonRunAnchor({ eventLinks: [chosen] }, null, lab, chosen)
+    if (chosen !== undefined)
+      seekToLessonRunAnchor({ eventLinks: [chosen] }, null, lab, chosen, cause)
     return
   }
   coveredQuestion = findUpcomingQuestion(moments, at, (question) =>
     isQuestionUnanswered(lab.id, question),
   )
-  seekToLessonRunAnchor(moment, coveredQuestion, lab, chosen)
+  if (chosen !== undefined) seekToLessonRunAnchor(moment, coveredQuestion, lab, chosen, cause)
+  else seekToLessonRunAnchor(moment, coveredQuestion, lab, findQuestionLink(moment, lab), 'reading')
+}
+
+/** In Read, a question shows the last event before its outcome, or the outcome once answered. */
+function findQuestionLink(
+  { question, eventLinks }: LessonRunAnchor,
+  lab: LabDescription,
+): EventLink | undefined {
+  if (question === null || labLayoutStore.get().layout !== 'read') return undefined
+  const answer = predictionAnswerStore.get().answers.get(getQuestionKey(lab.id, question))
+  const right = typeof answer === 'object' ? answer.verdict?.right : undefined
+  const option = question.answers.find(({ children }) =>
+    right?.includes(inlinesToPlainText(children)),
+  )
+  return option?.at ?? eventLinks.at(-1)
 }
 
 /** Updates the reading position as `area` scrolls, and highlights the current paragraph. */
@@ -271,7 +341,9 @@ const getRelativeTop = (area: HTMLElement, element: HTMLElement) =>
 function findCurrentMoment(area: HTMLElement): number {
   const { scrollTop, scrollHeight, clientHeight } = area
   const line = computeReadingLinePx(scrollTop, scrollHeight - clientHeight, clientHeight)
-  const all = queryMoments(area).filter((element) => element.closest('[hidden]') === null)
+  const all = queryMoments(area).filter(
+    (element) => element.closest('[hidden], details:not([open])') === null,
+  )
   const current =
     all.findLast((element) => getRelativeTop(area, element) <= line) ??
     all.find((element) => getRelativeTop(area, element) < clientHeight)
@@ -282,6 +354,7 @@ function findCurrentMoment(area: HTMLElement): number {
 function scrollToMoment(area: HTMLElement, at: number): void {
   const element = queryMoments(area).find(({ dataset }) => Number(dataset.moment) === at)
   if (element === undefined) return
+  element.closest('details')?.setAttribute('open', '')
   const { scrollTop, scrollHeight, clientHeight } = area
   const positionPx = scrollTop + getRelativeTop(area, element)
   area.scrollTop = computeScrollForReadingLine(

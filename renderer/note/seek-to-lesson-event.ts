@@ -1,11 +1,9 @@
 /** Seeks the simulation view to the events that a lesson links to. */
 import type { ApiParams } from '../../app/contract/api.ts'
 import type { EventLink } from '../../app/note/resolve-event-link.ts'
+import { resolveFigureCue, type ViewCue } from '../../app/note/resolve-figure-cue.ts'
 import { findCheckByPrefix } from '../../app/note/resolve-live-number.ts'
-import {
-  type ResolvedRunReference,
-  resolveRunReference,
-} from '../../app/note/resolve-run-reference.ts'
+import type { ResolvedRunReference } from '../../app/note/resolve-run-reference.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { CheckResult } from '../../app/protocol/run-types.ts'
 import {
@@ -13,14 +11,17 @@ import {
   runWithoutExitingFollowMode,
 } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { cueFigure, type FigureCue } from '../figure/figure-cue.ts'
 import { getOrExecuteRun } from '../run-history/background-runs.ts'
 import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { applyRunSettings } from '../run-history/select-run.ts'
 import { forgetChosenSettings } from '../store/chosen-settings.ts'
+import { labLayoutStore, revealInstrument } from '../store/lab-layout.ts'
 import { createRunRequest } from '../store/run-settings.ts'
 import { showOnlyRunView } from '../store/visible-panes.ts'
 import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
 import type { LessonRunAnchor } from './lesson-run-anchors.ts'
+import { resolveLessonRun } from './lesson-sliders.ts'
 import { findEventLinkRow, getMatchingRun, type QueryableRun } from './match-lesson-run.ts'
 
 type MomentLinks = Pick<LessonRunAnchor, 'eventLinks'>
@@ -84,6 +85,9 @@ export async function withLessonRunForAnswer(
   }
 }
 
+/** What made the lesson seek: its reading position, a link that the user chose, or a slider. */
+export type SeekCause = 'reading' | 'link' | 'slider'
+
 /**
  * Seeks to `chosen`, or to the moment's first event that occurs. Events that would answer the
  * question `ahead` stay hidden.
@@ -93,23 +97,22 @@ export function seekToLessonRunAnchor(
   ahead: MomentLinks | null,
   lab: LabDescription,
   chosen?: EventLink,
+  cause: SeekCause = chosen === undefined ? 'reading' : 'link',
 ): void {
-  if (pendingAnswers > 0 && chosen === undefined) return
-  const [first] = moment.eventLinks
-  const target = first?.run ? resolveRunReference(first.run, lab) : null
-  if (target === null || typeof target === 'string') return
+  if (pendingAnswers > 0 && cause === 'reading') return
+  const target = resolveLessonRun(moment.eventLinks[0]?.run ?? null, lab)
+  if (target === null) return
   void withLessonRun(target, lab, (run) => {
-    const instants = chosen === undefined ? moment.eventLinks : [chosen]
-    const shown = instants.find((link) => typeof findEventLinkRow(run, link, lab) === 'number')
+    const candidates = [...(chosen ? [chosen] : []), ...(cause === 'link' ? [] : moment.eventLinks)]
+    const shown = candidates.find((link) => typeof findEventLinkRow(run, link, lab) === 'number')
     // In the user's variation, none of the events may occur. The view is then left unchanged.
     if (shown === undefined) return
+    const row = findEventLinkRow(run, shown, lab) as number
     const links = [...moment.eventLinks, ...(ahead?.eventLinks ?? [])]
-    seekAndHideLaterEvents(
-      run,
-      findEventLinkRow(run, shown, lab) as number,
-      ahead && findLastLinkedRow(links, run, lab),
-    )
-    showPaneForLink(shown)
+    seekAndHideLaterEvents(run, row, ahead && findLastLinkedRow(links, run, lab))
+    showPaneForLink(shown, run, lab, cause === 'link')
+    const plays = ahead === null && cause !== 'slider'
+    cueFigure({ ...findFigureForLink(shown, run, lab), row, plays })
   })
 }
 
@@ -153,7 +156,16 @@ export function playRunToPredictionAnswer(
   const check = findLinkedCheck(answer, run, lab)
   // An `eventually` check is decided at the end of the run.
   const isLate = check?.kind === 'eventually' || typeof row !== 'number' || row <= from
-  playRunToRow(run, from, isLate ? run.trace.count : row, () => showPaneForLink(answer))
+  const to = isLate ? run.trace.count : row
+  const showPane = () => showPaneForLink(answer, run, lab, false)
+  if (!isInRead()) {
+    playRunToRow(run, from, to, showPane)
+    return
+  }
+  // The figure plays the interval itself.
+  seekAndHideLaterEvents(run, to, null)
+  showPane()
+  cueFigure({ ...findFigureForLink(answer, run, lab), row: to, plays: true })
 }
 
 /**
@@ -187,9 +199,48 @@ function findLinkedCheck(
   return typeof check === 'string' ? null : check
 }
 
-/** Shows the pane that best displays a linked event. */
-function showPaneForLink({ pane, selector }: EventLink): void {
-  if (pane === null) showOnlyRunView(selector.startsWith('check:') ? 'checks' : 'code')
+/** True while Read shows a chart that a link opened. The next moment restores the figure. */
+let isChartFromLink = false
+labLayoutStore.subscribe(() => {
+  isChartFromLink &&= labLayoutStore.get().instrument === 'charts'
+})
+
+const isInRead = (): boolean => labLayoutStore.get().layout === 'read'
+
+/** Returns the view that a link's title names, if it names one. */
+function findViewCue({ pane }: EventLink, run: QueryableRun, lab: LabDescription): ViewCue | null {
+  const cue = pane === null ? null : resolveFigureCue(pane, run.spec.scenario, lab)
+  return typeof cue === 'string' ? null : cue
+}
+
+/** A link without a cue uses the view of the previous links in its paragraph, but not their part. */
+function findFigureForLink(
+  link: EventLink | null,
+  run: QueryableRun,
+  lab: LabDescription,
+): Pick<FigureCue, 'title' | 'part'> {
+  if (link === null) return { title: null, part: null }
+  return findViewCue(link, run, lab) ?? { ...findFigureForLink(link.after, run, lab), part: null }
+}
+
+/** Shows the pane that best displays a linked event. In Read, only a click replaces the figure. */
+function showPaneForLink(
+  link: EventLink,
+  run: QueryableRun,
+  lab: LabDescription,
+  isClicked: boolean,
+): void {
+  const pane = findViewCue(link, run, lab) === null ? link.pane : null
+  if (isInRead()) {
+    const isFigure = pane === null || pane === 'checks' || !isClicked
+    // An instrument that the user opened stays, unless the user clicks a link that names a figure.
+    if (isFigure && (isChartFromLink || (isClicked && link.pane !== null)))
+      labLayoutStore.set({ instrument: null })
+    if (isFigure) return
+    revealInstrument(pane === 'sequence' || pane === 'tables' ? pane : 'charts')
+    isChartFromLink = labLayoutStore.get().instrument === 'charts'
+  }
+  if (pane === null) showOnlyRunView(link.selector.startsWith('check:') ? 'checks' : 'code')
   else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnlyRunView(pane)
   else showOnlyRunView('charts', pane)
 }

@@ -20,7 +20,7 @@ import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 import { findScrollTarget, lessonNavigationStore, showLessonTab } from '../note/note-navigation.ts'
 import {
   resumeLessonFollowMode,
-  skipQuestionsHidingElement,
+  revealLessonElement,
   useLessonScrollSync,
 } from '../note/reading-position.ts'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
@@ -208,7 +208,7 @@ export function useScrollToTarget(box: React.RefObject<HTMLElement | null>): voi
     if (!element) return
     // The request must not be repeated when the user returns from another layout.
     lessonNavigationStore.set({ scrollTarget: null })
-    if (element.closest('[hidden]')) skipQuestionsHidingElement(element)
+    revealLessonElement(element)
     element.scrollIntoView({ block: 'center' })
     if ('selector' in target && target.focus) element.focus()
     if ('text' in target) flash(element)

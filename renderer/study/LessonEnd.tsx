@@ -5,13 +5,15 @@ import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
 import { usePreference } from '../store/preferences.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
+import { windowViewStore } from '../store/window-view.ts'
+import { NextExercise } from './NextExercise.tsx'
 import { formatReviewUrlHash } from './review-url.ts'
 import { useStudyPaths } from './study-path-list.ts'
 import { WorkedThroughSwitch } from './WorkedThroughSwitch.tsx'
 import { markLabWorkedThrough, useWorkedThroughLabs } from './worked-through.ts'
 import './study-paths.css'
 
-/** Ends a lesson with a way to finish the lab and to continue on the chosen study path. */
+/** Ends a lesson with an exercise, the failure search, and the next lab of the study path. */
 export function LessonEnd({ lab }: { lab: string }) {
   const language = useStore(languageStore, (state) => state.language)
   const chosenId = usePreference('course')
@@ -24,6 +26,13 @@ export function LessonEnd({ lab }: { lab: string }) {
   const isDone = workedThrough.has(lab)
   return (
     <section className="lesson-end" lang={language} aria-label={t('paths.nextSteps')}>
+      <NextExercise />
+      <p className="failure-search">
+        {t('paths.failureSearch')}{' '}
+        <button type="button" onClick={() => windowViewStore.set({ dialog: 'search' })}>
+          {t('search.title')}
+        </button>
+      </p>
       <WorkedThroughSwitch />
       {path && (
         <p>

@@ -28,7 +28,9 @@ test('follows lesson links and answers a question by mouse', async ({ orrery }) 
     await expect(question.getByRole('link', { name: 'It keeps failing.' })).toHaveCount(0)
     await question.scrollIntoViewIfNeeded()
     await question.getByRole('button', { name: 'It recovers immediately.' }).click()
-    await expect(question.getByRole('status')).toContainText('The run shows a different result')
+    await expect(question.getByRole('status')).toHaveText(
+      'Not quite. The correct answer is “It keeps failing.”',
+    )
     await expect(question).toContainText('Your answer')
     const answer = question.getByRole('link', { name: 'It keeps failing.' })
     await moment('returns to its normal speed').click()
@@ -63,7 +65,7 @@ test('follows lesson links and answers a question by keyboard', async ({ orrery 
   const question = note.getByRole('region', { name: 'What do you expect?' })
   await tabTo(page, 'It keeps failing.')
   await page.keyboard.press('Enter')
-  await expect(question.getByRole('status')).toContainText('Correct')
+  await expect(question.getByRole('status')).toHaveText('Correct.')
   // The buttons have been removed, so the question takes the focus and Tab continues from there.
   await expect(question).toBeFocused()
   await tabTo(page, 'It keeps failing.')

@@ -36,7 +36,8 @@ test('pauses at a question, answers it with the run, and follows the lesson', {
   await test.step('answering continues the run, and the answer is saved', async () => {
     await panes.show('Checks')
     await question.getByRole('button', { name: 'It is shipped after' }).click()
-    await expect(question.getByRole('status')).toContainText('o-505 is stored, but 0 events')
+    await expect(question.getByRole('status')).toContainText('Not quite.')
+    await expect(question.getByRole('group')).toContainText('o-505 is stored, but 0 events')
     await expect(question).toContainText('Your answer')
     await expect(panes.checks.locator('li.failed')).toHaveCount(2)
     const { at, of } = await panes.event()
@@ -122,13 +123,9 @@ test('navigates to every lesson step except those that would reveal an answer', 
   await rail.press('Home')
   await expect(covered).toBeVisible()
 
-  // The answered question collapses, and the end of the run shows the lost order in both tables.
-  const measureHeight = async () => (await question.boundingBox())!.height
-  const unansweredHeight = await measureHeight()
+  // After the answer, the end of the run shows the lost order in both tables.
   await question.getByRole('button', { name: 'It is never shipped.' }).click()
-  await expect(question).toContainText('Your answer It is never shipped.')
-  await expect(question).not.toContainText('It is rolled back')
-  expect(await measureHeight()).toBeLessThan(unansweredHeight * 0.7)
+  await expect(question).toContainText('It is never shipped. Your answer')
   const orders = bar.locator('.map-tray', { hasText: /^orders/ })
   await expect(orders.locator('.followed', { hasText: 'o-505' })).toBeVisible()
   expect(await orders.locator('i').count()).toBeGreaterThan(10)

@@ -1,8 +1,8 @@
-/** Follows every link of every lesson, and checks which paragraphs read from the run it shows. */
+/** Follows every link and slider of every lesson, and checks which paragraphs read from its run. */
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
 import type { LabContents } from '../../app/contract/api.ts'
-import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
+import { findSliders, iterateLessonLinks } from '../../app/note/find-lesson-links.ts'
 import { parseCardMarkdown, parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import {
   formatResolvedRunReference,
@@ -13,6 +13,7 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
 import { LabRepository } from '../../main/labs/lab-repository.ts'
 import type { RunState } from '../../renderer/current-run/run-state.ts'
+import { resolveLessonRun, setSliderValue } from '../../renderer/note/lesson-sliders.ts'
 import { getMatchingRun, isExactLessonRun } from '../../renderer/note/match-lesson-run.ts'
 import { labStore } from '../../renderer/store/lab.ts'
 import {
@@ -36,7 +37,7 @@ repository.loadPrebuiltDescriptions(getPath('out/main/descriptions.json'))
 const { labs } = await repository.listLabs()
 afterAll(() => supervisor.close())
 
-/** Opens a lab, and returns the different runs that its lesson and its cards refer to. */
+/** Opens a lab, and returns the different runs of its lesson, its sliders, and its cards. */
 async function openLesson(
   id: string,
 ): Promise<{ lab: LabDescription; runs: ResolvedRunReference[] }> {
@@ -58,6 +59,13 @@ async function openLesson(
   const runs = references.flatMap((run) =>
     run ? [resolveRunReference(run, lab) as ResolvedRunReference] : [],
   )
+  for (const { run, source } of findSliders(blocks)) {
+    const { min, max } = lab.knobs.find((knob) => knob.id === source)!
+    for (const value of [min!, max!]) {
+      setSliderValue(run!.sliderParagraph!, source, value)
+      runs.push(resolveLessonRun(run, lab)!)
+    }
+  }
   return {
     lab,
     runs: [...new Map(runs.map((run) => [formatResolvedRunReference(run), run])).values()],
@@ -88,7 +96,7 @@ function finishRun(run: ResolvedRunReference, lab: LabDescription): RunState {
 }
 
 test.each(labs.map(({ id }) => id))(
-  '%s: no link changes the run of another paragraph',
+  '%s: no link or slider changes the run of another paragraph',
   async (id) => {
     const { lab, runs } = await openLesson(id)
     const identify = (run: ResolvedRunReference): string =>
