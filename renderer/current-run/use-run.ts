@@ -4,7 +4,7 @@ import type { RunState } from './run-state.ts'
 import { type RunStore, runStore } from './run-store.ts'
 
 /**
- * The run store that descendant panes display. It is the current run by default; the shop and
+ * The run store that descendant panes display. It is the current run by default; the start page and
  * compared runs provide their own.
  */
 export const RunContext = createContext<RunStore>(runStore)

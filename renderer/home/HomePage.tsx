@@ -20,7 +20,7 @@ import { TimelineThumbnailView } from './TimelineThumbnailView.tsx'
 import './home.css'
 
 // The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
-const Shop = createLazyComponent(async () => (await import('./DemoShop.tsx')).DemoShop)
+const DemoFigure = createLazyComponent(async () => (await import('./DemoFigure.tsx')).DemoFigure)
 const StudyPaths = createLazyComponent(
   async () => (await import('../study/StudyPaths.tsx')).StudyPaths,
 )
@@ -49,14 +49,16 @@ export function HomePage() {
   )
 }
 
-/** Shows a running demo shop and invites the user to find the order that it loses. */
+const firstLab = 'rate-limiting'
+
+/** Shows the figure of a lab and invites the user to predict how its run continues. */
 function FirstLaunch() {
   return (
     <div className="front">
       <section className="front-text scroll">
         <h1>{t('front.demoQuestion')}</h1>
         <p>{t('front.demoDescription')}</p>
-        <PrimaryLink href={formatLabUrlHash({ lab: 'transactional-outbox' })}>
+        <PrimaryLink href={formatLabUrlHash({ lab: firstLab })}>
           {t('front.startPrediction')}
         </PrimaryLink>
         <p className="front-about">{t('front.introduction')}</p>
@@ -66,7 +68,7 @@ function FirstLaunch() {
         <Chapters />
       </section>
       <section className="front-stage" aria-label={t('front.demoLabel')}>
-        <Shop />
+        <DemoFigure lab={firstLab} />
       </section>
     </div>
   )

@@ -1,40 +1,41 @@
-/** Tests the views that labs declare, which appear next to the map. */
+/** Tests the figures that labs declare. */
 import { readFile } from 'node:fs/promises'
+import { findTextProblems } from '../figures/find-text-problems.ts'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
-import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
-test('a lab view follows the playhead and can be hidden and exported', async ({ orrery }) => {
-  orrery.preferTourDone()
-  const page = await orrery.open('#rate-limiting?scenario=edge&variant=naive&seed=1&event=5', {
-    viewport: { width: 1280, height: 720 },
-  })
-  const panes = new AppPageObject(page)
-  await panes.waitForRunEnd()
-  const view = page.getByRole('region', { name: 'Requests that reach the API' })
-  await panes.timeBar.press('End')
-  await expect(view).toContainText('Over the limit: 100 in 5 s')
-  await expect(view.getByRole('img').first()).toHaveAccessibleName(
-    /From 0 to 5 s: 50\. From 5 s to 10 s: 50\./,
-  )
-  await panes.timeBar.press('Home')
-  await expect(view).not.toContainText('Over the limit')
-  await panes.timeBar.press('End')
+test('a figure waits for a prediction, follows the scrubber, and can be saved', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('', { viewport: { width: 1280, height: 720 } })
+  const figure = page.locator('figure.figure-pane')
+  await expect(figure.getByRole('img')).toContainText('5of 40 admitted')
+  await page.getByRole('link', { name: 'Predict what happens' }).click()
 
-  expect(await findClippedElements(page)).toEqual([])
-  expect(await findAxeViolations(page, { within: '.lab-view-pane', isStrict: true })).toEqual([])
+  const lesson = page.getByRole('article', { name: 'Lesson' })
+  await expect(figure.getByRole('img')).toHaveAccessibleName(/^The whole burst reaches the API/)
+  await lesson.getByText('has ended').click()
+  const scrubber = figure.getByRole('slider', { name: 'Time in the figure' })
+  await expect(figure).toContainText('35rejected with 429')
+  await scrubber.press('End')
+  await expect(figure).toContainText('5of 40 admitted')
 
-  await page.getByRole('button', { name: /^(Save|Export) Lab view/i }).click()
+  await lesson.getByRole('button', { name: /9 or 10/ }).click()
+  await expect(figure).toContainText('10of 80 admitted')
+  await expect(figure.locator('figcaption')).toContainText('so only 5 more requests pass')
+  expect(await page.evaluate(findTextProblems)).toEqual([])
+  expect(await findAxeViolations(page, { within: '.figure-pane', isStrict: true })).toEqual([])
+
+  await scrubber.press('Home')
+  await expect(figure).toContainText('0of 0 admitted')
+  await figure.getByRole('button', { name: 'Go to the next moment' }).press('Enter')
+  await expect(figure.locator('figcaption')).toContainText('takes one token')
+
+  await figure.getByRole('button', { name: /^(Save|Export) Figure/i }).click()
   const download = page.waitForEvent('download')
   await page.getByRole('menuitem', { name: /SVG/ }).click()
-  expect(await readFile(await (await download).path(), 'utf8')).toContain('50/50')
-
-  await page.getByRole('button', { name: 'Hide the lab view' }).press('Enter')
-  await expect(view).toBeHidden()
-  await expect(page.getByRole('button', { name: 'Show the lab view' })).toBeFocused()
-  await page.keyboard.press('Enter')
-  await expect(view).toContainText('Over the limit')
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('9 tokens/s')
 })
 
 test('a clock fault can be added in the dialog', async ({ orrery }) => {
@@ -66,14 +67,14 @@ test('a history view marks the operation that cannot be placed', async ({ orrery
   })
   const panes = new AppPageObject(page)
   await panes.waitForRunEnd()
-  await page.getByRole('combobox', { name: 'Lab view' }).click()
+  await page.getByRole('combobox', { name: 'Figure' }).click()
   await page.getByRole('option', { name: 'History of reads and writes' }).click()
   const view = page.getByRole('region', { name: 'History of reads and writes' })
   await panes.timeBar.press('End')
   await expect(view).toContainText(/Not linearizable: “read .*” cannot be placed\./)
   await expect(view.getByRole('img', { name: /no valid order includes it/ })).toBeVisible()
   await expect(view).toContainText('1. write')
-  expect(await findAxeViolations(page, { within: '.lab-view-pane', isStrict: true })).toEqual([])
+  expect(await findAxeViolations(page, { within: '.figure-pane', isStrict: true })).toEqual([])
   await panes.timeBar.press('Home')
   await expect(view).not.toContainText('Not linearizable')
 })

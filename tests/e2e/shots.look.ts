@@ -64,7 +64,7 @@ for (const theme of themes) {
     }
     if (labs !== undefined) return
     await page.goto(url)
-    await expect(page.locator('.map-card.crashed')).toBeVisible()
+    await expect(page.locator('.figure-drawing')).toBeVisible()
     await shoot('1-first-start')
     await page.getByRole('link', { name: 'Predict what happens' }).click()
     await captureLesson(panes, shoot)

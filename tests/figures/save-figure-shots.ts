@@ -13,7 +13,13 @@ const flag = { type: 'boolean', default: false } as const
 export async function saveFigureShots(root: string): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { dark: flag, small: flag, bare: flag, edit: { type: 'string', multiple: true } },
+    options: {
+      dark: flag,
+      small: flag,
+      bare: flag,
+      check: flag,
+      edit: { type: 'string', multiple: true },
+    },
   })
   const [lab, ...addresses] = positionals
   if (lab === undefined)
@@ -36,7 +42,7 @@ export async function saveFigureShots(root: string): Promise<void> {
     await page.evaluate('document.fonts.ready')
     for (const problem of await page.evaluate(findTextProblems))
       console.log(`${sizes[size]!.join('×')}: ${problem}`)
-    if (size !== Number(values.small)) continue
+    if (values.check || size !== Number(values.small)) continue
     for (const [index, section] of (await page.locator('section').all()).entries()) {
       const file = path.join(folder, `${index + 1}.png`)
       await section.screenshot({ path: file })
@@ -44,4 +50,5 @@ export async function saveFigureShots(root: string): Promise<void> {
     }
   }
   await browser.close()
+  console.log(`Drew ${figures.length} figures.`)
 }

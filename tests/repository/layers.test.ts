@@ -92,9 +92,6 @@ const layers: readonly Layer[] = [
       // This file contains only data that maps course sections to labs.
       'patterns/courses.ts',
       'patterns/interview-path.md',
-      // The home page displays the source text of these services.
-      'patterns/transactional-outbox/naive/order.ts',
-      'patterns/transactional-outbox/services/shipping.ts',
     ],
     packages: [
       'react',

@@ -1,5 +1,5 @@
 /** Looks up the text of an executed line in the exact code that the run used. */
-import { createContext, useContext, useMemo } from 'react'
+import { useMemo } from 'react'
 import { toDesignFile } from '../../../app/challenge/design-workspace.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { ExecutingLocation } from '../../../app/trace/indexes/executing-lines.ts'
@@ -8,9 +8,6 @@ import type { RunState } from '../../current-run/run-state.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { labStore } from '../../store/lab.ts'
 import { patternVariantName, userVariant } from '../../store/variant-files.ts'
-
-/** Provides source code by file name when the run does not belong to the open lab. */
-export const RunSourceCodeContext = createContext<Readonly<Record<string, string>> | null>(null)
 
 function findSource(
   contents: LabContents | null,
@@ -29,19 +26,15 @@ function findSource(
  */
 export function useSourceLineLookup(): (location: ExecutingLocation | null) => string {
   const contents = useStore(labStore, (state) => state.contents)
-  const providedCode = useContext(RunSourceCodeContext)
   const spec = useRun((run) => run.runRequest)
   return useMemo(() => {
     const files = new Map<string, readonly string[]>()
     return (location) => {
       if (location === null) return ''
-      const source = () =>
-        providedCode === null
-          ? findSource(contents, spec, location.file)
-          : providedCode[location.file]
+      const source = () => findSource(contents, spec, location.file)
       const lines = files.get(location.file) ?? source()?.split('\n') ?? []
       files.set(location.file, lines)
       return lines[location.line - 1]?.trim() ?? ''
     }
-  }, [contents, spec, providedCode])
+  }, [contents, spec])
 }
