@@ -10,7 +10,7 @@ import { findFootnoteForLine } from '../note/footnotes.ts'
 import { showFootnoteInLesson } from '../note/note-navigation.ts'
 import { showNextVariant } from '../store/displayed-code.ts'
 import { canEditCurrentFile, editFile } from '../store/edit-code.ts'
-import { type LabState, labStore } from '../store/lab.ts'
+import { type LabState, labStore, type OpenLabState } from '../store/lab.ts'
 import { isCodeLocked } from '../store/locked-variant.ts'
 import { resetUserEdits, undoUserEditsReset } from '../store/reset-edits.ts'
 import { showError, showNotice } from '../store/rpc-client-and-notices.ts'
@@ -25,7 +25,7 @@ import { windowViewStore } from '../store/window-view.ts'
 import { getWorkspace } from '../store/workspace-kinds.ts'
 import { findExerciseCode } from '../store/workspaces.ts'
 import { CodeProblemList } from './CodeProblemList.tsx'
-import { computeEditorLineMarks } from './decorations.ts'
+import { computeEditorLineMarks, type EditorLineMark } from './decorations.ts'
 import { useExecutionPosition } from './execution-position.ts'
 import { FileTabs } from './FileTabs.tsx'
 import { useEditorFollowsRun } from './follow-run-cursor.ts'
@@ -72,12 +72,28 @@ function OpenCode({ state, contents }: { state: LabState; contents: LabContents 
   )
 }
 
+type GetLineMarks = (file: string, text: string) => EditorLineMark[]
+
+/** The editor of Solve, which has its own marks and does not follow the displayed run. */
+export function AnswerCode({ state, getMarks }: { state: OpenLabState; getMarks: GetLineMarks }) {
+  useCodeCommands(state, state.contents, false)
+  return (
+    <section className="code-pane col" aria-label={t('editor.code')} data-pane="code">
+      <div className="rest">
+        <Code key={state.exercise} state={state} contents={state.contents} getMarks={getMarks} />
+      </div>
+      <CodeProblemList />
+    </section>
+  )
+}
+
 function handleEdit(_: string, file: string, text: string): number {
   editFile(file, text)
   return labStore.get().revision
 }
 
-function Code({ state, contents }: { state: LabState; contents: LabContents }) {
+function Code(props: { state: LabState; contents: LabContents; getMarks?: GetLineMarks }) {
+  const { state, contents, getMarks } = props
   const { variant, file, edits, comparedVariant, revision } = state
   const definition = file in contents.definition
   const text = getVariantFileText(contents, edits, variant, file) ?? ''
@@ -99,7 +115,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       revision,
       readOnly: editable ? null : getReadOnlyReason(definition, variant, file),
       isShipped: !definition && !isInPlace,
-      marks: computeEditorLineMarks(file, text, footnotes, executing),
+      marks: getMarks?.(file, text) ?? computeEditorLineMarks(file, text, footnotes, executing),
       problems,
     }),
     [
@@ -112,6 +128,7 @@ function Code({ state, contents }: { state: LabState; contents: LabContents }) {
       isInPlace,
       footnotes,
       executing,
+      getMarks,
       problems,
     ],
   )
@@ -194,7 +211,7 @@ function findFootnoteNumbers(markdown: string): ReadonlySet<number> {
   return new Set([...markdown.matchAll(/\[(\d{1,3})\]/g)].map(([, number]) => Number(number)))
 }
 
-function useCodeCommands(state: LabState, contents: LabContents): void {
+function useCodeCommands(state: LabState, contents: LabContents, hasVariants = true): void {
   const { file, edits, variant } = state
   const canDelete = variant === userVariant && isUserAddedModule(contents, edits, file)
   useCommandHandlers({
@@ -202,7 +219,7 @@ function useCodeCommands(state: LabState, contents: LabContents): void {
       ? {}
       : { 'new-file': () => windowViewStore.set({ dialog: 'new-file' }) }),
     ...(canDelete ? { 'delete-file': () => void resetUserEdits(file).catch(showError) } : {}),
-    'next-variant': showNextVariant,
+    ...(hasVariants && { 'next-variant': showNextVariant }),
     ...(contents.challenge ? {} : { compare: toggleCodeComparison }),
     'reset-file': () =>
       file in edits

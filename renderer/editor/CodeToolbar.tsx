@@ -53,7 +53,7 @@ const getSaveLabels = () =>
  * Shows the save status and, while the editor has focus, the cursor position and how to leave by
  * keyboard.
  */
-function EditorStatus({ saving }: { saving: LabState['saving'] }) {
+export function EditorStatus({ saving }: { saving: LabState['saving'] }) {
   const { line, column, focused } = useStore(editorPositionStore, (state) => state)
   return (
     <span className="code-place num">

@@ -1,23 +1,23 @@
-import { showCodeBackups } from '../backups/code-backups.ts'
 import { Button } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { t } from '../i18n/translate.ts'
-import { leaveExerciseAnswer, showExerciseAnswer } from '../run-settings/start-and-stop-run.ts'
+import { leaveExerciseAnswer } from '../run-settings/start-and-stop-run.ts'
 import { isLabOpen, type LabState, labStore } from '../store/lab.ts'
-import { resetUserEdits } from '../store/reset-edits.ts'
-import { showError } from '../store/rpc-client-and-notices.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { userVariant } from '../store/variant-files.ts'
 import { getWorkspace } from '../store/workspace-kinds.ts'
 import { findExerciseCode } from '../store/workspaces.ts'
+import { showExercise } from './selected-exercise.ts'
 import './answer-bar.css'
 
-/** The bar that appears above the panes while the user works on the answer to an exercise. */
+/** The bar that appears above the panes while Explore shows the answer to an exercise. */
 export function AnswerBar() {
   const state = useStore(labStore, (all) => all)
-  const { contents, exercise, variant, edits } = state
+  const isInExplore = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
+  const { contents, exercise } = state
   const code = findExerciseCode(contents, exercise)
-  if (code === undefined) return null
+  if (code === undefined || !isInExplore) return null
   const { title = code.exercise } =
     contents?.summary.description?.exercises.find(({ id }) => id === exercise) ?? {}
   const explanation = explainDisplayedCode(state, code.editable.join(', '))
@@ -28,24 +28,8 @@ export function AnswerBar() {
       <p className="cut" role="status" title={explanation}>
         {explanation}
       </p>
-      {variant === userVariant ? (
-        <Button
-          weight="quiet"
-          icon="reset"
-          disabled={Object.keys(edits).length === 0}
-          onClick={() => void resetUserEdits().catch(showError)}
-        >
-          {t('exercise.resetAnswer')}
-        </Button>
-      ) : (
-        <Button onClick={() => showExerciseAnswer(code.exercise)}>
-          {t('exercise.showAnswer')}
-        </Button>
-      )}
-      <Button weight="quiet" onClick={() => showCodeBackups()}>
-        {t('backups.button')}
-      </Button>
-      <Button onClick={leaveExerciseAnswer}>{t('exercise.backToLabCode')}</Button>
+      <Button onClick={() => showExercise(code.exercise)}>{t('exercise.backToExercise')}</Button>
+      <Button weight="quiet" onClick={leaveExerciseAnswer}>{t('exercise.backToLabCode')}</Button>
     </section>
   )
 }

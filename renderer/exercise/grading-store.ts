@@ -3,8 +3,10 @@
 import type { ApiEventPayload, ApiParams } from '../../app/contract/api.ts'
 import type { ApiClient } from '../../app/contract/client.ts'
 import { toApiFailure } from '../../app/contract/errors.ts'
+import { findExercise } from '../../app/exercise/exercise-task.ts'
 import { createStore } from '../create-store.ts'
-import { startRunAndSeek } from '../run-settings/start-and-stop-run.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { startPresetRun, startRunWithSettings } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { getRevisionParam } from '../store/lab-revision.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
@@ -77,8 +79,9 @@ function subscribeToGrading(): void {
         (item) => item.run === run && isBeingGraded(item),
       ) ?? findGradingAttempt(gradingStore.get(), verdict.lab, verdict.exercise)
     // The event can arrive before the response that contains the job ID.
-    if (answer && isBeingGraded(answer) && (answer.run ?? run) === run)
-      storeAttempt({ ...answer, verdict })
+    if (!answer || !isBeingGraded(answer) || (answer.run ?? run) !== run) return
+    storeAttempt({ ...answer, verdict })
+    if (verdict.solved) replaceEarlierRun(answer)
   })
 }
 
@@ -164,8 +167,20 @@ function getFailedRunRequest({
   }
 }
 
-/** Repeats the failed run and seeks to the failure. */
-export function showGradingFailure(answer: GradingAttempt): void {
-  const run = getFailedRunRequest(answer)
-  if (run) startRunAndSeek(run, answer.verdict?.failed?.event ?? 0)
+/** Repeats the failed run of an attempt, and returns its request. */
+export function startFailedRun(attempt: GradingAttempt): ApiParams<'startRun'> | null {
+  const spec = getFailedRunRequest(attempt)
+  if (spec !== null) void startRunWithSettings(spec)
+  return spec
+}
+
+/** After a success, no layout must show a run of an earlier answer. */
+function replaceEarlierRun({ lab, exercise }: GradingAttempt): void {
+  const { spec } = runStore.state
+  if (spec?.lab !== lab || spec.exercise !== exercise) return
+  const { contents, exercise: workspace } = labStore.get()
+  const found = findExercise(contents?.summary.description?.exercises ?? [], exercise)
+  runStore.clear()
+  if (found && workspace === getExerciseWorkspace(contents, exercise))
+    startPresetRun({ ...found, variant: userVariant })
 }

@@ -2,6 +2,7 @@ import type { SearchHitLocation, TermDefinitionLocation } from '../../app/search
 import { runCommand } from '../commands/command-registry.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
+import { showExercise } from '../exercise/selected-exercise.ts'
 import { showLessonTab } from '../note/note-navigation.ts'
 import { restoreLastRun } from '../run-history/last-run.ts'
 import { chooseScenario } from '../run-settings/select-scenario.ts'
@@ -68,7 +69,7 @@ async function openLocation(
       showLessonTab(location.part, { text: location.text })
       return
     case 'exercise':
-      showLessonTab('exercises', { selector: `[data-exercise="${CSS.escape(location.exercise)}"]` })
+      showExercise(location.exercise)
       return
     case 'own note':
       showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })

@@ -4,7 +4,8 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { t } from '../i18n/translate.ts'
-import { showVariant } from '../store/displayed-code.ts'
+import { setComparedVariant, showLabFile, showVariant } from '../store/displayed-code.ts'
+import { copyVariantToUserEdits } from '../store/edit-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { findOpenLabScenario, isLabOpen, labStore } from '../store/lab.ts'
 import { replayCodeStore, replayVariantName } from '../store/replayed-code.ts'
@@ -94,36 +95,33 @@ function applyRunPreset({ scenario, variant, seed, knobs }: RunPreset): void {
   })
 }
 
-/** Shows the starting code of an exercise and applies its settings. */
+/** Shows the user's answer to an exercise, and applies its settings unless they are in use. */
 export function setUpExercise(id: string): void {
   const { contents } = labStore.get()
   const exercise = contents?.summary.description?.exercises.find((candidate) => candidate.id === id)
   if (!contents || !exercise) return
+  // A lesson run that is still executing would otherwise switch the variant.
+  exitLessonFollowMode()
+  setComparedVariant(null)
   if (findExerciseCode(contents, id) !== undefined) {
-    showExerciseAnswer(id)
-    applyRunPreset({ ...exercise, variant: userVariant })
+    switchWorkspace(id)
+    showVariant(userVariant)
+    const state = labStore.get()
+    if (isLabOpen(state)) showLabFile(getWorkspace(state).getDefaultFile())
+    if (runStore.state.spec?.exercise !== id) applyRunPreset({ ...exercise, variant: userVariant })
     return
   }
+  switchWorkspace(null)
   if (exercise.editable !== undefined) {
     showNotice(t('exercise.noStartingCode', { problem: contents.faults.join(' ') }))
     return
   }
-  switchWorkspace(null)
   const { edits } = labStore.get()
   // The first edit of a built-in variant creates the user's copy from that variant.
   const usesUserVariant = exercise.variant === patternVariantName || Object.keys(edits).length > 0
   applyRunPreset({ ...exercise, variant: usesUserVariant ? userVariant : exercise.variant })
-  showWindowView('code')
-}
-
-/** Opens the first editable file of an exercise's answer and moves the focus there. */
-export function showExerciseAnswer(id: string): void {
-  // A lesson run that is still executing would otherwise switch the variant.
-  exitLessonFollowMode()
-  switchWorkspace(id)
-  const state = labStore.get()
-  const file = isLabOpen(state) ? getWorkspace(state).getDefaultFile() : ''
-  revealSourceLocation({ variant: userVariant, file, line: 1 }, true)
+  // In a custom lab, typing in the exercise's variant would change the lab instead of the answer.
+  if (contents.summary.own) copyVariantToUserEdits()
 }
 
 /** Returns from an answer to the user's edits of the lab, or to the scenario's variant. */
@@ -135,16 +133,20 @@ export function leaveExerciseAnswer(): void {
   revealSourceLocation({ file: labStore.get().file, line: 1 }, true)
 }
 
-/** Applies the settings of a run request, starts the run, and seeks to an event. */
-export function startRunAndSeek(spec: ApiParams<'startRun'>, event: number): void {
-  const { contents } = labStore.get()
-  if (contents?.summary.id !== spec.lab) return
+/** Applies the settings of a run request and starts the run. */
+export function startRunWithSettings(spec: ApiParams<'startRun'>): Promise<void> {
   const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = spec
   showCodeOfRun(spec)
   runSettingsStore.set({ scenario, seed, knobs, host: 'simulation' })
   updateFaultPlan({ faults, withoutScenarioFaults })
+  return runStore.start(spec)
+}
+
+/** Shows a run, and seeks to an event. */
+export function startRunAndSeek(spec: ApiParams<'startRun'>, event: number): void {
+  if (labStore.get().contents?.summary.id !== spec.lab) return
   showWindowView('run')
-  void runStore.start(spec).then(() => {
+  void startRunWithSettings(spec).then(() => {
     // Without an event, the run store seeks to the first failed check.
     if (event > 0) runStore.seek(event)
   })

@@ -14,7 +14,7 @@ import { panesStore } from '../store/visible-panes.ts'
 import { showWindowView, type WindowViewId, windowViewStore } from '../store/window-view.ts'
 import { CardsLayout } from './CardsLayout.tsx'
 import { maximizeCodeLayout, type WindowLayout } from './choose-window-layout.ts'
-import { ExercisesPane, LessonPane } from './LessonPane.tsx'
+import { LessonPane } from './LessonPane.tsx'
 
 // The run panes are half of the bundle, so they load lazily and the lesson appears first.
 const Stage = createLazyComponent(
@@ -33,13 +33,17 @@ const ReadStage = createLazyComponent(async () => (await import('../read/ReadSta
 const ExcerptEditor = createLazyComponent(
   async () => (await import('../read/ExcerptEditor.tsx')).ExcerptEditor,
 )
+const Solve = createLazyComponent(
+  async () => (await import('../exercise/SolveLayout.tsx')).SolveLayout,
+)
 const Reference = createLazyComponent(
   async () => (await import('../reference/SdkReferencePane.tsx')).SdkReferencePane,
 )
 
 /** Starts loading the run's panes and the lesson's diagrams before the first render. */
 export function preloadLabLayout(): void {
-  void (labLayoutStore.get().layout === 'read' ? ReadStage : Stage).fetch()
+  const { layout } = labLayoutStore.get()
+  void (layout === 'read' ? ReadStage : layout === 'solve' ? Solve : Stage).fetch()
   void LazyDiagram.fetch()
 }
 
@@ -59,18 +63,20 @@ export function LabLayout(props: LayoutProps) {
       return <ReadLayout {...props} />
     case 'solve':
       return (
-        <LessonAndStage
-          id="lab"
-          {...props}
-          lesson={<ExercisesPane />}
-          stage={<Stage panes={props.layout.panes} heightPx={props.heightPx} />}
-        />
+        <ErrorBoundary name={t('note.exercises')}>
+          <Solve taskWidthPx={getTaskWidth(props.layout)} />
+        </ErrorBoundary>
       )
     case 'explore':
       return <ExploreLayout {...props} />
     case 'cards':
       return <CardsLayout figure={withErrorBoundary(<ReadStage />)} />
   }
+}
+
+function getTaskWidth({ columns, noteWidth }: WindowLayout): number | null {
+  if (columns === 'one') return null
+  return columns === 'above' ? 320 : Math.max(400, Math.round(noteWidth * 0.75))
 }
 
 function NotePane() {

@@ -8,7 +8,6 @@ import { EmptyState } from '../controls/EmptyState.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
-import { ExerciseList } from '../exercise/ExerciseList.tsx'
 import { t } from '../i18n/translate.ts'
 import { LabProblems } from '../note/LabProblems.tsx'
 import { LabScopeAndSources } from '../note/LabScopeAndSources.tsx'
@@ -16,7 +15,7 @@ import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
 import { extractLessonRunAnchors } from '../note/lesson-run-anchors.ts'
-import { type LessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
+import { type LessonContext } from '../note/MarkdownBlocks.tsx'
 import { findScrollTarget, lessonNavigationStore, showLessonTab } from '../note/note-navigation.ts'
 import {
   resumeLessonFollowMode,
@@ -110,27 +109,6 @@ function FollowButton() {
     >
       {t('note.follow')}
     </Button>
-  )
-}
-
-/** Lists the open lab's exercises. */
-export function ExercisesPane() {
-  const contents = useStore(labStore, (state) => state.contents)
-  return contents ? <Exercises contents={contents} /> : <LessonPane />
-}
-
-function Exercises({ contents }: { contents: LabContents }) {
-  const context = useLessonContext(contents)
-  const [, tasks] = useLessonBlocks(contents)
-  const box = useRef<HTMLElement>(null)
-  useScrollToTarget(box)
-  return (
-    <section ref={box} className="note" aria-label={t('note.exercises')} data-pane="note">
-      <ProsePage>
-        <MarkdownBlocks blocks={tasks} context={context} />
-        <ExerciseList contents={contents} context={context} />
-      </ProsePage>
-    </section>
   )
 }
 

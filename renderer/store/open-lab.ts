@@ -1,5 +1,6 @@
 /** Loads a lab, or one of its revisions, into the store. */
 import type { LabContents } from '../../app/contract/api.ts'
+import { findExercise } from '../../app/exercise/exercise-task.ts'
 import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
 import { labLayoutStore, showLabLayout } from './lab-layout.ts'
 import { getLabRevisionKey, isRevisionDisplayed, labRevisionStore } from './lab-revision.ts'
@@ -59,7 +60,8 @@ export async function openLab(address: LabUrlState): Promise<void> {
   const isInRead = labLayoutStore.get().layout === 'read'
   const lastWorkspace =
     address.variant || isInRead ? null : lastWorkspaces.get(getLabRevisionKey(lab))
-  const workspace = selectWorkspace(contents, exercise ?? lastWorkspace)
+  const named = findExercise(contents.summary.description?.exercises ?? [], exercise)
+  const workspace = selectWorkspace(contents, named?.id ?? exercise ?? lastWorkspace)
   const scenario = resetSettingsForLab(contents.summary.description, {
     ...address,
     exercise: workspace.exercise ?? undefined,
