@@ -29,7 +29,9 @@ export function AnswerBar() {
         {explanation}
       </p>
       <Button onClick={() => showExercise(code.exercise)}>{t('exercise.backToExercise')}</Button>
-      <Button weight="quiet" onClick={leaveExerciseAnswer}>{t('exercise.backToLabCode')}</Button>
+      <Button weight="quiet" onClick={leaveExerciseAnswer}>
+        {t('exercise.backToLabCode')}
+      </Button>
     </section>
   )
 }

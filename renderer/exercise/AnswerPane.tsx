@@ -85,7 +85,10 @@ function revealLine({ file, line }: { file: string; line: number }): void {
 }
 
 /** Opens the editor at the line to change, and later at the line of each failure. */
-function useRelevantLine({ exercise, solution, report, attempt }: ExerciseState, isVisible: boolean) {
+function useRelevantLine(
+  { exercise, solution, report, attempt }: ExerciseState,
+  isVisible: boolean,
+) {
   const openedExercise = useRef('')
   useEffect(() => {
     if (solution === null || !isVisible || openedExercise.current === exercise.id) return

@@ -61,7 +61,11 @@ function Panel(props: {
 }) {
   const { tone } = props
   return (
-    <section className={`solve-result ${tone}`} aria-label={t('exercise.result')} data-pane="result">
+    <section
+      className={`solve-result ${tone}`}
+      aria-label={t('exercise.result')}
+      data-pane="result"
+    >
       <header>
         {tone !== 'busy' && <Icon name={tone === 'solved' ? 'check' : 'cross'} />}
         <h2>{props.heading}</h2>

@@ -128,7 +128,13 @@ function Exercise(props: SolveProps & { contents: LabContents; exercise: Exercis
           id="solve"
           orientation="horizontal"
           panes={[
-            { id: 'task', label: t('exercise.taskWidth'), size: taskWidthPx, min: 280, content: task },
+            {
+              id: 'task',
+              label: t('exercise.taskWidth'),
+              size: taskWidthPx,
+              min: 280,
+              content: task,
+            },
             { id: 'answer', label: t('app.code'), min: 420, content: answer },
           ]}
         />

@@ -3,7 +3,7 @@ import { findSectionTitle } from '../../app/exercise/exercise-task.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
-import { showLessonHeading } from '../note/note-navigation.ts'
+import { showLessonTab } from '../note/note-navigation.ts'
 import { Checklist, ConstraintList, TargetList } from './Checklist.tsx'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import { ExerciseSolutionView } from './Solution.tsx'
@@ -136,7 +136,11 @@ function SectionLink({ state: { contents, exercise } }: { state: ExerciseState }
   return (
     <p className="solve-section">
       {t('exercise.readFirst')}{' '}
-      <button type="button" className="solve-link" onClick={() => showLessonHeading(section)}>
+      <button
+        type="button"
+        className="solve-link"
+        onClick={() => showLessonTab('lesson', { selector: `#note-${CSS.escape(section)}` })}
+      >
         <MarkdownLine text={title} />
       </button>
     </p>

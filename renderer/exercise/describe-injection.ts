@@ -7,7 +7,13 @@ import type { GradingAttempt } from './grading-store.ts'
 function describeFault({ fault, count }: InjectedFault): string {
   if (count === 1 || !('from' in fault)) return formatFaultDescription(fault)
   const by = fault.kind === 'delay' ? formatFaultDuration(fault.byMs) : ''
-  return t('exercise.messageFaults', { count, from: fault.from, to: fault.to, kind: fault.kind, by })
+  return t('exercise.messageFaults', {
+    count,
+    from: fault.from,
+    to: fault.to,
+    kind: fault.kind,
+    by,
+  })
 }
 
 /** Returns a few sentences, in which parameter names are enclosed in backticks. */

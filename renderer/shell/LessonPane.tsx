@@ -15,7 +15,7 @@ import { LessonProgressRail } from '../note/LessonProgressRail.tsx'
 import { LessonText } from '../note/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../note/lesson-context.tsx'
 import { extractLessonRunAnchors } from '../note/lesson-run-anchors.ts'
-import { type LessonContext } from '../note/MarkdownBlocks.tsx'
+import type { LessonContext } from '../note/MarkdownBlocks.tsx'
 import { findScrollTarget, lessonNavigationStore, showLessonTab } from '../note/note-navigation.ts'
 import {
   resumeLessonFollowMode,

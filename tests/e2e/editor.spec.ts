@@ -23,7 +23,7 @@ const serviceText = `import { db, handle } from 'orrery'
 await db.query('create table if not exists links (code text primary key)')
 handle('greet', ({ n }) => db.query('insert into links values ($1)', [String(n)]))`
 
-test('maximizes the editor next to the task and the reference', async ({ orrery }) => {
+test('maximizes the editor next to the reference', async ({ orrery }) => {
   orrery.preferTourDone()
   const page = await orrery.open('#sharding')
   const panes = new AppPageObject(page)
@@ -31,7 +31,7 @@ test('maximizes the editor next to the task and the reference', async ({ orrery 
   const selectedTab = panes.code.getByRole('tab', { selected: true })
   await panes.waitForLab()
   await exercise.enter()
-  await expect(page.locator('.cursor-position')).toHaveText(/^11:/)
+  await expect(page.locator('.line-numbers.active-line-number')).toHaveText('11')
 
   await test.step('one key makes room for the code', async () => {
     await page.keyboard.press('F9')
@@ -41,7 +41,7 @@ test('maximizes the editor next to the task and the reference', async ({ orrery 
     await expect.poll(() => countLines(page)).toBeLessThan(30)
     expect(await countLines(page)).toBeGreaterThanOrEqual(22)
     await expect(panes.code.getByRole('textbox')).toBeFocused()
-    await expect(exercise.card.getByRole('button', { name: 'Check my solution' })).toBeInViewport()
+    await expect(exercise.bar).toBeVisible()
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()
     await panes.waitForRunEnd()
     await expect(page.locator('.transport').getByText(/\d+ failed/)).toBeInViewport()

@@ -1,7 +1,12 @@
 /** Each exercise that declares `editable` starts from its own code and keeps its own answer. */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { chargeOrder, createPaymentLabFolder, createShop } from '../fixtures/payment-lab.ts'
+import {
+  chargeLater,
+  chargeOrder,
+  createPaymentLabFolder,
+  createShop,
+} from '../fixtures/payment-lab.ts'
 import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
@@ -20,86 +25,72 @@ test('the user solves one exercise, and the others keep their own code', async (
     mkdirSync(path.dirname(getPath(name!)), { recursive: true })
     writeFileSync(getPath(name!), text!)
   }
-  const screenshot = async (name: string) => {
-    const folder = process.env.ORRERY_SHOTS
-    if (!folder) return
-    for (const colorScheme of ['dark', 'light'] as const) {
-      await page.emulateMedia({ colorScheme })
-      await app.waitForRender()
-      await page.screenshot({ path: path.join(folder, `answers-${name}-${colorScheme}.png`) })
-    }
-  }
   orrery.preferTourDone({ follow: false })
   const page = await orrery.open('#payment', { viewport: { width: 1280, height: 720 } })
   const app = new AppPageObject(page)
   const first = new ExercisePageObject(app, 'charge')
   const second = new ExercisePageObject(app, 'Charge/large')
-  const { bar } = first
+  const chooseAction = async (name: string) => {
+    await page.getByRole('button', { name: 'More' }).click()
+    await page.getByRole('menu').getByText(name).click()
+  }
   await app.waitForLab()
   await app.expectCode('// Free play.')
 
   await test.step('the exercise opens with its starting code, which fails', async () => {
     await first.enter()
-    await expect(bar).toContainText('Exercise: Charge each order')
     await app.expectCode('// Charge here.')
     expect(await first.grade()).toContain('A confirmed order was not charged.')
-    await first.card.getByRole('button', { name: 'Show the failure' }).click()
-    await app.waitForRunEnd()
-    await app.show('Checks')
-    await expect(app.checks.locator('li.failed')).toContainText('each confirmed order is charged')
-    await app.show('Code')
+    await first.result.getByRole('button', { name: 'Show this moment' }).click()
+    await expect(page.getByRole('button', { name: 'Back to my code' })).toBeFocused()
+    await page.keyboard.press('Escape')
+    await expect(first.result.getByRole('button', { name: 'Show this moment' })).toBeFocused()
   })
 
   await test.step('the environment is read-only', async () => {
-    await first.openFile('bank.ts')
-    await expect(bar).toContainText('bank.ts is read-only')
+    await page.getByRole('button', { name: 'Read-only files' }).click()
+    await page.getByRole('menuitem', { name: 'bank.ts' }).click()
+    await expect(page.getByRole('tab', { name: 'bank.ts (read-only)' })).toBeVisible()
     await app.focusEditor()
     await page.keyboard.type('zzz')
     await expect(page.locator('.monaco-editor-overlaymessage')).toContainText('read-only')
-    await screenshot('read-only')
     await expect(app.lines).not.toContainText('zzz')
   })
 
+  await test.step('a failure marks the line that led to it', async () => {
+    await first.typeAnswer(createShop(chargeLater), 'shop.ts')
+    expect(await first.grade()).toMatch(/shop crashes at.*shop\.ts, line 4/s)
+    await expect(app.code.locator('.line-note.fail')).toBeVisible()
+    expect(await first.listMarks()).toEqual(['Met', 'Not met', 'Not tested'])
+  })
+
   await test.step('an answer with a new module is type-checked, compared, and graded', async () => {
-    await first.typeAnswer(`${solution}import { missing } from './lib/notes'\n`, 'shop.ts')
+    await first.typeAnswer(`${solution}import { missing } from './lib/notes'\n`)
     await expect(app.code).toContainText("has no exported member 'missing'", { timeout: 60_000 })
-    await page.getByRole('button', { name: /^File:/ }).click()
-    await page.getByRole('menuitem', { name: 'New file…' }).click()
+    await chooseAction('New file…')
     await page.getByRole('textbox', { name: 'Path' }).fill('lib/extra.ts')
     await page.keyboard.press('Enter')
     await first.typeAnswer(solution, 'shop.ts')
-    await page.getByRole('button', { name: 'Compare', exact: false }).first().click()
+    await chooseAction('Show my changes')
     await expect(app.code.locator('.line-delete').filter({ hasText: 'Charge' })).not.toHaveCount(0)
-    await expect(app.bar.getByText('B starting-code', { exact: true })).toBeVisible()
-    await screenshot('diff')
-    await page.getByRole('button', { name: 'Done' }).click()
+    await page.getByRole('menuitemcheckbox', { name: 'Show my changes' }).click()
+    await page.keyboard.press('Escape')
     expect(await first.grade()).toMatch(/^Solved/)
-    await screenshot('solved')
     expect(readdirSync(getPath('answers/payment/charge/lib'))).toEqual(['extra.ts'])
   })
 
-  await test.step('Escape and a reload keep the answer open', async () => {
-    await page.keyboard.press('Escape')
+  await test.step('a reload keeps the answer open', async () => {
     await page.reload()
-    await expect(bar).toContainText('Exercise: Charge each order', { timeout: 60_000 })
-    await app.waitForLab()
+    await expect(first.task).toBeVisible({ timeout: 60_000 })
     await app.expectCode('// My answer.')
   })
 
-  await test.step('the second exercise is independent, and works by keyboard', async () => {
-    await second.showCard()
-    await second.card.getByRole('button', { name: 'Go to the code' }).press('Enter')
-    await expect(bar).toContainText('Exercise: Charge large orders')
+  await test.step('the second exercise is independent', async () => {
+    await second.enter()
     await app.expectCode('// Charge here.')
-    await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
-    await page.keyboard.insertText('// Second answer.\n')
-    await page.keyboard.press('ControlOrMeta+Enter')
-    await app.waitForRunEnd()
-    await expect(page.getByRole('tab', { name: /^Checks/ })).toContainText('1')
-    await second.card.getByRole('button', { name: 'Check my solution' }).press('Enter')
-    await expect(second.verdict).toContainText('was not charged', { timeout: 90_000 })
-
-    await bar.getByRole('button', { name: 'Reset answer' }).press('Enter')
+    await second.typeAnswer(createShop('// Second answer.'))
+    expect(await second.grade()).toContain('was not charged')
+    await page.getByRole('button', { name: 'Reset' }).press('Enter')
     await expect(app.lines).not.toContainText('Second')
     await page.getByRole('button', { name: 'Undo', exact: true }).press('Enter')
     await app.expectCode('// Second answer.')
@@ -112,5 +103,7 @@ test('the user solves one exercise, and the others keep their own code', async (
     expect(readFileSync(getPath('answers/payment/charge/shop.ts'), 'utf8')).toContain('My answer.')
     await second.enter()
     await app.expectCode('// Second answer.')
+    await app.showLayout('Read')
+    await expect(page).not.toHaveURL(/exercise=/)
   })
 })

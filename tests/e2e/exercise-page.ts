@@ -1,63 +1,60 @@
-/** The page object for an exercise that declares `editable`. */
+/** The page object for an exercise in the Solve layout. */
 import { expect, type Locator } from '@playwright/test'
 import type { AppPageObject } from './panes.ts'
 
 /** Opens, edits, and grades the answer to one exercise of the open lab. */
 export class ExercisePageObject {
-  readonly card: Locator
-  readonly verdict: Locator
-  /** The bar that names the exercise whose answer is being edited. */
+  readonly task: Locator
+  readonly result: Locator
+  /** The bar that names the exercise while Explore shows its answer. */
   readonly bar: Locator
   readonly #app: AppPageObject
 
   constructor(app: AppPageObject, id: string) {
     this.#app = app
-    this.card = app.note.locator(`[data-exercise=${JSON.stringify(id)}]`)
-    this.verdict = this.card.locator('.verdict')
+    this.task = app.page.locator(`[data-exercise=${JSON.stringify(id)}]`)
+    this.result = app.page.getByRole('region', { name: 'Result' })
     this.bar = app.page.getByRole('region', { name: 'Exercise answer' })
   }
 
-  /** Shows the exercise in the lesson pane without changing the code in the editor. */
-  async showCard(): Promise<void> {
-    await this.#app.note.getByRole('tab', { name: /^Exercises/ }).click()
-    await expect(this.card).toBeVisible({ timeout: 60_000 })
-  }
-
-  /** Chooses "Go to the code" and waits until the first editable file has the focus. */
+  /** Opens Solve, moves to the exercise, and waits for its code. */
   async enter(): Promise<void> {
-    await this.showCard()
-    await this.card.getByRole('button', { name: 'Go to the code' }).click()
-    await expect(this.bar).toBeVisible()
-    await expect(this.#app.page.locator('.monaco-editor:focus-within')).toHaveCount(1, {
-      timeout: 60_000,
-    })
-  }
-
-  /** Selects a service file or a module in the editor's file menu. */
-  async openFile(file: string): Promise<void> {
-    const { page } = this.#app
-    await page.getByRole('button', { name: /^File:/ }).click()
-    await page.getByRole('menuitemradio', { name: new RegExp(`^${file}\\b`) }).click()
-    await expect(page.getByRole('button', { name: `File: ${file}` })).toBeVisible()
+    const { page, lines } = this.#app
+    await this.#app.showLayout('Solve')
+    await expect(page.locator('[data-exercise]')).toBeVisible({ timeout: 60_000 })
+    for (const name of ['Next exercise', 'Previous exercise']) {
+      const button = page.getByRole('button', { name })
+      while (!(await this.task.isVisible()) && (await button.isEnabled())) await button.click()
+    }
+    // The editor moves to the line to change when the size of the solution appears.
+    await expect(this.task.getByRole('navigation')).toContainText(/lines?/, { timeout: 60_000 })
+    await expect(lines).not.toBeEmpty({ timeout: 60_000 })
   }
 
   /** Replaces the text of `file`, or of the open file, and waits until it is saved. */
   async typeAnswer(text: string, file?: string): Promise<void> {
-    if (file !== undefined) await this.openFile(file)
+    if (file !== undefined) await this.#app.page.getByRole('tab', { name: file }).click()
     await this.#app.replaceCode(text)
   }
 
-  /** Chooses "Check my solution" and returns the verdict. A pass starts with "Solved". */
+  /** Chooses "Check my solution" and returns the result. A pass starts with "Solved". */
   async grade(timeoutMs = 120_000): Promise<string> {
-    await this.showCard()
-    await this.card.getByRole('button', { name: 'Check my solution' }).click()
-    // The click removes the previous verdict synchronously, so this waits for the new one.
-    await expect(this.verdict.locator('.said')).toBeVisible({ timeout: timeoutMs })
-    return this.verdict.innerText()
+    const button = this.#app.page.getByRole('button', { name: 'Check my solution' })
+    await button.press('Enter')
+    // The button has another name during grading.
+    await expect(button).toBeVisible({ timeout: timeoutMs })
+    return this.result.innerText()
   }
 
-  /** Returns to the lab's own code. */
+  /** Returns the state of each requirement. */
+  listMarks(): Promise<(string | null)[]> {
+    const marks = this.task.getByRole('listitem').getByRole('img')
+    return marks.evaluateAll((all) => all.map((mark) => mark.ariaLabel))
+  }
+
+  /** Returns to the lab's own code in Explore. */
   async leave(): Promise<void> {
+    await this.#app.showLayout('Explore')
     await this.bar.getByRole('button', { name: 'Back to the lab’s code' }).click()
     await expect(this.bar).toHaveCount(0)
   }

@@ -1,7 +1,8 @@
 /** Tests an exercise from a wrong solution, through its failing run, to a correct solution. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
-import type { Locator } from '@playwright/test'
+import { findAxeViolations } from './axe.ts'
+import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -18,50 +19,64 @@ const tooEarly = shipped
   .replace(`    ${marking}\n`, '')
   .replace('    await resumeTrace(trace', `    ${deleting}\n    await resumeTrace(trace`)
 
-const press = (button: Locator) => button.press('Enter')
-
 test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, async ({ orrery }) => {
-  orrery.preferTourDone()
-  const page = await orrery.open('#transactional-outbox')
+  const viewport = { width: 1280, height: 720 }
+  const page = await orrery.open('#transactional-outbox?layout=solve', { viewport })
   const panes = new AppPageObject(page)
-  await panes.waitForLab()
-  const exercises = panes.note.getByRole('tab', { name: /^Exercises/ })
-  await press(exercises)
-  const card = panes.note.locator('.exercise', { hasText: 'Keep the outbox small' })
-  const button = (name: string | RegExp) => card.getByRole('button', { name })
-  const verdict = card.getByRole('status')
-  await expect(button('Show a solution')).toHaveCount(0)
-  await press(button('Hint'))
-  await expect(card).toContainText('A row is safe to delete only after')
+  const exercise = new ExercisePageObject(panes, 'tidy-outbox')
+  const { task, result } = exercise
+  const press = (name: string) => page.getByRole('button', { name }).press('Enter')
+  const expectAccessible = async () =>
+    expect(await findAxeViolations(page, { within: '.solve' })).toEqual([])
+  await exercise.enter()
+  await panes.expectCode('update outbox set sent_at')
+  await task.getByText('Hint', { exact: true }).press('Enter')
+  await expect(task.getByText('A row is safe to delete only after')).toBeVisible()
 
-  await press(button('Go to the code'))
-  await expect(page.getByRole('region', { name: 'Exercise answer' })).toBeVisible()
-  await panes.replaceCode(tooEarly)
-  await press(button('Check my solution'))
-  await expect(verdict).toContainText('0 events were published for it', {
-    timeout: 90_000,
+  await test.step('a failure says what happened and leaves room for the code', async () => {
+    await panes.replaceCode(tooEarly)
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(result).toContainText('0 events were published for it', { timeout: 90_000 })
+    await expect(result).toContainText(/What was injected.*order crashes/)
+    expect(await exercise.listMarks()).toContain('Not met')
+    expect(await exercise.listMarks()).toContain('Not tested')
+    const editor = await panes.code.locator('.code-view').boundingBox()
+    expect(editor!.height / 20).toBeGreaterThanOrEqual(24)
+    await expectAccessible()
   })
-  await expect(verdict).toContainText(/run \d+: Order service crash .*, seed \d+/)
 
-  await press(button('Show the failure'))
-  await panes.waitForRunEnd()
-  await expect(panes.checks.locator('li.failed').first()).toContainText(
-    'every stored order is published',
-  )
-  const { at, of } = await panes.event()
-  expect(at).toBeGreaterThan(0)
-  expect(at).toBeLessThan(of)
+  await test.step('the failing run opens in the figure and then in Explore', async () => {
+    await press('Show this')
+    const moment = page.getByRole('region', { name: 'Failing run' })
+    await expect(moment.locator('figcaption')).toBeVisible({ timeout: 60_000 })
+    await press('Open in Explore')
+    await expect(page.locator('.transport')).toContainText(/\d+ failed/)
+    const { at, of } = await panes.event()
+    expect(at).toBeGreaterThan(0)
+    expect(at).toBeLessThan(of)
+    await press('Back to the exercise')
+  })
 
-  await press(button('Show a solution'))
-  await expect(card.locator('.diff .removed').last()).toContainText('update outbox set sent_at')
-  await expect(card.locator('.diff .added').last()).toContainText('delete from outbox')
-  await expect(card).toContainText('You lose the record of which events')
+  await task.getByText('Solution', { exact: true }).press('Enter')
+  await expect(task.locator('.removed').last()).toContainText('update outbox set sent_at')
+  await expect(task.locator('.added').last()).toContainText('delete from outbox')
 
-  await panes.replaceCode(right)
-  await expect(verdict).toContainText('Your code has changed since')
-  await press(button('Check my solution'))
-  await expect(verdict).toContainText(/Solved: all \d+ runs passed\./, { timeout: 90_000 })
+  await test.step('success answers the question and replaces the failing run', async () => {
+    await panes.replaceCode(right)
+    await expect(result).toContainText('Code changed')
+    expect(await exercise.grade()).toMatch(/^Solved\. All \d+ runs passed\./)
+    await expect(result).toContainText('You lose the record of which events')
+    expect(new Set(await exercise.listMarks())).toEqual(new Set(['Met']))
+    await expectAccessible()
+    await panes.showLayout('Explore')
+    await panes.waitForRunEnd()
+    await expect(page.locator('.transport')).not.toContainText(/\d+ failed/)
+    await panes.showLayout('Solve')
+    await press('Next:')
+    await expect(page.getByRole('navigation', { name: 'Exercises' })).toContainText('Exercise 2')
+  })
+
   await page.reload()
-  await press(exercises)
-  await expect(card.getByRole('heading')).toContainText('solved')
+  await exercise.enter()
+  await expect(task).toContainText('Solved')
 })

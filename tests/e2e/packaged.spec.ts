@@ -78,7 +78,7 @@ function defineWindowTest(): void {
       const exercise = new ExercisePageObject(panes, 'three-targets')
       await exercise.enter()
       await exercise.typeAnswer(ownership.replace("payment: 'payment'", "payment: 'order'"))
-      expect(await exercise.grade()).toMatch(/Solved: all \d+ runs passed/)
+      expect(await exercise.grade()).toMatch(/Solved\. All \d+ runs passed/)
       await exercise.leave()
     })
 
@@ -120,8 +120,8 @@ function defineWindowTest(): void {
       await Promise.all([empty.waitForEvent('load'), reload.click()])
       await other.pick('bounded-contexts')
       const exercise = new ExercisePageObject(other, 'three-targets')
-      await exercise.showCard()
-      await expect(exercise.card.getByRole('heading')).toContainText('solved')
+      await exercise.enter()
+      await expect(exercise.task).toContainText('Solved')
     })
   })
 }

@@ -1,6 +1,7 @@
 /** Tests user data: exercise results, custom labs, and export and import. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { ExercisePageObject } from './exercise-page.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -33,18 +34,15 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   }
   writeFileSync(path.join(data, 'results.jsonl'), `${JSON.stringify(before)}\n`)
   const page = await orrery.open('#bounded-contexts')
-  await page.getByRole('tab', { name: /^Exercises/ }).click()
-  const exercise = page.locator('.exercise', { hasText: 'Reach three design targets' })
-  await exercise.getByRole('button', { name: 'Check my solution' }).click()
-  await expect(exercise).toContainText('Solved', { timeout: 90_000 })
-  const calls = exercise.getByRole('row', { name: /calls between services/ })
-  await expect(exercise.getByRole('columnheader').first()).toHaveText('Target (main scenario)')
-  await expect(calls).toContainText('at most 4')
-  await expect(calls.getByRole('cell').last()).toHaveText('7')
-  await expect(exercise.getByRole('img', { name: /1 of 3 stars/ })).toBeVisible()
-  await exercise.getByRole('button', { name: /Test with 50 seeds/ }).click()
-  await expect(exercise.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
-  await exercise.scrollIntoViewIfNeeded()
+  const exercise = new ExercisePageObject(new AppPageObject(page), 'three-targets')
+  await exercise.enter()
+  expect(await exercise.grade()).toMatch(/^Solved/)
+  const { task, result } = exercise
+  const calls = task.getByRole('listitem').filter({ hasText: /^Calls between services/ })
+  await expect(calls).toContainText(/At most 4 · Measured: \d/)
+  await expect(task.getByRole('img', { name: /1 of 3 stars/ })).toBeVisible()
+  await result.getByRole('button', { name: 'Test with 50 seeds' }).click()
+  await expect(task.getByRole('img', { name: /2 of 3 stars/ })).toBeVisible({ timeout: 90_000 })
   if (folder) await page.screenshot({ path: `${folder}/targets.png` })
 
   await new AppPageObject(page).chooseInLabMenu('Copy this lab')
