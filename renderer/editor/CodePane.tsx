@@ -41,12 +41,12 @@ const Editor = createLazyComponent(async () => (await import('./CodeEditor.tsx')
 const Merged = createLazyComponent(async () => (await import('./InlineDiff.tsx')).InlineDiff)
 
 /** Shows the selected file in the editor or as a diff, with its problems below. */
-export function CodePane() {
+export function CodePane({ hasFileTabs = true }: { hasFileTabs?: boolean }) {
   const state = useStore(labStore, (all) => all)
   return (
     <section className="code-pane col" aria-label={t('editor.code')} data-pane="code">
       {state.contents ? (
-        <OpenCode state={state} contents={state.contents} />
+        <OpenCode state={state} contents={state.contents} hasFileTabs={hasFileTabs} />
       ) : (
         <EmptyState>
           {state.id ? (state.problem ?? t('editor.loadingFiles')) : t('editor.empty')}
@@ -56,13 +56,14 @@ export function CodePane() {
   )
 }
 
-function OpenCode({ state, contents }: { state: LabState; contents: LabContents }) {
+function OpenCode(props: { state: LabState; contents: LabContents; hasFileTabs: boolean }) {
+  const { state, contents, hasFileTabs } = props
   useCodeCommands(state, contents)
   useEditorFollowsRun()
   useVariantRunComparison(state)
   return (
     <>
-      <FileTabs state={state} contents={contents} />
+      {hasFileTabs && <FileTabs state={state} contents={contents} />}
       <div className="rest">
         {/* The editor must release its models before those of another workspace replace them. */}
         <Code key={state.exercise} state={state} contents={contents} />

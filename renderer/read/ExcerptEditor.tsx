@@ -4,6 +4,7 @@ import { Button } from '../controls/Button.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { CodePane } from '../editor/CodePane.tsx'
+import { FileTabs } from '../editor/FileTabs.tsx'
 import { t } from '../i18n/translate.ts'
 import { canEditCurrentFile } from '../store/edit-code.ts'
 import { isLabOpen, labStore, type OpenLabState } from '../store/lab.ts'
@@ -43,6 +44,7 @@ export function ExcerptEditor({ excerpt }: { excerpt: CodeExcerptTarget }) {
         <Button weight="quiet" icon="left" className="back" onClick={returnToLesson}>
           {t('app.note')}
         </Button>
+        <FileTabs state={state} contents={state.contents} />
         <span className="grow" />
         <span className={state.saving === 'failed' ? 'failed' : 'hidden-text'} role="status">
           {state.saving === 'failed' && t('editor.notSaved')}
@@ -58,7 +60,7 @@ export function ExcerptEditor({ excerpt }: { excerpt: CodeExcerptTarget }) {
       </div>
       <EarlierEditsNote state={state} excerpt={excerpt} />
       <div className="rest">
-        <CodePane />
+        <CodePane hasFileTabs={false} />
       </div>
     </div>
   )

@@ -8,6 +8,7 @@ import { Select } from '../controls/Select.tsx'
 import { Slider } from '../controls/Slider.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
+import { useDisplayedView } from '../figure/use-displayed-view.ts'
 import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { findOpenLabScenario, labStore } from '../store/lab.ts'
@@ -27,11 +28,12 @@ import { showRunOfControls } from './rerun.ts'
 export function FigureControls() {
   const contents = useStore(labStore, (state) => state.contents)
   const isCovered = useRun(({ cover }) => cover !== null && !cover.isRevealing)
-  const knob = chooseKnob(contents?.summary.description?.knobs ?? [], undefined)
+  const view = useDisplayedView()
+  const knob = chooseKnob(contents?.summary.description?.knobs ?? [], view?.knob)
   return (
     <div className="figure-controls">
       {isCovered && <p className="dim">{t('layouts.continuesAfterAnswer')}</p>}
-      {!isCovered && contents && <VariantSwitch contents={contents} labels={{}} />}
+      {!isCovered && contents && <VariantSwitch contents={contents} labels={view?.variants ?? {}} />}
       {!isCovered && knob && <Parameter key={knob.id} knob={knob} />}
       <InstrumentButtons />
     </div>

@@ -8,6 +8,12 @@ import { labLayoutStore } from '../store/lab-layout.ts'
 import { switchWorkspace } from '../store/switch-workspace.ts'
 import { panesStore, showFigure } from '../store/visible-panes.ts'
 
+/** The lesson describes the shipped code, so a run of the user's code does not stay. */
+function returnFigureToLesson(): void {
+  if (runStore.state.spec?.code !== undefined) runStore.clear()
+  resumeLessonFollowMode()
+}
+
 /**
  * Read has no button that resumes follow mode. The lesson takes the figure back when the user
  * arrives from another layout or moves on to another paragraph.
@@ -17,7 +23,7 @@ export function useFigureFollowsLesson(): void {
     const isReading = () => labLayoutStore.get().editedExcerpt === null
     if (labStore.get().contents !== null && isReading()) {
       switchWorkspace(null)
-      resumeLessonFollowMode()
+      returnFigureToLesson()
     }
     let previous = readingPositionStore.get()
     return readingPositionStore.subscribe(() => {
@@ -31,7 +37,7 @@ export function useFigureFollowsLesson(): void {
       if (at === before.at || at < 0 || chosen !== null) return
       // The first paragraph of a lab that has just opened must not replace a restored run.
       if (before.at < 0 && runStore.state.phase !== 'idle') return
-      if (isReading() && !lessonFollowModeStore.get().isLeading) resumeLessonFollowMode()
+      if (isReading() && !lessonFollowModeStore.get().isLeading) returnFigureToLesson()
     })
   }, [])
 }

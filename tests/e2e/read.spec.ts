@@ -1,4 +1,6 @@
 /** Tests the Read layout and the ways into the other layouts. */
+import { readdirSync, readFileSync } from 'node:fs'
+import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
@@ -53,7 +55,6 @@ test('shows a large figure with few controls, and keeps the instruments one clic
 
   await test.step('switching the variant keeps the time', async () => {
     await button('Map').click()
-    await button('Next event').click({ clickCount: 3 })
     const time = bar.locator('.transport .readout b')
     const [before, { of: events }] = [await time.innerText(), await panes.event()]
     await variants.nth(1).click()
@@ -86,5 +87,62 @@ test('shows a large figure with few controls, and keeps the instruments one clic
     await expect(page.getByRole('article', { name: 'Lesson' })).toBeVisible()
     await panes.variant('naive')
     await expect(bar).toContainText('Outdated run')
+  })
+})
+
+test('edits an excerpt beside the figure and preserves the other saved edits', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#rate-limiting')
+  const panes = new AppPageObject(page)
+  const { bar, note } = panes
+  const figure = bar.getByRole('figure')
+  const editExcerpt = async (file: string) => {
+    const excerpt = note.locator('.code-excerpt', { hasText: file }).first()
+    await excerpt.getByRole('button', { name: 'Edit and run' }).click()
+    await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
+  }
+  const readSaved = (file: string) => {
+    const workspace = path.join(orrery.dataFolder, 'workspace')
+    const folder = readdirSync(workspace).find((name) => name.startsWith('rate-limiting'))!
+    return readFileSync(path.join(workspace, folder, file), 'utf8')
+  }
+  await expect(figure.locator('figcaption')).toBeVisible()
+
+  await test.step('the editor opens at the line, and the figure shows the edited run', async () => {
+    await editExcerpt('lib/token-bucket.ts')
+    await page.keyboard.press('ControlOrMeta+/')
+    await panes.expectCode('// buckets.set(user')
+    await expect(bar).toContainText('This run is outdated')
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(figure.locator('figcaption')).toContainText('your code', { ignoreCase: true })
+    await expect(bar.getByRole('button', { name: 'Your code', pressed: true })).toBeVisible()
+  })
+
+  await test.step('an error appears below the previous figure', async () => {
+    await page.keyboard.insertText('\n)(')
+    await page.keyboard.press('ControlOrMeta+Enter')
+    await expect(bar.getByRole('alert')).toContainText('The previous run is still shown.')
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect(bar.getByRole('alert')).toHaveCount(0)
+  })
+
+  await test.step('an excerpt of another variant keeps the earlier edit', async () => {
+    await page.getByRole('button', { name: 'Lesson', exact: true }).click()
+    await expect(note.getByRole('article')).toBeFocused()
+    await note.getByRole('button', { name: /^Skip/ }).first().click()
+    await panes.choose('forgets every earlier request')
+    await editExcerpt('lib/rate-limiter.ts')
+    await page.getByRole('button', { name: 'Edit this variant' }).click()
+    await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
+    await page.keyboard.press('ControlOrMeta+/')
+    await expect(() => expect(readSaved('lib/rate-limiter.ts')).toMatch(/\/\/ counts\.clear/)).toPass()
+    expect(readSaved('lib/token-bucket.ts')).toContain('// buckets.set(user')
+  })
+
+  await test.step('Reset restores only this file, as its variant has it', async () => {
+    await page.getByRole('button', { name: 'Reset', exact: true }).click()
+    await expect(() => expect(readSaved('lib/rate-limiter.ts')).toMatch(/^ +counts\.clear/m)).toPass()
+    expect(readSaved('lib/token-bucket.ts')).toContain('// buckets.set(user')
   })
 })
