@@ -30,11 +30,12 @@ test('shows a large figure with few controls, and keeps the instruments one clic
   const variants = bar.getByRole('group', { name: 'Variant' }).getByRole('button')
 
   await test.step('the variant cannot be switched before the answer', async () => {
+    await panes.note.getByRole('link', { name: 'has ended' }).click()
     await expect(bar).toContainText('The run continues when you answer.')
     await expect(layout).toHaveText('Read')
     await expect(variants).toHaveCount(0)
     await page.keyboard.press('u')
-    await expect(variants.first()).toHaveAttribute('aria-pressed', 'true')
+    await expect(variants).toHaveText(['No limit', 'Token bucket'])
   })
 
   await test.step('the figure fills 30% of the window, with at most 25 controls', async () => {
@@ -57,7 +58,7 @@ test('shows a large figure with few controls, and keeps the instruments one clic
     await button('Map').click()
     const time = bar.locator('.transport .readout b')
     const [before, { of: events }] = [await time.innerText(), await panes.event()]
-    await variants.nth(1).click()
+    await button('No limit').click()
     await expect.poll(async () => (await panes.event()).of).not.toBe(events)
     await expect(time).toHaveText(before)
     await page.keyboard.press('Escape')
@@ -71,9 +72,9 @@ test('shows a large figure with few controls, and keeps the instruments one clic
   })
 
   await test.step('a reload stays in Read, and a shortcut for an instrument leaves it', async () => {
-    await expect(page).toHaveURL(/layout=read&variant=pattern.*event=/)
+    await expect(page).toHaveURL(/layout=read&variant=open.*event=/)
     await page.reload()
-    await expect(variants.nth(1)).toHaveAttribute('aria-pressed', 'true')
+    await expect(button('No limit')).toHaveAttribute('aria-pressed', 'true')
     await page.keyboard.press('k')
     await expect(layout).toHaveText('Explore')
     await expect(page.getByRole('region', { name: 'Experiment' }).locator(':focus')).toHaveCount(1)
@@ -130,8 +131,10 @@ test('edits an excerpt beside the figure and preserves the other saved edits', a
   await test.step('an excerpt of another variant keeps the earlier edit', async () => {
     await page.getByRole('button', { name: 'Lesson', exact: true }).click()
     await expect(note.getByRole('article')).toBeFocused()
-    await note.getByRole('button', { name: /^Skip/ }).first().click()
-    await panes.choose('forgets every earlier request')
+    const skip = note.getByRole('button', { name: /^Skip/ }).filter({ visible: true })
+    await skip.first().click()
+    await note.getByRole('heading', { name: /fixed window\?$/ }).click()
+    await skip.first().click()
     await editExcerpt('lib/rate-limiter.ts')
     await page.getByRole('button', { name: 'Edit this variant' }).click()
     await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
