@@ -16,9 +16,9 @@ import { getOrExecuteRun } from '../run-history/background-runs.ts'
 import { finishedRunCache } from '../run-history/finished-runs.ts'
 import { applyRunSettings } from '../run-history/select-run.ts'
 import { forgetChosenSettings } from '../store/chosen-settings.ts'
-import { labLayoutStore, revealInstrument } from '../store/lab-layout.ts'
+import { labLayoutStore } from '../store/lab-layout.ts'
 import { createRunRequest } from '../store/run-settings.ts'
-import { showOnlyRunView } from '../store/visible-panes.ts'
+import { panesStore, showFigure, showOnlyRunView } from '../store/visible-panes.ts'
 import { resetTimelineZoom } from '../viewer/timeline/time-window.ts'
 import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { resolveLessonRun } from './lesson-sliders.ts'
@@ -199,8 +199,6 @@ function findLinkedCheck(
   return typeof check === 'string' ? null : check
 }
 
-/** True while Read shows a chart that a link opened. The next moment restores the figure. */
-let isChartFromLink = false
 labLayoutStore.subscribe(() => {
   isChartFromLink &&= labLayoutStore.get().instrument === 'charts'
 })
@@ -231,14 +229,10 @@ function showPaneForLink(
   isClicked: boolean,
 ): void {
   const pane = findViewCue(link, run, lab) === null ? link.pane : null
-  if (isInRead()) {
-    const isFigure = pane === null || pane === 'checks' || !isClicked
+  if (isInRead() && (pane === null || pane === 'checks' || !isClicked)) {
     // An instrument that the user opened stays, unless the user clicks a link that names a figure.
-    if (isFigure && (isChartFromLink || (isClicked && link.pane !== null)))
-      labLayoutStore.set({ instrument: null })
-    if (isFigure) return
-    revealInstrument(pane === 'sequence' || pane === 'tables' ? pane : 'charts')
-    isChartFromLink = labLayoutStore.get().instrument === 'charts'
+    if (panesStore.get().instrument?.isLinked || (isClicked && link.pane !== null)) showFigure()
+    return
   }
   if (pane === null) showOnlyRunView(link.selector.startsWith('check:') ? 'checks' : 'code')
   else if (pane === 'sequence' || pane === 'tables' || pane === 'checks') showOnlyRunView(pane)

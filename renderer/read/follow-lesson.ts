@@ -6,7 +6,6 @@ import { readingPositionStore, resumeLessonFollowMode } from '../note/reading-po
 import { labStore } from '../store/lab.ts'
 import { labLayoutStore } from '../store/lab-layout.ts'
 import { switchWorkspace } from '../store/switch-workspace.ts'
-import { panesStore, showFigure } from '../store/visible-panes.ts'
 
 /** The lesson describes the shipped code, so a run of the user's code does not stay. */
 function returnFigureToLesson(): void {
@@ -30,9 +29,6 @@ export function useFigureFollowsLesson(): void {
       const before = previous
       previous = readingPositionStore.get()
       const { at, chosen } = previous
-      // A view that a link opened belongs to that link.
-      const hasMoved = at !== before.at || chosen !== before.chosen
-      if (hasMoved && panesStore.get().instrument?.isLinked) showFigure()
       // A link resumes follow mode itself.
       if (at === before.at || at < 0 || chosen !== null) return
       // The first paragraph of a lab that has just opened must not replace a restored run.
