@@ -12,7 +12,8 @@ import { repositoryRoot } from '../support/source-files.ts'
 let realm: Record<string, Record<string, unknown>>
 beforeAll(() => {
   const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
-  realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
+  const module = { file: 'lab.ts', code: 'return globalThis', imports: [] }
+  realm = makeFunction({ ...module, isLabFile: true }, [])() as never
 })
 
 test(`lists every built-in of Node.js ${process.versions.node} as allowed or removed`, () => {
