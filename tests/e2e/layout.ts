@@ -68,16 +68,19 @@ export function findOverlappingText(container: Locator): Promise<string[]> {
       if (text === '' || up?.closest('.hidden-text, .map-pill')) continue
       const range = document.createRange()
       range.selectNode(texts.currentNode)
-      const rects = [range.getBoundingClientRect()]
+      const clips: DOMRect[] = []
       for (; up && up !== root; up = up.parentElement)
-        if (getComputedStyle(up).overflow !== 'visible') rects.push(up.getBoundingClientRect())
-      boxes.push({
-        text,
-        left: Math.max(...rects.map(({ left }) => left)),
-        right: Math.min(...rects.map(({ right }) => right)),
-        top: Math.max(...rects.map(({ top }) => top)),
-        bottom: Math.min(...rects.map(({ bottom }) => bottom)),
-      })
+        if (getComputedStyle(up).overflow !== 'visible') clips.push(up.getBoundingClientRect())
+      for (const line of range.getClientRects()) {
+        const rects = [line, ...clips]
+        boxes.push({
+          text,
+          left: Math.max(...rects.map(({ left }) => left)),
+          right: Math.min(...rects.map(({ right }) => right)),
+          top: Math.max(...rects.map(({ top }) => top)),
+          bottom: Math.min(...rects.map(({ bottom }) => bottom)),
+        })
+      }
     }
     return boxes.flatMap((a, i) =>
       boxes

@@ -45,6 +45,7 @@ export const MetricLineChart = memo(function LineDrawing(props: {
   const data = useMemo(() => mergePointsByTime(chart, side), [chart, side])
   const ticks = useMemo(() => computeTimeTicks(endMs), [endMs])
   const valueTicks = useMemo(() => computeValueTicks(fullChart, hidden), [fullChart, hidden])
+  const hasData = fullChart.lines.some(({ points, other }) => points[0] ?? other?.[0])
   const timeLabel = isWindowed ? t('charts.eventTime') : t('charts.time')
   return (
     <ResponsiveContainer width="100%" height="100%" debounce={50}>
@@ -71,7 +72,7 @@ export const MetricLineChart = memo(function LineDrawing(props: {
           tick={{ className: 'chart-tick' }}
           tickLine={false}
           axisLine={false}
-          tickFormatter={formatAxisNumber}
+          tickFormatter={hasData ? formatAxisNumber : () => ''}
           ticks={valueTicks}
           allowDataOverflow
           label={{

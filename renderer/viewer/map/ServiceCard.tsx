@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react'
 import { initialServiceVersion } from '../../../app/trace/fault-target-names.ts'
 import { readHttpResponse } from '../../../app/trace/http-rows.ts'
 import type { InstanceStateValue } from '../../../app/trace/indexes/state-history.ts'
@@ -207,6 +208,7 @@ function StateValueRow({ value, isNew }: { value: InstanceStateValue; isNew: boo
 }
 
 function ReplicaChips(props: { instances: readonly InstanceSnapshot[]; health: CardHealth }) {
+  const colours = useLaneColours()
   return (
     <span className="map-chips">
       {props.instances.map(({ lane, name, version, state }, i) => {
@@ -215,6 +217,7 @@ function ReplicaChips(props: { instances: readonly InstanceSnapshot[]; health: C
           <span
             key={lane}
             className={`num ${state}${version === initialServiceVersion ? '' : ' later'}`}
+            style={{ '--c': colours(lane) } as CSSProperties}
             data-fault={fault}
             title={[name, version, fault ? t('map.fault', { kind: fault }) : state].join(', ')}
           >

@@ -70,7 +70,8 @@ export function buildSystemTopology(indexes: IndexedTrace, tables: RunTableData)
       const rows = isShared ? { disk: 0 } : getDatabasePreviewRows(indexes, nodeLanes[0]!, tables)
       // A card without values has one line for the badges that do not fit next to its name.
       const lines = Math.max(1, Math.min(maxValues, values))
-      nodes.set(id, { id, name, kind, place, replicas: nodeLanes.length, lines, ...rows })
+      const details = { lines, ...rows, ...(values > 0 && { hasValues: true }) }
+      nodes.set(id, { id, name, kind, place, replicas: nodeLanes.length, ...details })
     }
   }
   for (const id of queues) nodes.set(id, createQueueNode(indexes, id))

@@ -30,6 +30,7 @@ test.each([
   ['account:', true],
   ['', false],
   ['9f86d081884c', false],
+  ['order-9f86d081884c', false],
   ['123e4567-e89b-12d3-a456-4266141740', false],
 ])('decides whether keys that start with "%s" are readable', (prefix, expected) => {
   expect(hasReadableKeys(createShape('orders'), inserts('orders', 3, prefix))).toBe(expected)

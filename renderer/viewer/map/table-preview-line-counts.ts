@@ -34,8 +34,8 @@ function computePeakGrowth(changes: RunTableData['changes']): ReadonlyMap<string
   return peak
 }
 
-/** Matches a number, a hexadecimal hash, or a UUID. */
-const opaqueKeyPattern = /^(-?\d+|(\\x)?(?=.*\d)[\da-f-]{8,})$/i
+/** Matches only numbers, or a key that ends in a hash or UUID, because tokens show a key's end. */
+const opaqueKeyPattern = /^[\d -]*$|(?=[a-f]*\d)[\da-f]{8,}$/i
 const sampledRows = 20
 const readableKeysCache = new WeakMap<TableDefinition, boolean>()
 
@@ -51,7 +51,7 @@ export function hasReadableKeys(shape: TableDefinition, changes: RunTableData['c
   const columns = shape.key.length === 0 ? [0] : shape.key
   const isReadable =
     rows.length === 0 ||
-    rows.some((cells) => columns.some((column) => !opaqueKeyPattern.test(cells[column] ?? '0')))
+    rows.some((cells) => !opaqueKeyPattern.test(columns.map((i) => cells[i] ?? '').join(' ')))
   readableKeysCache.set(shape, isReadable)
   return isReadable
 }

@@ -93,16 +93,15 @@ function Activity({ map, widthPx, rows, layout }: Props) {
         pitch * 0.72,
       )
     })
-    return { bars, hops: '', ticks: '', crosses: '' }
+    return { bars, hops: '', ticks: '', crosses: '', paleTracks: new Set<number>() }
   }, [indexes, rows, map, widthPx, layout, tracks, trackOf, fromUs, toUs, pitch, top])
   return (
     <>
       <path className="hop" d={paths.hops} />
       <path className="sent" d={paths.ticks} />
       {paths.bars.map((path, index) => (
-        <path key={tracks[index]!.lanes[0]} d={path} fill={tracks[index]!.colour} />
+        <path key={tracks[index]!.lanes[0]} d={path} fill={tracks[index]!.colour} opacity={paths.paleTracks.has(index) ? 0.3 : undefined} />
       ))}
-      <path className="refused-outline" d={paths.crosses} />
       <path className="refused" d={paths.crosses} />
     </>
   )
@@ -139,7 +138,9 @@ function buildPaths(
   const crosses = [...failures, ...refusals.map(({ atUs, from }) => ({ atUs, track: from }))].map(
     ({ atUs, track }) => `M${x(atUs) - 2.5} ${y(track) - 2.5}l5 5m0 -5l-5 5`,
   )
-  return { bars: paths, hops: lines.join(''), ticks: ticks.join(''), crosses: crosses.join('') }
+  // Crosses would be hard to see on top of saturated bars.
+  const paleTracks = new Set(failures.map(({ track }) => track))
+  return { bars: paths, hops: lines.join(''), ticks: ticks.join(''), crosses: crosses.join(''), paleTracks }
 }
 
 /** Draws the periods in which instances were down, paused, or slow. */

@@ -102,7 +102,8 @@ export function buildLayoutGraph(
   // Replicas that show their own state values lose more by sharing a card.
   const grouped = parties
     .filter(({ replicas = 1 }) => replicas > maxReplicaCards && replicas <= 6)
-    .reduce((total, { lines = 0 }) => total + layoutPenalties.grouped * (lines > 1 ? 2.5 : 1), 0)
+    .map(({ lines = 0, hasValues = lines > 1 }) => (hasValues ? 2.5 : 1))
+    .reduce((total, weight) => total + layoutPenalties.grouped * weight, 0)
   return {
     nodes: freeNodes,
     edges: edges.filter((edge) => !attachedEdges.has(edge)),

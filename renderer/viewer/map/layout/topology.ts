@@ -15,6 +15,8 @@ export interface MapNode {
   readonly replicas?: number
   /** The preferred number of detail lines below the name. */
   readonly lines?: number
+  /** True if the replicas show state values, which they cannot do on a shared card. */
+  readonly hasValues?: boolean
   /** The preferred number of database rows, or 0 if the node has no dedicated database. */
   readonly disk?: number
   /**
