@@ -75,7 +75,9 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
     await page.getByRole('button', { name: /^Failed \d+/ }).click()
     await page.getByRole('button', { name: 'Duration' }).click()
     const requests = page.getByRole('listbox', { name: 'Client requests' })
-    await expect(requests.getByRole('option', { selected: true })).toContainText(/failed1(\.\d+)? s/)
+    await expect(requests.getByRole('option', { selected: true })).toContainText(
+      /failed1(\.\d+)? s/,
+    )
     await expect(page.getByRole('listbox', { name: 'Spans of the request' })).toContainText('✕')
     expect(await findAxeViolations(page, { within: '.trace-pane' })).toEqual([])
   })

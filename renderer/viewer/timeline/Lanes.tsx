@@ -100,7 +100,12 @@ function Activity({ map, widthPx, rows, layout }: Props) {
       <path className="hop" d={paths.hops} />
       <path className="sent" d={paths.ticks} />
       {paths.bars.map((path, index) => (
-        <path key={tracks[index]!.lanes[0]} d={path} fill={tracks[index]!.colour} opacity={paths.paleTracks.has(index) ? 0.3 : undefined} />
+        <path
+          key={tracks[index]!.lanes[0]}
+          d={path}
+          fill={tracks[index]!.colour}
+          opacity={paths.paleTracks.has(index) ? 0.3 : undefined}
+        />
       ))}
       <path className="refused" d={paths.crosses} />
     </>
@@ -140,7 +145,13 @@ function buildPaths(
   )
   // Crosses would be hard to see on top of saturated bars.
   const paleTracks = new Set(failures.map(({ track }) => track))
-  return { bars: paths, hops: lines.join(''), ticks: ticks.join(''), crosses: crosses.join(''), paleTracks }
+  return {
+    bars: paths,
+    hops: lines.join(''),
+    ticks: ticks.join(''),
+    crosses: crosses.join(''),
+    paleTracks,
+  }
 }
 
 /** Draws the periods in which instances were down, paused, or slow. */
