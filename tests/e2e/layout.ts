@@ -60,7 +60,8 @@ export function findClippedElements(page: Page): Promise<string[]> {
 export function findOverlappingText(container: Locator): Promise<string[]> {
   return container.evaluate((root) => {
     const tolerancePx = 3
-    const boxes: { text: string; left: number; right: number; top: number; bottom: number }[] = []
+    type Edges = Pick<DOMRect, 'left' | 'right' | 'top' | 'bottom'>
+    const boxes: (Edges & { text: string; node: Node })[] = []
     const texts = document.createTreeWalker(root, NodeFilter.SHOW_TEXT)
     while (texts.nextNode()) {
       const text = texts.currentNode.textContent!.trim()
@@ -75,6 +76,7 @@ export function findOverlappingText(container: Locator): Promise<string[]> {
         const rects = [line, ...clips]
         boxes.push({
           text,
+          node: texts.currentNode,
           left: Math.max(...rects.map(({ left }) => left)),
           right: Math.min(...rects.map(({ right }) => right)),
           top: Math.max(...rects.map(({ top }) => top)),
@@ -85,6 +87,7 @@ export function findOverlappingText(container: Locator): Promise<string[]> {
     return boxes.flatMap((a, i) =>
       boxes
         .slice(0, i)
+        .filter((b) => b.node !== a.node)
         .filter((b) => Math.min(a.right, b.right) - Math.max(a.left, b.left) > tolerancePx)
         .filter((b) => Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > tolerancePx)
         .map((b) => `"${a.text}" overlaps "${b.text}"`),

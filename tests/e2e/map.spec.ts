@@ -31,7 +31,7 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
 
   await test.step('a partitioned region is down, and the others stay calm', async () => {
     await answerAndSeekToFailure()
-    await expect(getCard('gate 1')).toContainText('region unreachable')
+    await expect(getCard('gate 1')).toContainText('unreachable')
     await expect(getCard('gate 1')).not.toContainText('idle')
     await expect(getCard('berlin')).toContainText('100% errors')
     await expect(getCard('server america')).toContainText(/\d+% CPU/)

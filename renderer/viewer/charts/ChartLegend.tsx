@@ -34,7 +34,7 @@ export function ChartLegend(props: {
 
 export function LineSample({ style: { colour, dash } }: { style: ChartLineStyle }) {
   return (
-    <svg width="24" height="8" aria-hidden="true">
+    <svg className="line-sample" width="24" height="8" aria-hidden="true">
       <path d="M0 4H24" stroke={colour} strokeWidth={2.5} strokeDasharray={dash || undefined} />
     </svg>
   )

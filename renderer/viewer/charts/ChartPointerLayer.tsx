@@ -77,7 +77,7 @@ function HoverValues({ chart, styles, hidden, side, endMs, atMs }: Props & { atM
               <p key={i}>
                 <LineSample style={styles[i]!} />
                 <span className="cut">{chart.lines[i]!.label}</span>
-                <b>{formatAxisNumber(value) + unit}</b>
+                <b className="chart-hover-value">{formatAxisNumber(value) + unit}</b>
               </p>
             ),
         )}

@@ -1,5 +1,5 @@
 import { getConditionLevel, type HealthCondition, sortByProminence } from './health/conditions.ts'
-import { formatCondition } from './health/format-condition.ts'
+import { formatCondition, formatConditionBriefly } from './health/format-condition.ts'
 
 const charWidthPx = 6.3
 /** The width of a badge's padding and gap. */
@@ -28,7 +28,7 @@ export function HealthBadges(props: { conditions: readonly HealthCondition[]; wi
             className={i === 0 || usedPx <= props.widthPx ? 'map-badge num cut' : 'hidden-text'}
             data-level={getConditionLevel(condition)}
           >
-            {labels[i]}
+            {i === 0 && usedPx > props.widthPx ? formatConditionBriefly(condition) : labels[i]}
           </span>
         )
       })}

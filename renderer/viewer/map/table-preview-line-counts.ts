@@ -39,7 +39,7 @@ const opaqueKeyPattern = /^[\d -]*$|(?=[a-f]*\d)[\da-f]{8,}$/i
 const sampledRows = 20
 const readableKeysCache = new WeakMap<TableDefinition, boolean>()
 
-/** Returns false if a table's keys are only hashes or serial numbers, which tell a reader nothing. */
+/** Returns false if a table's keys are mostly hashes or serial numbers. */
 export function hasReadableKeys(shape: TableDefinition, changes: RunTableData['changes']): boolean {
   const cached = readableKeysCache.get(shape)
   if (cached !== undefined) return cached
@@ -49,9 +49,8 @@ export function hasReadableKeys(shape: TableDefinition, changes: RunTableData['c
     if (after !== null && service === shape.service && table === shape.table) rows.push(after)
   }
   const columns = shape.key.length === 0 ? [0] : shape.key
-  const isReadable =
-    rows.length === 0 ||
-    rows.some((cells) => !opaqueKeyPattern.test(columns.map((i) => cells[i] ?? '').join(' ')))
+  const keys = rows.map((cells) => columns.map((i) => cells[i] ?? '').join(' '))
+  const isReadable = keys.filter((key) => opaqueKeyPattern.test(key)).length <= keys.length / 2
   readableKeysCache.set(shape, isReadable)
   return isReadable
 }

@@ -15,6 +15,8 @@ const limits = {
   single: { tracks: 12, heightPx: 160 },
   compared: { tracks: 8, heightPx: 84 },
 } as const
+/** The lanes get at most this share of the window's height, unless their names would overlap. */
+const maxWindowShare = 0.14
 
 /** Lays out a track for each lane that takes part in the run. */
 export function useTimelineTracks(isCompared: boolean): TimelineLayout {
@@ -31,6 +33,7 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
       tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
     )
     const trackOf = (lane: number) => trackByLane.get(lane) ?? -1
-    return { tracks, trackOf, ...layOutTimelineLanes(tracks.length, limit.heightPx) }
+    const heightPx = Math.min(limit.heightPx, innerHeight * maxWindowShare)
+    return { tracks, trackOf, ...layOutTimelineLanes(tracks.length, heightPx) }
   }, [lanes, order, usedCount, isCompared])
 }

@@ -5,10 +5,18 @@ import type { HealthCondition } from './conditions.ts'
 const toPercent = (share: number): number => Math.max(1, Math.round(share * 100))
 
 /** Returns the text for a card that has room for only about 12 characters. */
-export const formatConditionBriefly = (condition: HealthCondition): string =>
-  condition.kind === 'rejections'
-    ? t('map.rejectionShare', { percent: toPercent(condition.share) })
-    : formatCondition(condition)
+export function formatConditionBriefly(condition: HealthCondition): string {
+  switch (condition.kind) {
+    case 'rejections':
+      return t('map.rejectionShare', { percent: toPercent(condition.share) })
+    case 'saturated':
+      return formatCondition({ ...condition, count: 0 })
+    case 'regionUnreachable':
+      return formatCondition({ ...condition, kind: 'unreachable' })
+    default:
+      return formatCondition(condition)
+  }
+}
 
 /** Returns the text of a condition's badge. */
 export function formatCondition(condition: HealthCondition): string {
