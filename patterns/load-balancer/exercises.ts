@@ -339,120 +339,58 @@ const dependsOnHash = 'The hash decides whether the sessions overload the slower
 
 export default [
   exercise({
-    id: 'try-another',
-    title: 'Retry a refused request on another server',
-    task: `After a server process crashes, clients receive errors until the next health check, although three servers are healthy. Make the balancer handle a refused connection, which is a \`CallError\` with the code \`refused\`.
-
-- Take the refusing server out of rotation immediately. Leave all other decisions about health to the health checks.
-- Retry within 10 ms on another server, which the configured algorithm chooses. Prefer servers that are in rotation. Try each registered server at most once per request, and fail only when all of them have refused.
-- Rethrow every other error without a retry, so that the client receives it.
-
-Keep the timeout of 1 s per attempt, and forward requests and responses unchanged. Why is it unsafe to retry after \`lost\` or \`timeout\`?`,
-    hint: "Import `CallError` from `'orrery'` and `setHealthy` from `./lib/pool.ts`. `pickServer` chooses from the list that you pass to it, so remove each refusing server from that list.",
-    answer:
-      'After `lost` or `timeout`, the server may already have processed the request, so a retry can repeat its effect. Here it would count a visit twice, and in a shop it could place a second order. A refused request never reached the handler. A balancer can safely retry the other errors only if it knows that the request is idempotent.',
-    scenario: 'sessions',
-    editable: ['balancer.ts'],
-    trials: [
-      // Three servers crash together, so one request can meet several refusals.
+    id: 'remove-a-dead-server',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Take a dead server out of rotation',
+    task: '`checkHealth` counts failed health checks but never acts on them, so the dead server keeps receiving requests. Finish it.',
+    checklist: [
+      { text: 'The dead server leaves the rotation.', told: ['after it stopped responding'] },
       {
-        knobs: { algorithm: 'least-connections', rate: 30, checkEveryMs: 1_000 },
-        faults: ['server#1', 'server#2', 'server#4'].map((server) =>
-          crash(server).at(300, { restartAfterMs: 500 }),
-        ),
-        seeds: 3,
-      },
-      // All servers are down for a while.
-      {
-        scenario: 'old-server',
-        faults: initialServers.map((server) => crash(server).at(450, { restartAfterMs: 200 })),
-        seeds: 2,
-      },
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'round-robin', oldSpeed: 100 },
-        faults: [450, 1_250].map((atMs) => crash('server#1').at(atMs, { restartAfterMs: 250 })),
-        seeds: 2,
-      },
-      // A server loses its connections and restarts before it has to refuse one.
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'round-robin', checkEveryMs: 1_000 },
-        faults: [crash('server#4').at(600, { restartAfterMs: 1 })],
-        seeds: 2,
-      },
-      // A server refuses a request while another one is out of rotation.
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'round-robin', oldSpeed: 100, rate: 60 },
-        faults: [pause('server#2').from(100).until(1_400), crash('server#1').at(850)],
-        seeds: 2,
-      },
-      // A retry reaches a server that does not respond.
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'round-robin', oldSpeed: 100, checkEveryMs: 1_000, rate: 30 },
-        faults: [
-          crash('server#1').at(450, { restartAfterMs: 400 }),
-          ...initialServers.slice(1).map((server) => pause(server).from(450).until(2_200)),
-        ],
-        seeds: 2,
-      },
-      // A paused server completes its requests after it has failed a health check.
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'round-robin', oldSpeed: 100, checkEveryMs: 1_000 },
-        faults: [pauseBriefly('server#1', 850)],
-        seeds: 1,
-      },
-      // Only a fifth server accepts connections, and it has not passed a health check yet.
-      {
-        scenario: 'old-server',
-        knobs: {
-          algorithm: 'round-robin',
-          oldSpeed: 100,
-          checkEveryMs: 1_000,
-          rate: 30,
-          pageMs: 5,
-        },
-        faults: [start('server').at(100), ...initialServers.map((server) => crash(server).at(450))],
-        seeds: 1,
-      },
-      // Servers refuse requests while the others have different numbers of requests in flight.
-      {
-        scenario: 'old-server',
-        knobs: { algorithm: 'least-connections', checkEveryMs: 300 },
-        faults: [350, 650, 950, 1_250].map((atMs, index) =>
-          crash(initialServers[index]!).at(atMs, { restartAfterMs: 200 }),
-        ),
-        seeds: 2,
+        text: 'A server that misses only one check stays in rotation.',
+        told: ['Round robin skipped'],
       },
     ],
-    skip: { scenarios: { 'balancer-dies': losesSessions }, crash: losesSessions },
-    check: always(
-      'The balancer retries each refused request on the other servers',
-      (run) =>
-        findAvoidableFailure(run) ??
-        findCallAfterRefusal(run) ??
-        findWrongAttempt(run) ??
-        findUnsafeRetry(run) ??
-        findWrongRotation(run) ??
-        findMissingError(run),
-      { id: 'retries-refused-requests', role: 'invariant' },
-    ),
+    hint: 'Compare `failures` with `unhealthyThreshold`.',
+    success: 'Only the requests that were sent before the second failed check are now lost.',
+    question: 'Why does the balancer keep checking a server that it has removed?',
+    answer:
+      'The server may recover, for example after a long pause or a network problem. It receives no other requests while it is out of rotation, so only a health check can show that it works again.',
+    scenario: 'long-pause',
+    editable: ['lib/health-check.ts'],
+    check: always('Only the dead server leaves the rotation', findHealthCheckProblem, {
+      id: 'dead-server-is-removed',
+      role: 'performance',
+    }),
   }),
 
   exercise({
     id: 'two-strikes',
+    alias: 'tolerate-pauses',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Tolerate short pauses and still detect failures',
-    task: `One failed health check takes a server out of rotation, so a short garbage collection pause costs a quarter of the capacity. Change the health checks to meet these requirements. The *detection limit* is two intervals of \`checkEveryMs\` plus 250 ms.
-
-- A server stays in rotation if it is slow or pauses for up to 400 ms, even repeatedly. Between two pauses, it runs for at least one interval.
-- A server that stops responding receives no requests after the detection limit, even if the balancer restarts.
-- A new or recovered server is in rotation within the detection limit.
-- On average, each server receives at most two health checks per interval.
-
-Grading uses intervals from 300 to 1,000 ms. What does it cost to tolerate longer pauses?`,
+    task: 'One failed health check takes a server out of rotation, so a short pause costs a quarter of the capacity. Change the health checks so that they tolerate pauses.',
+    checklist: [
+      {
+        text: 'A server stays in rotation if it is slow or pauses for up to 400 ms, even repeatedly.',
+        told: ['Round robin skipped'],
+      },
+      {
+        text: 'A silent server receives no requests after two intervals of `checkEveryMs` plus 250 ms, even if the balancer restarts.',
+        told: ['after it stopped responding'],
+      },
+    ],
+    constraints: [
+      'A new or recovered server is in rotation within two intervals plus 250 ms.',
+      {
+        text: 'On average, each server receives at most two health checks per interval.',
+        told: ['two per interval'],
+      },
+      'Between two pauses, a server runs for at least one interval. Grading uses intervals from 300 to 1,000 ms.',
+    ],
+    success: 'The balancer now tells a short pause from a failure.',
+    question: 'What does it cost to tolerate longer pauses?',
     hint: '`checkHealth` calls `setHealthy(server, false)` after the first failure. Consider how many consecutive health checks a pause of 400 ms can fail, and when a count of failures must restart at zero.',
     answer:
       'It costs detection time. A paused server and a powered-off server look the same until the pause ends, so a balancer that tolerates a pause must keep using a failed server for at least as long. With a failure threshold, each additional required failure adds one interval, during which that server’s share of the requests times out.',
@@ -573,48 +511,165 @@ Grading uses intervals from 300 to 1,000 ms. What does it cost to tolerate longe
   }),
 
   exercise({
-    id: 'weighted-least-connections',
-    title: 'Add weights to least connections',
-    task: `Least connections treats a slow and a fast server as equal if they have the same number of requests in flight. Make it choose the server that would have the fewest requests in flight *per unit of weight* after receiving the new request. You can break ties in any way.
-
-Grading uses several weights. Leave the other algorithms unchanged. Why must the comparison include the new request?`,
-    hint: 'Change `leastConnections` in `lib/algorithms.ts`. Each `Server` has `inFlight` and `weight`. Check which server your formula chooses when all servers are idle.',
-    answer:
-      'Without the new request, every idle server has a score of 0 regardless of its weight, so a slow server can be chosen while a fast one is idle. `(inFlight + 1) / weight` is proportional to the estimated time until the new request finishes. With weights of 100 and 40, it even prefers waiting behind one request on the fast server to using the idle slow server.',
-    scenario: 'old-server',
-    knobs: { algorithm: 'least-connections' },
-    editable: ['lib/algorithms.ts'],
-    trials: [
-      { knobs: { oldSpeed: 70, rate: 150 }, seeds: 2 },
-      { knobs: { oldSpeed: 20, rate: 150 }, seeds: 2 },
-      { knobs: { algorithm: 'weighted' }, seeds: 1 },
-      { knobs: { algorithm: 'round-robin' }, seeds: 1 },
-      { knobs: { algorithm: 'session-affinity', oldSpeed: 100 }, seeds: 1 },
+    id: 'try-another',
+    alias: 'retry-refused-requests',
+    level: 'rebuild',
+    section: 'when-to-send-a-request-again',
+    title: 'Retry a refused request on another server',
+    task: 'After a server process crashes, clients receive errors until the next health check. Make the balancer handle a refused connection, which is a `CallError` with the code `refused`.',
+    checklist: [
+      {
+        text: 'A refused request goes to another server, and it fails only if every registered server has refused it.',
+        told: ['had neither refused nor failed', 'twice'],
+      },
+      {
+        text: 'The refusing server leaves the rotation immediately.',
+        told: ['after it had refused a connection'],
+      },
+      {
+        text: 'Every other error reaches the client without a retry.',
+        told: ['may have processed it', 'A client'],
+      },
     ],
-    skip: { scenarios: { 'slow-server-round-robin': sameAsOtherSlowServer } },
-    // The exercise's check replaces the unweighted one.
-    suspends: ['fewest-in-flight'],
+    constraints: [
+      {
+        text: 'A retry starts within 10 ms, and each server is tried at most once per request.',
+        told: ['before a retry'],
+      },
+      {
+        text: 'The configured algorithm chooses the server for a retry, and it prefers servers in rotation.',
+        told: ['configured algorithm', 'had not passed a health check'],
+      },
+      {
+        text: 'All other decisions about health are left to the health checks.',
+        told: ['Round robin skipped'],
+      },
+      { text: 'The timeout is 1 s per attempt.', told: ['Expected a timeout'] },
+      {
+        text: 'Requests and responses are forwarded unchanged.',
+        checks: ['responses-are-unchanged'],
+      },
+    ],
+    success: 'A crashed process now costs only the requests that it had already accepted.',
+    question: 'Why is it unsafe to retry after `lost` or `timeout`?',
+    hint: "Import `CallError` from `'orrery'` and `setHealthy` from `./lib/pool.ts`. `pickServer` chooses from the list that you pass to it, so remove each refusing server from that list.",
+    answer:
+      'After `lost` or `timeout`, the server may already have processed the request, so a retry can repeat its effect. Here it would count a visit twice, and in a shop it could place a second order. A refused request never reached the handler. A balancer can safely retry the other errors only if it knows that the request is idempotent.',
+    scenario: 'sessions',
+    editable: ['balancer.ts'],
+    trials: [
+      // Three servers crash together, so one request can meet several refusals.
+      {
+        knobs: { algorithm: 'least-connections', rate: 30, checkEveryMs: 1_000 },
+        faults: ['server#1', 'server#2', 'server#4'].map((server) =>
+          crash(server).at(300, { restartAfterMs: 500 }),
+        ),
+        seeds: 3,
+      },
+      // All servers are down for a while.
+      {
+        scenario: 'old-server',
+        faults: initialServers.map((server) => crash(server).at(450, { restartAfterMs: 200 })),
+        seeds: 2,
+      },
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'round-robin', oldSpeed: 100 },
+        faults: [450, 1_250].map((atMs) => crash('server#1').at(atMs, { restartAfterMs: 250 })),
+        seeds: 2,
+      },
+      // A server loses its connections and restarts before it has to refuse one.
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'round-robin', checkEveryMs: 1_000 },
+        faults: [crash('server#4').at(600, { restartAfterMs: 1 })],
+        seeds: 2,
+      },
+      // A server refuses a request while another one is out of rotation.
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'round-robin', oldSpeed: 100, rate: 60 },
+        faults: [pause('server#2').from(100).until(1_400), crash('server#1').at(850)],
+        seeds: 2,
+      },
+      // A retry reaches a server that does not respond.
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'round-robin', oldSpeed: 100, checkEveryMs: 1_000, rate: 30 },
+        faults: [
+          crash('server#1').at(450, { restartAfterMs: 400 }),
+          ...initialServers.slice(1).map((server) => pause(server).from(450).until(2_200)),
+        ],
+        seeds: 2,
+      },
+      // A paused server completes its requests after it has failed a health check.
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'round-robin', oldSpeed: 100, checkEveryMs: 1_000 },
+        faults: [pauseBriefly('server#1', 850)],
+        seeds: 1,
+      },
+      // Only a fifth server accepts connections, and it has not passed a health check yet.
+      {
+        scenario: 'old-server',
+        knobs: {
+          algorithm: 'round-robin',
+          oldSpeed: 100,
+          checkEveryMs: 1_000,
+          rate: 30,
+          pageMs: 5,
+        },
+        faults: [start('server').at(100), ...initialServers.map((server) => crash(server).at(450))],
+        seeds: 1,
+      },
+      // Servers refuse requests while the others have different numbers of requests in flight.
+      {
+        scenario: 'old-server',
+        knobs: { algorithm: 'least-connections', checkEveryMs: 300 },
+        faults: [350, 650, 950, 1_250].map((atMs, index) =>
+          crash(initialServers[index]!).at(atMs, { restartAfterMs: 200 }),
+        ),
+        seeds: 2,
+      },
+    ],
+    skip: { scenarios: { 'balancer-dies': losesSessions }, crash: losesSessions },
     check: always(
-      'Least connections chooses the server with the lowest load per unit of weight',
+      'The balancer retries each refused request on the other servers',
       (run) =>
-        run.knobs.algorithm === 'least-connections'
-          ? findWorseChoice(run, (server, inFlight) => (inFlight + 1) / getWeight(run, server))
-          : undefined,
-      { id: 'lowest-weighted-load', role: 'performance' },
+        findAvoidableFailure(run) ??
+        findCallAfterRefusal(run) ??
+        findWrongAttempt(run) ??
+        findUnsafeRetry(run) ??
+        findWrongRotation(run) ??
+        findMissingError(run),
+      { id: 'retries-refused-requests', role: 'invariant' },
     ),
   }),
 
   exercise({
     id: 'stickiness-without-memory',
+    level: 'rebuild',
+    section: 'keep-a-session-on-one-server',
     title: 'Keep session affinity across a balancer restart',
-    task: `The balancer stores the server of each session in memory, so most sessions move when it restarts. Derive the server from the session ID and the available servers instead. \`lib/hash.ts\` exports a suitable \`hash\` function.
-
-- A restart of the balancer must not move any session.
-- If a server fails or is shut down, only its own sessions may move. If a server joins or recovers, sessions may move only to that server, and they must do so as soon as it is in rotation.
-- Each server, including one that joins later, must serve some of the sessions, and none may serve more than 75% of them. Grading uses up to six servers.
-- Requests without a session must still use round robin. Leave the other algorithms unchanged.
-
-What share of the sessions moves when a fifth server joins four, and how does that compare with \`hash(session) % servers.length\`?`,
+    task: "The balancer stores each session's server in memory, so most sessions move when it restarts. Derive the server from the session ID and the available servers instead. `lib/hash.ts` exports a suitable `hash` function.",
+    checklist: [
+      { text: 'A restart of the balancer moves no session.', trials: ['main'] },
+      {
+        text: 'If a server fails or is shut down, only its own sessions move. If one joins or recovers, sessions move only to it, as soon as it is in rotation.',
+      },
+      {
+        text: 'Each server, including one that joins later, serves some of the sessions and at most 75% of them.',
+        told: ['sessions. Expected 1 to'],
+      },
+    ],
+    constraints: [
+      { text: 'Requests without a session still use round robin.', told: ['without a session'] },
+      'The other algorithms are unchanged. Grading uses up to six servers.',
+    ],
+    success:
+      'Any number of balancers can now agree on a session’s server without sharing any state.',
+    question:
+      'What share of the sessions moves when a fifth server joins four, and how does that compare with `hash(session) % servers.length`?',
     hint: 'Give each pair of a session and a server a score that does not depend on the other servers. `findLowest` can then pick the server.',
     answer:
       'With rendezvous hashing or a hash ring, about one session in five moves, and all of those move to the new server. With the hash modulo the number of servers, about four in five move, because the remainders for 4 and 5 are equal for only a fifth of the hash values. In both cases, a session that moves loses the state on its previous server.',
@@ -668,5 +723,52 @@ What share of the sessions moves when a fifth server joins four, and how does th
       'lib/algorithms.ts remove-write positions.set(server, list)':
         'The map is only a cache, and recomputing the positions gives the same ring.',
     },
+  }),
+
+  exercise({
+    id: 'weighted-least-connections',
+    level: 'extension',
+    section: 'servers-of-different-sizes',
+    title: 'Add weights to least connections',
+    task: 'Least connections treats a slow and a fast server as equal if they have the same number of requests in flight. Make it take their weights into account.',
+    checklist: [
+      {
+        text: 'It chooses the server that would have the fewest requests in flight per unit of weight after receiving the new request.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'The other algorithms are unchanged.',
+        checks: ['round-robin-is-even', 'shares-follow-weights', 'session-stays-on-server'],
+      },
+      'You can break ties in any way. Grading uses several weights.',
+    ],
+    success:
+      'The balancer now combines the capacity that you configured with the load that it observes.',
+    question: 'Why must the comparison include the new request?',
+    hint: 'Change `leastConnections` in `lib/algorithms.ts`. Each `Server` has `inFlight` and `weight`. Check which server your formula chooses when all servers are idle.',
+    answer:
+      'Without the new request, every idle server has a score of 0 regardless of its weight, so a slow server can be chosen while a fast one is idle. `(inFlight + 1) / weight` is proportional to the estimated time until the new request finishes. With weights of 100 and 40, it even prefers waiting behind one request on the fast server to using the idle slow server.',
+    scenario: 'old-server',
+    knobs: { algorithm: 'least-connections' },
+    editable: ['lib/algorithms.ts'],
+    trials: [
+      { knobs: { oldSpeed: 70, rate: 150 }, seeds: 2 },
+      { knobs: { oldSpeed: 20, rate: 150 }, seeds: 2 },
+      { knobs: { algorithm: 'weighted' }, seeds: 1 },
+      { knobs: { algorithm: 'round-robin' }, seeds: 1 },
+      { knobs: { algorithm: 'session-affinity', oldSpeed: 100 }, seeds: 1 },
+    ],
+    skip: { scenarios: { 'slow-server-round-robin': sameAsOtherSlowServer } },
+    // The exercise's check replaces the unweighted one.
+    suspends: ['fewest-in-flight'],
+    check: always(
+      'Least connections chooses the server with the lowest load per unit of weight',
+      (run) =>
+        run.knobs.algorithm === 'least-connections'
+          ? findWorseChoice(run, (server, inFlight) => (inFlight + 1) / getWeight(run, server))
+          : undefined,
+      { id: 'lowest-weighted-load', role: 'performance' },
+    ),
   }),
 ]

@@ -1,10 +1,12 @@
 import type { DrawnDataByKind } from '../../app/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
 import { gate } from './kinds/gate/gate.tsx'
+import { queues } from './kinds/queues/queues.tsx'
 
 /** The kinds that are drawn from a frame. `LabViewDrawing` draws the others. */
 export const figureKinds: {
   readonly [Kind in keyof DrawnDataByKind]?: FigureKind<DrawnDataByKind[Kind]>
 } = {
   gate,
+  queues,
 }

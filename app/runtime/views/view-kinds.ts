@@ -2,6 +2,7 @@ import type { ViewSpec } from '../../sdk/orrery.d.ts'
 import { gate } from './kinds/gate.ts'
 import { history } from './kinds/history.ts'
 import { logs } from './kinds/logs.ts'
+import { queues } from './kinds/queues.ts'
 import { ring } from './kinds/ring.ts'
 import { windows } from './kinds/windows.ts'
 import type { ViewKind } from './view-parsers.ts'
@@ -10,6 +11,7 @@ export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
   gate,
   history,
   logs,
+  queues,
   ring,
   windows,
 }

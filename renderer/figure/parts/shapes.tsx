@@ -254,5 +254,5 @@ export function ArrowHead({
 
 /** Outlines a part of the drawing while a lesson link names it. */
 export function Highlight({ frame, part, ...box }: Box & { frame: Frame; part: string }) {
-  return frame.part === part && <rect {...box} rx={8} className="figure-focus" />
+  return frame.part === part && <rect {...box} rx={8} className="figure-highlight" />
 }
