@@ -199,10 +199,6 @@ function findLinkedCheck(
   return typeof check === 'string' ? null : check
 }
 
-labLayoutStore.subscribe(() => {
-  isChartFromLink &&= labLayoutStore.get().instrument === 'charts'
-})
-
 const isInRead = (): boolean => labLayoutStore.get().layout === 'read'
 
 /** Returns the view that a link's title names, if it names one. */
