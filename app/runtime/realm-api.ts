@@ -63,7 +63,11 @@ import { RunSession } from './run-session.ts'
 import { resolveScenarioFaults } from './scenario-lists.ts'
 import { CallError, DatabaseError } from './sdk/errors.ts'
 import { labDefinitionBuilders } from './sdk/lab-builders.ts'
-import { hasPerInstanceDatabase, resolveServiceDatabase } from './service-resources.ts'
+import {
+  hasPerInstanceDatabase,
+  resolveServiceDatabase,
+  resolveServiceReplicas,
+} from './service-resources.ts'
 
 export { evaluateComparisonForSeed, guardHostFunction, leaveLabCode, startMigrationDiscovery }
 
@@ -158,8 +162,7 @@ export function listLabDatabases(
   const plans = new Map<string, string[]>()
   for (const [service, entry] of Object.entries(spec.services)) {
     if (hasPerInstanceDatabase(entry, knobs)) {
-      const { replicas = 1 } = entry
-      const count = typeof replicas === 'function' ? replicas(knobs) : replicas
+      const count = resolveServiceReplicas(service, entry, knobs)
       for (const name of listInitialInstanceNames(service, count)) plans.set(name, [name])
       continue
     }

@@ -61,6 +61,7 @@ import {
   hasPerInstanceDatabase,
   resolveServiceCores,
   resolveServiceDatabase,
+  resolveServiceReplicas,
 } from './service-resources.ts'
 import { resolveTopicConfigs } from './topic-config.ts'
 import { validateRunTargets } from './validate-run-targets.ts'
@@ -162,10 +163,10 @@ export class RunSession {
           `Service '${name}' has no source file. Create services/${name}.ts.`,
         )
       }
-      const { replicas = 1, restartAfterMs, startMs = 0, places: regions = [] } = spec
+      const { restartAfterMs, startMs = 0, places: regions = [] } = spec
       return {
         name,
-        replicas: typeof replicas === 'function' ? replicas(this.knobs) : replicas,
+        replicas: resolveServiceReplicas(name, spec, this.knobs),
         database: resolveServiceDatabase(name, spec, this.knobs),
         hasOwnDisks: hasPerInstanceDatabase(spec, this.knobs),
         restartAfterUs: restartAfterMs === undefined ? -1 : msToUs(restartAfterMs),

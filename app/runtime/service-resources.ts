@@ -1,4 +1,4 @@
-/** Resolves the database and the number of CPU cores of a service. */
+/** Resolves the database and the numbers of replicas and CPU cores of a service. */
 import type { Knobs, ServiceSpec } from '../sdk/orrery.d.ts'
 
 const labDatabaseOptions = ['sessions', 'pageMs', 'statementMs', 'rowMs', 'commitMs', 'linkMs']
@@ -35,6 +35,23 @@ export function resolveServiceDatabase(
     `The database of service '${service}' must be true, false, a name, or { each: 'instance' }, ` +
       `but is ${text || 'an empty string'}.${advice}`,
   )
+}
+
+const maxReplicas = 10_000
+
+/** Returns the number of instances with which a service starts. */
+export function resolveServiceReplicas(
+  service: string,
+  { replicas = 1 }: ServiceSpec,
+  knobs: Knobs,
+): number {
+  const count = typeof replicas === 'function' ? replicas(knobs) : replicas
+  if (count > maxReplicas) {
+    throw new TypeError(
+      `Service '${service}' has ${count} replicas, but a service can have at most ${maxReplicas}. Lower replicas in lab.ts.`,
+    )
+  }
+  return count
 }
 
 /** Returns the number of CPU cores of each instance of a service. */

@@ -92,13 +92,19 @@ export function createWatchdogProblem(
       return createLocatedProblem(
         'limit',
         `The run used more than ${formatSeconds(limits.cpuMs)} s of CPU time and was ` +
-          `stopped${where}. Use a shorter scenario or a lower request rate.`,
+          `stopped${where}. Use a shorter scenario or a lower request rate.${explainChargedWait(watch)}`,
         watch,
       )
     default:
       return createHangProblem(kind, where, watch)
   }
 }
+
+/** Returns a sentence with a leading space if waiting has contributed to a time limit. */
+const explainChargedWait = ({ chargedWaitMs }: JobWatchdog): string =>
+  chargedWaitMs < 1_000
+    ? ''
+    : ' At least one eighth of the elapsed time counts as CPU time, so a very busy computer can also cause this error.'
 
 function createHangProblem(kind: LabProcessJobKind, where: string, watch: JobWatchdog): RunProblem {
   if (kind === 'describe') {
@@ -109,17 +115,17 @@ function createHangProblem(kind: LabProcessJobKind, where: string, watch: JobWat
     }
   }
   const { at, activity, stalledMs } = watch
-  const outcome = `It was stopped after ${formatSeconds(stalledMs)} s of CPU time without progress`
+  const outcome = `It was stopped after ${formatSeconds(stalledMs)} s of CPU time without progress.${explainChargedWait(watch)}`
   if (activity !== null)
-    return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}. ${outcome}.`, watch)
+    return createLocatedProblem('hang', `The ${jobNouns[kind]} hung${where}. ${outcome}`, watch)
   if (at === null || at.instance === '') {
     const when = at === null || at.row === 0 ? "before any service's code ran" : 'in a check'
-    return { code: 'hang', message: `The ${jobNouns[kind]} hung ${when}. ${outcome}.` }
+    return { code: 'hang', message: `The ${jobNouns[kind]} hung ${when}. ${outcome}` }
   }
   const advice = 'Look for a loop, query, or regular expression that never finishes.'
   return createLocatedProblem(
     'hang',
-    `The ${jobNouns[kind]} hung${where}. ${outcome}. ${advice}`,
+    `The ${jobNouns[kind]} hung${where}. ${outcome} ${advice}`,
     watch,
   )
 }

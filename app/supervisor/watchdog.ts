@@ -41,8 +41,8 @@ const maxTickMs = 250
 /**
  * Monitors one job. Its limits apply to the CPU time of all threads of the process, capped at the
  * elapsed time. The simulation and its databases share one thread, and the other threads are almost
- * idle while that thread is stalled. A busy or slow computer therefore causes no false alarms. A
- * process that waits forever without using the CPU is also detected, but later.
+ * idle while that thread is stalled. A process is charged at least {@link idleShare} of the
+ * elapsed time, so that one that waits forever is also detected, but later.
  */
 export class JobWatchdog {
   readonly #kind: LabProcessJobKind
@@ -67,6 +67,8 @@ export class JobWatchdog {
   #stoppedAtMs: number | null = null
   /** The time charged since the last sign of progress. */
   stalledMs = 0
+  /** The part of the job's charged time in which the process did not use the CPU. */
+  chargedWaitMs = 0
   /** The current activity, if it is not service code. */
   activity: RunActivity | null = null
   /** The last reported position, which remains available after the process exits. */
@@ -136,10 +138,9 @@ export class JobWatchdog {
   /** Charges the uncounted elapsed time according to the CPU time that the process used in it. */
   #charge(): WatchdogVerdict | null {
     const unchargedMs = this.#unchargedMs
-    const workedMs = Math.max(
-      Math.min(unchargedMs, this.#usedMs ?? unchargedMs),
-      unchargedMs * idleShare,
-    )
+    const usedMs = Math.min(unchargedMs, this.#usedMs ?? unchargedMs)
+    const workedMs = Math.max(usedMs, unchargedMs * idleShare)
+    this.chargedWaitMs += workedMs - usedMs
     this.#unchargedMs = 0
     this.#usedMs = 0
     this.#hasNewHeartbeat = false

@@ -328,6 +328,17 @@ test('a service without a database gets an error that says how to add one', asyn
   })
 })
 
+test.each(['true', "{ each: 'instance' }"])(
+  'too many replicas are refused (%s)',
+  async (database) => {
+    const services = `{ app: { database: ${database}, replicas: 100_000 } }`
+    const { result } = await runProgram(supervisor, createSpec('', { services }))
+    expect(result.error?.message).toContain(
+      "'app' has 100000 replicas, but a service can have at most",
+    )
+  },
+)
+
 test('type parsers belong to one instance', async () => {
   const { texts } = await run(
     `const pool = new pg.Pool()

@@ -48,7 +48,15 @@ export async function startExistingServers() {
   // The launcher drops the template that every ordinary server has.
   await admin.query('create database template0 template postgres is_template true')
   await admin.query('create role tester login createdb createrole; create role visitor login')
+  /** Runs `rabbitmqctl` on the private broker and returns its output. */
+  const controlBroker = async (...args: string[]): Promise<string> => {
+    const control = path.join(path.dirname(programs.server), 'rabbitmqctl')
+    const erlangArguments = '+S 1:1 +sbwt none -kernel inet_dist_use_interface {127,0,0,1}'
+    const env = { ...broker.env, RABBITMQ_CTL_ERL_ARGS: erlangArguments }
+    return (await promisify(execFile)(control, args, { env })).stdout
+  }
   return {
+    controlBroker,
     urls: { amqp: broker.url, postgres: formatPostgresUrl('tester') },
     /** The host in the URL is replaced by the private server's socket. */
     formatPostgresUrl,
@@ -57,11 +65,7 @@ export async function startExistingServers() {
       const { rows } = await admin.query(
         'select datname as name from pg_database union all select rolname from pg_roles',
       )
-      const control = path.join(path.dirname(programs.server), 'rabbitmqctl')
-      const erlangArguments = '+S 1:1 +sbwt none -kernel inet_dist_use_interface {127,0,0,1}'
-      const env = { ...broker.env, RABBITMQ_CTL_ERL_ARGS: erlangArguments }
-      const args = ['eval', listBrokerResourcesExpression]
-      const { stdout } = await promisify(execFile)(control, args, { env })
+      const stdout = await controlBroker('eval', listBrokerResourcesExpression)
       if (!stdout.includes('amq.direct')) throw new Error(`Unexpected output: ${stdout}`)
       const names = `${rows.map(({ name }) => name).join(' ')} ${stdout}`
       return names.match(/orrery_[0-9a-f]{12}[^\s"]*/g) ?? []

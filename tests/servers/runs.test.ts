@@ -147,6 +147,7 @@ log(rows instanceof Array, rows[0].json instanceof Object, rows[0].at instanceof
     expect(await findError({ amqp: amqp.replace(/:\w+@/, ':s3cret@') })).toMatch(
       /^RabbitMQ at amqp:\/\/127\.0\.0\.1:\d+ refused the login/,
     )
+    expect(await findError({ amqp: `${amqp}/missing` })).toContain('Check that the virtual host')
     expect(await findError({ postgres: servers.formatPostgresUrl('nobody:s3cret') })).toMatch(
       /^PostgreSQL at .* refused the login/,
     )
@@ -157,6 +158,36 @@ log(rows instanceof Array, rows[0].json instanceof Object, rows[0].at instanceof
       /Grant it CREATEDB and CREATEROLE/,
     )
   })
+
+  test.each([
+    [
+      'a connection limit',
+      ['set_vhost_limits', '{"max-connections": 2}'],
+      ['clear_vhost_limits'],
+      /closed a connection: 530 .*connection limit \(2\)/,
+    ],
+    [
+      'a missing permission',
+      ['set_permissions', 'orrery', '^orrery_', '^orrery_', '^orrery_'],
+      ['set_permissions', 'orrery', '.*', '.*', '.*'],
+      /closed a channel: 403 .*amq\.default.* needs all permissions/,
+    ],
+    [
+      'a disk alarm',
+      ['set_disk_free_limit', '100000GB'],
+      ['set_disk_free_limit', '50MB'],
+      /blocked publishing: low on disk/,
+    ],
+  ])(
+    'stops with the reason of the broker after %s',
+    { tags: 'slow' },
+    async (_name, apply, undo, reason) => {
+      await servers.controlBroker(...apply)
+      const { result } = await run({ serverUrls: servers.urls, knobs: { seconds: 60 } })
+      await servers.controlBroker(...undo)
+      expect(result.error?.message).toMatch(reason)
+    },
+  )
 
   test('does not crash a broker that it did not start', async () => {
     const faults = [{ kind: 'crash', target: 'broker', when: { atMs: 1 } }] as const

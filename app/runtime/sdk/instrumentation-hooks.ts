@@ -46,14 +46,17 @@ export function createInstanceInstrumentationHooks(
   instance: ServiceInstance,
 ): Record<string, unknown> {
   let loops = 0
+  /** The first error names the full budget, and the later ones name the reduced budget. */
+  let first: { message: string; file: string; line: number } | undefined
   const reportInfiniteLoop = (encodedLine: number, usage: string): RangeError => {
     const { file, line } = locateLine(instance.program, encodedLine)
     const message = `Possible infinite loop at ${formatLine(encodedLine)}: more than ${usage} ran while handling one event.`
     sim.budgets = reducedBudgets
+    first ??= { message, file, line }
     if (++loops === maxInfiniteLoops) {
       const service = instance.service.name
-      const ended = `${message} The run was stopped after this error occurred ${loops} times.`
-      sim.end({ code: 'hang', message: ended, file, line, service, event: sim.recorder.count })
+      const ended = `${first.message} The run was stopped after this error occurred ${loops} times.`
+      sim.end({ ...first, code: 'hang', message: ended, service, event: sim.recorder.count })
     }
     return Object.assign(new RangeError(message), { file, line })
   }

@@ -12,7 +12,11 @@ export interface AmqpCommand {
 
 const basic = (methodId: number): number => (60 << 16) | methodId
 export const amqpMethods = {
+  connectionClose: (10 << 16) | 50,
+  connectionBlocked: (10 << 16) | 60,
   channelOpen: (20 << 16) | 10,
+  channelClose: (20 << 16) | 40,
+  cancel: basic(30),
   publish: basic(40),
   return: basic(50),
   deliver: basic(60),
@@ -29,8 +33,10 @@ const frameTypes = { method: 1, header: 2, body: 3 } as const
 /** A frame starts with its type (1 byte), channel (2), and size (4), and ends with one byte. */
 const frameHeaderBytes = 7
 const protocolHeaderBytes = 8
+/** The arguments of a method follow its class ID and method ID. */
+export const methodArgumentsOffset = frameHeaderBytes + 4
 /** The position of the delivery tag in an `ack` or `nack` frame, which its flags follow. */
-const deliveryTagOffset = frameHeaderBytes + 4
+const deliveryTagOffset = methodArgumentsOffset
 
 const noBody = Buffer.alloc(0)
 

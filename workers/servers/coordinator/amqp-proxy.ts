@@ -5,6 +5,7 @@
  */
 import { once } from 'node:events'
 import net from 'node:net'
+import { isBrokerTarget } from '../../../app/engine/faults/broker-outage.ts'
 import {
   connectionTimeoutUs,
   type NetworkSendOutcome,
@@ -20,6 +21,7 @@ import {
   amqpMethods,
   ConfirmRenumbering,
 } from './amqp-frames.ts'
+import { explainBrokerRefusal } from './broker-refusals.ts'
 
 const partitionCheckMs = 20
 
@@ -30,6 +32,8 @@ export interface AmqpProxyOptions {
   readonly lane: number
   /** Imports the journal, so that a row written here follows its cause. */
   readonly importJournal: () => void
+  /** Ends the run, because the broker has failed in a way that no fault of the lab explains. */
+  readonly onBrokerFailure: (message: string) => void
 }
 
 /** TLS is loaded on demand, because every lab process loads this file. */
@@ -136,6 +140,26 @@ class ProxiedConnection {
     this.#onClosed = onClosed
     this.#forward('client', client, broker)
     this.#forward('broker', broker, client)
+    let reason = 'The broker gave no reason'
+    broker.on('error', (error: NodeJS.ErrnoException) => {
+      reason = `The error was ${error.code ?? error.message}`
+    })
+    broker.on('close', () => {
+      if (client.destroyed || this.#canFaultCloseConnection()) return
+      options.onBrokerFailure(
+        `The connection to RabbitMQ was lost, although the scenario has no such fault. ${reason}. Check that the broker is running, and read its log.`,
+      )
+    })
+  }
+
+  /** The broker also closes a connection whose heartbeats a pause or a partition holds back. */
+  #canFaultCloseConnection(): boolean {
+    const { session, coordinator } = this.#options.run
+    return session.faults.some((fault) =>
+      fault.kind === 'crash'
+        ? isBrokerTarget(coordinator, fault.target)
+        : fault.kind === 'pause' || fault.kind === 'partition',
+    )
   }
 
   /** Closes both ends immediately and discards the data in transit. */
@@ -163,6 +187,8 @@ class ProxiedConnection {
     source.setNoDelay()
     source.on('data', (bytes: Buffer) => {
       for (const command of parser.push(bytes)) {
+        const refusal = sender === 'broker' ? explainBrokerRefusal(command) : null
+        if (refusal !== null) this.#options.onBrokerFailure(refusal)
         const isMessage =
           command.method === amqpMethods.publish || command.method === amqpMethods.deliver
         const envelope = isMessage ? (decodeMessage(command.body)[0] as MessageEnvelope) : null

@@ -208,13 +208,23 @@ export class ProcessManager {
   }
 
   async #configure({ spec, process, proxy, number }: Incarnation): Promise<void> {
-    const { runId, run, inputs, state } = this.#options
+    const { runId, run, inputs, state, onProblem } = this.#options
     const { amqpUrl: brokerUrl, logins } = this.#infrastructure
     const module = inputs.services[getServiceFileStem(spec.service, spec.version)]!
     let amqpUrl: string | null = null
     if (brokerUrl !== null && usesBroker(module)) {
       const { importJournal } = this
-      const amqpProxy = startAmqpProxy({ run, state, brokerUrl, lane: spec.lane, importJournal })
+      const onBrokerFailure = (message: string): void => {
+        if (!run.coordinator.finished) onProblem({ code: 'died', message, service: spec.service })
+      }
+      const amqpProxy = startAmqpProxy({
+        run,
+        state,
+        brokerUrl,
+        lane: spec.lane,
+        importJournal,
+        onBrokerFailure,
+      })
       this.#amqpProxies.push(amqpProxy)
       amqpUrl = (await amqpProxy).url
     }

@@ -33,6 +33,14 @@ export function createConnectionError(
   const { code = '' } = error as { code?: unknown }
   const isRefusedLogin = /^28/.test(String(code)) || /ACCESS.REFUSED|password/i.test(reason)
   const server = `${product} at ${describeAddress(url)}`
+  if (/client password must be/.test(describeError(error)))
+    return new Error(`${server} requires a password. Add it to the URL in ${flag}.`)
+  // amqplib discards the reason that the broker gives at this step.
+  if (/Expected ConnectionOpenOk/.test(describeError(error))) {
+    return new Error(
+      `${server} refused to open the virtual host. Check that the virtual host in ${flag} exists, that the user may access it, and that no connection limit has been reached.`,
+    )
+  }
   return new Error(
     isRefusedLogin
       ? `${server} refused the login: ${reason}. Check the user name and password in ${flag}.`

@@ -1,6 +1,7 @@
 /**
  * Implements the messaging functions of the SDK with amqplib. When the connection breaks, the
- * client reconnects and repeats its declarations and subscriptions.
+ * client reconnects and repeats its declarations and subscriptions. The proxy ends the run if no
+ * fault explains the break.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PublishRequest } from '../../../app/engine/broker/publish-types.ts'

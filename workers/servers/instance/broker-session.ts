@@ -17,6 +17,8 @@ export interface PublishOptions {
 export type ConfirmCallback = (failure: CallFailure | null) => void
 
 const notFoundCode = 404
+/** The consumers rely on the behavior of classic queues, whatever the broker's default type is. */
+const classicQueue = { arguments: { 'x-queue-type': 'classic' } }
 /** The prefixes of the counters that tell publishers and consumers what others have declared. */
 const explicitQueueCounter = 'explicit queue '
 const topicCounter = 'topic '
@@ -76,7 +78,12 @@ export class BrokerSession {
       const { durable = true, exclusive = false, autoDelete = false } = declaration.queue
       this.#register(resourceCounters.queue + name)
       this.#register(explicitQueueCounter + name)
-      await channel.assertQueue(names.queue(name), { durable, exclusive, autoDelete })
+      await channel.assertQueue(names.queue(name), {
+        ...classicQueue,
+        durable,
+        exclusive,
+        autoDelete,
+      })
     } else {
       const { key = '', headers = {} } = declaration.by
       const isBind = 'bind' in declaration
@@ -106,7 +113,7 @@ export class BrokerSession {
       if (!isMissing) return
     }
     this.#register(resourceCounters.queue + name)
-    await (await this.#getSetupChannel()).assertQueue(queue, { durable: true })
+    await (await this.#getSetupChannel()).assertQueue(queue, { ...classicQueue, durable: true })
     this.#knownQueues.add(name)
   }
 

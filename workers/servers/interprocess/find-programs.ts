@@ -37,7 +37,16 @@ export function findRabbitMqPrograms({
   const erlangFolders = [folder, ...folders, '/usr/bin', '/opt/homebrew/bin', '/usr/local/bin']
   const erlangFolder = findFolderWith(erlangFolders, 'erl', 'epmd')
   if (erlangFolder === undefined) return null
-  return { server: realpathSync(path.join(folder, 'rabbitmq-server')), erlangFolder }
+  return { server: resolveServerScript(folder), erlangFolder }
+}
+
+/** A link can point to a wrapper that selects the program by the name under which it is started. */
+function resolveServerScript(folder: string): string {
+  const link = path.join(folder, 'rabbitmq-server')
+  const target = realpathSync(link)
+  if (path.basename(target) === 'rabbitmq-server') return target
+  const wrapped = path.join(folder, '../lib/rabbitmq/sbin/rabbitmq-server')
+  return existsSync(wrapped) ? wrapped : link
 }
 
 export function formatMissingRabbitMqMessage({ rabbitmq = '' }: MachineInfo): string {
