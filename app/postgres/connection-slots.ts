@@ -2,7 +2,7 @@ import type { DatabaseJob, DbSession } from './session-types.ts'
 import type { DatabaseErrorFields } from './wire/response-parser.ts'
 
 /** The default of PostgreSQL's `max_connections`. */
-export const maxDriverConnections = 100
+const defaultMaxConnections = 100
 
 const tooManyClientsError: DatabaseErrorFields = {
   severity: 'FATAL',
@@ -13,10 +13,15 @@ const tooManyClientsError: DatabaseErrorFields = {
 /** Limits the connections that the `pg` clients of all instances have to one database. */
 export class ConnectionSlots {
   readonly #sessions = new Set<DbSession>()
+  readonly #limit: number
+
+  constructor(limit = defaultMaxConnections) {
+    this.#limit = limit
+  }
 
   /** Sets the result or the error of a `connect` job. */
   admit(job: DatabaseJob): void {
-    if (this.#sessions.size >= maxDriverConnections) job.error = tooManyClientsError
+    if (this.#sessions.size >= this.#limit) job.error = tooManyClientsError
     else {
       this.#sessions.add(job.session)
       job.result = { rows: [], rowCount: 0 }

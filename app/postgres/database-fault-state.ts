@@ -32,9 +32,13 @@ export class DatabaseHealth implements EngineHealth {
   lane = 0
   isDown = false
   slowdownFactor = 1
-  readonly slots = new ConnectionSlots()
+  readonly slots: ConnectionSlots
   readonly pausedBy = new Set<unknown>()
   readonly deferredEvents: EventDeferredByPause[] = []
+
+  constructor(maxConnections?: number) {
+    this.slots = new ConnectionSlots(maxConnections)
+  }
 
   /** Defers an event if the database is paused, and returns whether it did. */
   deferIfPaused({ action, subject, value, span, request }: ScheduledEvent): boolean {

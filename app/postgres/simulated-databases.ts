@@ -50,6 +50,7 @@ export interface SimulatedDatabasesOptions {
   /** The one-way network latency between an instance and its database. */
   readonly linkUs: number
   readonly history: boolean
+  readonly maxConnections?: number | undefined
   /** Maps each table in any database to the service that owns it. */
   readonly owners: ReadonlyMap<string, string>
 }
@@ -131,7 +132,7 @@ export class SimulatedDatabases
           ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
           : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
       if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
-      this.#databases.set(name, { actor, health: new DatabaseHealth() })
+      this.#databases.set(name, { actor, health: new DatabaseHealth(options.maxConnections) })
       this.finalTables.add(services, actor)
     }
   }

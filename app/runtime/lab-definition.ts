@@ -161,9 +161,13 @@ export function createLabDefinition(
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)
   }
-  const { sessions = 1, pageMs = 0 } = spec.database ?? {}
+  const { sessions = 1, pageMs = 0, maxConnections = 1 } = spec.database ?? {}
   if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions) {
     const problem = `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
+    throw new LabError(file, problem)
+  }
+  if (!Number.isSafeInteger(maxConnections) || maxConnections < 1) {
+    const problem = `database.maxConnections must be a positive integer, but is ${maxConnections}.`
     throw new LabError(file, problem)
   }
   if (!(pageMs >= 0 && pageMs < Number.POSITIVE_INFINITY)) {

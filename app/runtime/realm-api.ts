@@ -144,6 +144,8 @@ export interface DatabasePlan {
   readonly isShared: boolean
   /** The bundles for the extensions that the services create. */
   readonly extensions: readonly string[]
+  /** The number of connections that the database accepts from `pg` clients. */
+  readonly maxConnections?: number | undefined
   /**
    * The number of connections per instance to a PostgreSQL server. If absent, the built-in
    * PostgreSQL is used, with one connection.
@@ -175,13 +177,13 @@ export function listLabDatabases(
     const programs = Object.entries(code).filter(([program]) => usesDatabase(program))
     const text = programs.map(([, entry]) => getLearnerCode(entry)).join('\n')
     const extensions = findPgExtensionBundles(text)
-    const sessions = spec.database?.sessions
+    const { sessions, maxConnections } = spec.database ?? {}
     // If parameters select a service's database, its tables must have the same names in every case.
     const dependsOnKnobs = files.some(
       (service) => typeof spec.services[service]!.database === 'function',
     )
     const isShared = dependsOnKnobs || services.length > 1
-    const plan = { name, services, isShared, extensions, sessions }
+    const plan = { name, services, isShared, extensions, sessions, maxConnections }
     return mentionsCurrvalOrLastval(text) ? { ...plan, readsSequences: true } : plan
   })
 }
@@ -361,6 +363,9 @@ export function createStartableRun(
               costs: getDatabaseCosts(spec),
               linkUs: Math.round((spec.database?.linkMs ?? 0.1) * 1000),
               history: recording.history,
+              maxConnections: parts.hasUnlimitedConnections
+                ? Infinity
+                : spec.database?.maxConnections,
               owners: mapTableOwners(databases),
             })
             return createdDatabases

@@ -34,6 +34,8 @@ export interface RunInputs {
   }
   /** Makes `performance.now()` count from the start of the run in every instance. */
   readonly sharesClockOrigin?: boolean
+  /** Lets `pg` clients open any number of connections. */
+  readonly hasUnlimitedConnections?: boolean
 }
 
 /** The options and buffers for recording a run's trace. */

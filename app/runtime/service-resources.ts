@@ -1,7 +1,15 @@
 /** Resolves the database and the numbers of replicas and CPU cores of a service. */
 import type { Knobs, ServiceSpec } from '../sdk/orrery.d.ts'
 
-const labDatabaseOptions = ['sessions', 'pageMs', 'statementMs', 'rowMs', 'commitMs', 'linkMs']
+const labDatabaseOptions = [
+  'sessions',
+  'maxConnections',
+  'pageMs',
+  'statementMs',
+  'rowMs',
+  'commitMs',
+  'linkMs',
+]
 
 const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>
   typeof database === 'function' ? database(knobs) : database

@@ -756,6 +756,8 @@ export interface LabSpec {
    * `sessions` runs the lab on a local PostgreSQL server, with the given number of connections per
    * instance. Transactions then run concurrently, wait for each other's locks, and can lose
    * updates. Without `sessions`, the built-in PostgreSQL runs one transaction at a time.
+   *
+   * `maxConnections` limits the connections of all `pg` clients to one database. The default is 100.
    */
   database?: {
     linkMs?: number
@@ -764,6 +766,7 @@ export interface LabSpec {
     commitMs?: number
     pageMs?: number
     sessions?: number
+    maxConnections?: number
   }
   /** Limits the throughput and storage of the broker. By default, both are unlimited. */
   broker?: BrokerSpec

@@ -37,6 +37,7 @@ export interface DatabaseRuntimeOptions {
   /** The database in its initial state. */
   readonly prepared: PreparedDatabase
   readonly history: boolean
+  readonly maxConnections?: number | undefined
   /** Maps each table in any database to its owning service. Migrations add entries. */
   readonly owners: ReadonlyMap<string, string>
   readonly owns: (service: string, table: string) => void
@@ -96,11 +97,12 @@ export class DatabaseThreadRuntime
   readonly #shapes: readonly TableDefinition[]
   readonly #clients = new Map<number, Client>()
   readonly #openers = new Map<DbTransaction, number>()
-  readonly #slots = new ConnectionSlots()
+  readonly #slots: ConnectionSlots
   #startedAt = 0
 
   constructor(parts: DatabaseRuntimeOptions) {
     this.#options = parts
+    this.#slots = new ConnectionSlots(parts.maxConnections)
     const { prepared, history, owners, owns } = parts
     const { port, services, isShared, state } = prepared
     const options: EmbeddedDatabaseActorOptions = {

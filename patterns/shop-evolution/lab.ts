@@ -157,7 +157,8 @@ export default lab({
     plan: { restartAfterMs: 300 },
   },
   links: [{ from: '*', to: '*', latencyMs: 0.5 }],
-  database: { statementMs, commitMs: 0, rowMs: 0 },
+  // Each server has a pool of 10 connections. The limit is raised so that it is not the bottleneck.
+  database: { statementMs, commitMs: 0, rowMs: 0, maxConnections: 5_000 },
   loadScale: { customers: scale },
   knobs: {
     tier: {

@@ -339,6 +339,20 @@ test.each(['true', "{ each: 'instance' }"])(
   },
 )
 
+test.each(['simulation', 'threads'] as const)(
+  'a lab can set the connection limit (%s)',
+  async (host) => {
+    const { texts } = await run(
+      `const pool = new pg.Pool()
+    await pool.connect()
+    await pool.connect().catch(report)
+    handle('go', () => {})`,
+      { host, database: '{ maxConnections: 1 }' },
+    )
+    expect(texts).toEqual(['53300'])
+  },
+)
+
 test('type parsers belong to one instance', async () => {
   const { texts } = await run(
     `const pool = new pg.Pool()

@@ -169,6 +169,8 @@ export function reevaluateLabDefinition(
  * compare it between instances, and their code cannot change.
  */
 const processClockOriginVersion = 4
+/** A revision that was written for an earlier simulation can exceed the connection limit. */
+const connectionLimitVersion = 4
 
 /** Builds everything that a run needs except for its databases. */
 export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs | RunProblem {
@@ -202,7 +204,16 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
   const settings = { scenario, knobs, seed, faults, withoutScenarioFaults, limits }
   const moduleLines = assignModuleLines(selectModules(files))
   const sharesClockOrigin = (lab.simulation ?? Infinity) < processClockOriginVersion
-  const inputs = { definition, services, moduleLines, ...settings, sharesClockOrigin, makeFunction }
+  const hasUnlimitedConnections = (lab.simulation ?? Infinity) < connectionLimitVersion
+  const inputs = {
+    definition,
+    services,
+    moduleLines,
+    ...settings,
+    sharesClockOrigin,
+    hasUnlimitedConnections,
+    makeFunction,
+  }
   if (!spec.history) return inputs
   const shipped = resolveVariantFiles(lab.files, variant)!
   const isEdited = Object.entries(files).some(([name, text]) => shipped[name] !== text)

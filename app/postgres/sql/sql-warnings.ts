@@ -1,5 +1,4 @@
 /** Warnings about SQL that the simulation cannot treat as a production PostgreSQL server does. */
-import { maxDriverConnections } from '../connection-slots.ts'
 import type { DatabaseJob } from '../session-types.ts'
 import { parseTimeoutMs, pgTimeoutSettingNames } from '../timeouts.ts'
 import { tokenizeSqlStatements } from './tokenizer.ts'
@@ -27,7 +26,8 @@ export const sqlWarningMessages = {
   namedQueryInSql: `The embedded database does not keep the named queries of pg as prepared statements, so PREPARE, EXECUTE, and pg_prepared_statements do not see them. ${useServer}`,
   timeInNamedQuery:
     "PostgreSQL evaluates a constant such as 'now' once, when it prepares a named query, but the embedded database evaluates it on every call. Use now() instead.",
-  maxConnections: `The setting max_connections does not show the limit of the simulation. A database accepts ${maxDriverConnections} connections from pg clients.`,
+  maxConnections:
+    'The setting max_connections does not show the limit of the simulation. That limit is database: { maxConnections } in lab.ts, or 100 by default.',
   sharedSetting:
     'A setting that UPDATE pg_settings changes applies to all instances that use the embedded database. Use SET or set_config instead.',
 } as const
