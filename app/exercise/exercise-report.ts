@@ -40,6 +40,8 @@ export interface ReportedFailure {
     readonly knobs: readonly { readonly id: string; readonly value: string }[]
   } | null
   readonly observed: string
+  /** The trace row to show, or 0 for the end of the run. */
+  readonly event: number
   /** Null if the failure concerns the whole run. */
   readonly atMs: number | null
   /** `atMs` is null if the line has an error. Otherwise, it is when the line ran. */
@@ -78,8 +80,10 @@ export function createExerciseReport(
     failedCheck !== null && violated.length === 0
       ? [{ text: failedCheck, checks: [], state: 'failed' }]
       : []
-  // A text such as "This also holds…" says nothing outside the checklist.
-  const named = violated.find(({ standardText, trials }) => !standardText && !trials)
+  // If items differ only in their trials, a text such as "This also holds…" depends on the others.
+  const sharesCheck = (item: TaskRequirement) =>
+    all.some((other) => other.trials && other.checks.some((check) => item.checks.includes(check)))
+  const named = violated.find((item) => !item.standardText && (item.told || !sharesCheck(item)))
   return {
     checklist: [...task.checklist.map(mark), ...unlisted],
     constraints: task.constraints.map(mark),
@@ -123,13 +127,17 @@ function findViolated(
 function isMet(
   item: TaskRequirement,
   all: readonly TaskRequirement[],
-  { trials = [] }: ExerciseVerdict,
+  { trials: logged = [], solved, races }: ExerciseVerdict,
 ): boolean {
+  // The verdict lists the race tests as a trial only if they failed.
+  const state = solved && !races?.untested ? 'passed' : 'unfinished'
+  const raceTrial: GradedTrial = { name: 'races', state, checks: item.checks }
+  const trials = item.trials?.includes('races') ? [...logged, raceTrial] : logged
   const listCovered = ({ name }: GradedTrial) =>
     item.checks.filter((check) => covers(item, all, check, name))
   const relevant = trials.filter((trial) => listCovered(trial).length > 0)
   return (
-    relevant.every(({ state }) => state === 'passed') &&
+    relevant.every((trial) => trial.state === 'passed') &&
     relevant.some((trial) => listCovered(trial).some((check) => trial.checks.includes(check)))
   )
 }
@@ -157,13 +165,15 @@ function reportFailure(
   // An uncaught error explains a failure better than the last call does.
   const { file, line } = error ?? failed?.problem ?? {}
   const errorLocation = file !== undefined && line ? { file, line, atMs: null } : null
-  const message = error?.message ?? failed?.because ?? ''
+  const because = failed?.because ?? ''
+  const message = error?.message ?? (/^[^\n]*\w$/.test(because) ? `${because}.` : because)
   const uncaught = error === null ? failed?.problem?.message : undefined
   const cause = uncaught === undefined || message.includes(uncaught.split(' (')[0]!) ? '' : uncaught
   return {
     requirement,
     injected: failed && describeInjection(lab, failed, context?.faults ?? failed.faults),
     observed: toStandardWording(cause === '' ? message : `${message}\n\n${cause}`),
+    event: context?.event ?? failed?.event ?? 0,
     atMs: context?.atMs ?? null,
     location: errorLocation ?? context?.location ?? null,
   }

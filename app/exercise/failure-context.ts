@@ -14,7 +14,8 @@ export interface FailingRun {
   /** The triggered faults of the scenario, and those that grading added. */
   readonly scenarioFaults: readonly Fault[]
   readonly addedFaults: readonly Fault[]
-  readonly isLearnerFile: (file: string) => boolean
+  /** Returns undefined for a file that the learner cannot edit. */
+  readonly readLearnerFile: (file: string) => string | undefined
 }
 
 export function findFailureContext(run: FailingRun): Omit<FailureContext, 'measured'> {
@@ -28,14 +29,15 @@ export function findFailureContext(run: FailingRun): Omit<FailureContext, 'measu
   const isEarlier = (fault: Fault) => precedesRow(trace, fault, all, lastRow)
   // An added fault can cause the failure of an earlier request, as a crash that loses its data does.
   const added = addedFaults.some(isEarlier) ? addedFaults.filter(isEarlier) : addedFaults
-  const causes = hasMoment ? findCausalChain(trace, event, 200) : []
+  // An `eventually` check judges the final state, which the request's last step has produced.
+  const moment = run.concernsWholeRun ? Math.max(event, requestRows.at(-1) ?? 0) : event
+  const isWholeRequest = requestRows.length > 0 && (moment > event || startsRequest(trace, event))
+  const causes = isWholeRequest ? requestRows : hasMoment ? findCausalChain(trace, event, 200) : []
   return {
-    atMs: hasMoment ? trace.time(event) / 1000 : null,
+    event: moment,
+    atMs: hasMoment ? trace.time(moment) / 1000 : null,
     faults: [...scenarioFaults.filter(isEarlier), ...added],
-    location: findLastLearnerLine(
-      run,
-      hasMoment && startsRequest(trace, event) ? requestRows : causes,
-    ),
+    location: findLastLearnerLine(run, causes),
   }
 }
 
@@ -57,28 +59,39 @@ function listRows(trace: TraceReader, first: number, matches: (row: number) => b
   return rows
 }
 
-/** The line of these events is that of an SDK call, whereas others have their handler's line. */
-const callKinds: ReadonlySet<number> = new Set([
-  EventKind.send,
-  EventKind.publish,
-  EventKind.query,
-  EventKind.uncaught,
-])
+/** A write explains a failure better than another call, and a call better than any other step. */
+function rankEvent(trace: TraceReader, row: number): number {
+  const kind = trace.kind(row)
+  if (kind === EventKind.query) {
+    const sql = trace.name(row)
+    if (/^\s*(insert|update|delete|merge)\b/i.test(sql)) return 3
+    return /^(begin|commit|rollback)$/.test(sql) ? 1 : 2
+  }
+  if (kind === EventKind.send || kind === EventKind.publish) return 2
+  return kind === EventKind.reply ? 0 : 1
+}
+
+/** A response has no line in the trace, so it is attributed to the start of its handler. */
+function findHandlerLine(source: string, method: string): number {
+  return source.split('\n').findIndex((line) => line.includes(`handle('${method}'`)) + 1
+}
 
 function findLastLearnerLine(
-  { trace, isLearnerFile }: FailingRun,
+  { trace, readLearnerFile }: FailingRun,
   rows: readonly number[],
 ): FailureContext['location'] {
-  const located = rows.flatMap((row) => {
-    const kind = trace.kind(row)
-    const lane = trace.lane(kind === EventKind.arrive ? trace.peer(row) : trace.instance(row))
+  let best: { rank: number; location: FailureContext['location'] } = { rank: 0, location: null }
+  for (const row of rows) {
+    const lane = trace.lane(trace.instance(row))
     const file = trace.module(row) ?? `${lane.service}.ts`
-    const line = trace.line(row)
-    if (lane.kind !== 'service' || line === 0 || !isLearnerFile(file)) return []
-    const isCall = callKinds.has(kind) && !/^(begin|commit|rollback)$/.test(trace.name(row))
-    return { isCall, location: { file, line, atMs: trace.time(row) / 1000 } }
-  })
-  return (located.findLast(({ isCall }) => isCall) ?? located.at(-1))?.location ?? null
+    const source = lane.kind === 'service' ? readLearnerFile(file) : undefined
+    const rank = rankEvent(trace, row)
+    if (source === undefined || rank < best.rank) continue
+    const isReply = trace.kind(row) === EventKind.reply
+    const line = isReply ? findHandlerLine(source, trace.name(row)) : trace.line(row)
+    if (line > 0) best = { rank, location: { file, line, atMs: trace.time(row) / 1000 } }
+  }
+  return best.location
 }
 
 /** A fault that cannot be found in the trace counts as earlier, so that no cause is omitted. */

@@ -84,7 +84,9 @@ function findRequirementsProblem(exercise: Exercise, labChecks: readonly Check[]
 
 function listTrialNames(exercise: Exercise): string[] {
   const declared = (exercise.trials ?? []).flatMap(({ name }) => name ?? [])
-  const defaults = isWarmUp(exercise) ? [] : ['scenarios', ...listDefaultFaultKinds(exercise)]
+  const defaults = isWarmUp(exercise)
+    ? []
+    : ['scenarios', ...listDefaultFaultKinds(exercise), 'races']
   return [...new Set([mainTrialName, ...declared, ...defaults])]
 }
 

@@ -104,11 +104,13 @@ export interface GradedTrial {
 
 /** What the trace of the failed run shows about the failure. */
 export interface FailureContext {
-  /** The time of the failure, or null if it concerns the whole run. */
+  /** The row that shows the failure best. It can be later than that of the witness. */
+  readonly event: number
+  /** The time of that row, or null if the failure concerns the whole run. */
   readonly atMs: number | null
   /** The faults that can have caused it, including those of the scenario. */
   readonly faults: readonly Fault[]
-  /** The last line of the learner's code that led to it. */
+  /** The line of the learner's code that most directly led to it. */
   readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
   /** The measurements of this run. */
   readonly measured: readonly ExerciseTargetMeasurement[]

@@ -2008,8 +2008,8 @@ export interface Requirement {
   checks?: readonly string[]
   /**
    * The trials that test it: names from the exercise's `trials`, `main` for its own scenario, or
-   * the default trials `scenarios`, `duplicate`, and `crash`. Defaults to the trials that no other
-   * requirement lists for the same check.
+   * the default trials `scenarios`, `duplicate`, `crash`, and `races`. Defaults to the trials that
+   * no other requirement lists for the same check.
    */
   trials?: readonly string[]
   /** If a check tests several requirements, texts that occur only in the messages for this one. */

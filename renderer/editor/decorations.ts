@@ -20,7 +20,7 @@ export interface ExecutionPosition {
 
 export interface EditorLineMark {
   readonly line: number
-  readonly kind: 'footnote' | 'executing' | 'ran'
+  readonly kind: 'footnote' | 'executing' | 'ran' | 'changed'
   /** Displayed after the code on the line. */
   readonly text?: string
   readonly hover?: string

@@ -213,6 +213,8 @@ export function toMonacoDecorations({
     const glyphMarginHoverMessage = { value: hover! }
     return toDecorations({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
   }
+  if (kind === 'changed')
+    return toDecorations({ isWholeLine: true, marginClassName: 'mark-changed' })
   const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${colour}` }
   if (kind === 'ran') return toDecorations(ran)
   return toDecorations(

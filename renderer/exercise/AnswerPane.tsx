@@ -64,7 +64,7 @@ function useLineMarks({ contents, attempt, report: { failure } }: ExerciseState)
     (file: string, text: string): EditorLineMark[] => {
       const original = startingCode?.[file]
       const changed = original === undefined ? [] : listChangedLines(original, text)
-      const marks = changed.map((line): EditorLineMark => ({ line, kind: 'ran', colour: 's1' }))
+      const marks = changed.map((line): EditorLineMark => ({ line, kind: 'changed' }))
       const location = failure?.location
       if (location?.file !== file || text !== (attempt?.code[file] ?? original)) return marks
       const note =

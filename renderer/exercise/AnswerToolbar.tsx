@@ -43,7 +43,6 @@ export function AnswerToolbar(props: { lab: OpenLabState; isBusy: boolean; isSol
           ))}
         </Menu>
       )}
-      <span className="grow" />
       <EditorStatus saving={lab.saving} />
       <Button
         weight="quiet"

@@ -27,12 +27,12 @@ export function FailureMoment(props: {
       if (displayed !== spec || phase === 'starting' || phase === 'running') return
       if (rows < reader.count) return
       unsubscribe()
-      const row = Math.min(attempt.verdict?.failed?.event || rows, rows)
+      const row = Math.min(failure.event || rows, rows)
       runStore.seek(row)
       cueFigure({ title: null, part: null, row, plays: false })
     })
     return unsubscribe
-  }, [attempt])
+  }, [attempt, failure.event])
   const explore = () => {
     showLabLayout('explore')
     showWindowView('run')

@@ -2,9 +2,12 @@ import { useMemo } from 'react'
 import { parseInlineMarkdown, parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { emptyLessonContext, InlineMarkdown, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 
+/** Keeps a duration on one line. */
+const joinUnits = (text: string): string => text.replace(/(\d) (m?s)\b/g, '$1\u00a0$2')
+
 /** Renders a text of an exercise. Labs are written in English in every language of the UI. */
 export function Markdown({ text, className = '' }: { text: string; className?: string }) {
-  const blocks = useMemo(() => parseMarkdownBlocks(text), [text])
+  const blocks = useMemo(() => parseMarkdownBlocks(joinUnits(text)), [text])
   return (
     <div className={`prose ${className}`} lang="en">
       <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
@@ -13,7 +16,7 @@ export function Markdown({ text, className = '' }: { text: string; className?: s
 }
 
 export function MarkdownLine({ text }: { text: string }) {
-  const inlines = useMemo(() => parseInlineMarkdown(text), [text])
+  const inlines = useMemo(() => parseInlineMarkdown(joinUnits(text)), [text])
   return (
     <span lang="en">
       <InlineMarkdown inlines={inlines} context={emptyLessonContext} />

@@ -85,9 +85,13 @@ function OutdatedNote({ state: { exercise, attempt } }: { state: ExerciseState }
   return <span className="solve-outdated">{t('exercise.resultOutdated')}</span>
 }
 
+/** The longer text gets the wider column, so that the panel stays low. */
+const getColumnWeight = (text: string): number => Math.min(240, Math.max(120, text.length))
+
 function Failure(props: ResultProps & { failure: ReportedFailure }) {
   const { state, failure } = props
   const { requirement, injected, observed, atMs, location } = failure
+  const injection = injected ? describeInjection(injected) : ''
   const heading =
     requirement === null ? (
       t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
@@ -112,14 +116,16 @@ function Failure(props: ResultProps & { failure: ReportedFailure }) {
     <Panel tone="failed" heading={heading} actions={actions}>
       <div className="solve-facts">
         {injected && (
-          <div>
-            <h3>{t('exercise.injected')}</h3>
+          <div style={{ flexGrow: getColumnWeight(injection) }}>
+            <h3 className="cut" title={injected.scenarioTitle}>
+              {t('exercise.injected')} <span>· {injected.scenarioTitle}</span>
+            </h3>
             <p>
-              <CodeText text={describeInjection(injected)} />
+              <CodeText text={injection} />
             </p>
           </div>
         )}
-        <div>
+        <div style={{ flexGrow: getColumnWeight(observed) }}>
           {injected && <h3>{t('exercise.observed')}</h3>}
           <p className="solve-observed">
             <CodeText text={observed} />{' '}

@@ -3,7 +3,7 @@ import { findSectionTitle } from '../../app/exercise/exercise-task.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { t } from '../i18n/translate.ts'
-import { showLessonTab } from '../note/note-navigation.ts'
+import { showLessonHeading } from '../note/note-navigation.ts'
 import { Checklist, ConstraintList, TargetList } from './Checklist.tsx'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import { ExerciseSolutionView } from './Solution.tsx'
@@ -39,7 +39,6 @@ export function TaskPane({ state, children }: { state: ExerciseState; children?:
         <h1>
           <MarkdownLine text={exercise.title} />
         </h1>
-        <SolvedLabel state={state} />
         <Markdown
           text={task.goal}
           className={task.goal.length > maxShortGoalLength ? '' : 'solve-goal'}
@@ -84,7 +83,9 @@ export function TaskPane({ state, children }: { state: ExerciseState; children?:
   )
 }
 
-function Navigation({ state: { contents, exercise, solution } }: { state: ExerciseState }) {
+function Navigation({ state }: { state: ExerciseState }) {
+  const { contents, exercise, solution } = state
+  const isSolved = contents.summary.solved.includes(exercise.id)
   const all = listExercises(contents)
   const index = all.indexOf(exercise)
   const added = (solution?.changes ?? [])
@@ -93,7 +94,7 @@ function Navigation({ state: { contents, exercise, solution } }: { state: Exerci
   const facts = [
     t('exercise.position', { number: index + 1, count: all.length }),
     exercise.level && t(`exercise.levels.${exercise.level}`),
-    added.length > 0 && t('exercise.aboutLines', { count: added.length }),
+    !isSolved && added.length > 0 && t('exercise.aboutLines', { count: added.length }),
   ]
   // A disabled button would lose the focus.
   const move = (by: number) => ({
@@ -103,7 +104,7 @@ function Navigation({ state: { contents, exercise, solution } }: { state: Exerci
   return (
     <nav className="solve-navigation" aria-label={t('note.exercises')}>
       <p className="grow" title={exercise.level && t(`exercise.levelHints.${exercise.level}`)}>
-        {facts.filter(Boolean).join(' · ')}
+        {facts.filter(Boolean).join(' · ')} {isSolved && <SolvedLabel state={state} />}
       </p>
       <IconButton icon="left" label={t('exercise.previous')} {...move(-1)} />
       <IconButton icon="right" label={t('exercise.next')} {...move(1)} />
@@ -115,17 +116,16 @@ function Navigation({ state: { contents, exercise, solution } }: { state: Exerci
 }
 
 function SolvedLabel({ state: { contents, exercise, results, report } }: { state: ExerciseState }) {
-  if (!contents.summary.solved.includes(exercise.id)) return null
   // The lab is not loaded again when the exercise is solved, but its results are.
   const isSolvedHere = results.some(({ solved }) => solved)
   const revision = isSolvedHere ? undefined : contents.solvedElsewhere?.[exercise.id]
-  if (revision !== undefined) return <p className="dim">{t('revisions.solvedIn', { revision })}</p>
+  if (revision !== undefined) return `· ${t('revisions.solvedIn', { revision })}`
   return (
-    <p className="solve-solved">
+    <span className="solve-solved">
       <Icon name="check" size={14} />
       {t(report.failure ? 'exercise.solvedBefore' : 'exercise.solved')}
       {exercise.level !== 'warm-up' && <ExerciseStars results={results} />}
-    </p>
+    </span>
   )
 }
 
@@ -136,11 +136,7 @@ function SectionLink({ state: { contents, exercise } }: { state: ExerciseState }
   return (
     <p className="solve-section">
       {t('exercise.readFirst')}{' '}
-      <button
-        type="button"
-        className="solve-link"
-        onClick={() => showLessonTab('lesson', { selector: `#note-${CSS.escape(section)}` })}
-      >
+      <button type="button" className="solve-link" onClick={() => showLessonHeading(section)}>
         <MarkdownLine text={title} />
       </button>
     </p>

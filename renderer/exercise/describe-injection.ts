@@ -1,5 +1,6 @@
 /** Describes the conditions of a failed grading run. */
 import type { InjectedFault, ReportedFailure } from '../../app/exercise/exercise-report.ts'
+import { toSentence } from '../../app/exercise/exercise-task.ts'
 import { t } from '../i18n/translate.ts'
 import { formatFaultDescription, formatFaultDuration } from '../run-settings/fault-descriptions.ts'
 import type { GradingAttempt } from './grading-store.ts'
@@ -16,16 +17,14 @@ function describeFault({ fault, count }: InjectedFault): string {
   })
 }
 
-/** Returns a few sentences, in which parameter names are enclosed in backticks. */
-export function describeInjection(injected: NonNullable<ReportedFailure['injected']>): string {
-  const { scenarioTitle: title, faults, knobs } = injected
-  const settings = knobs.map(({ id, value }) => t('exercise.knobValue', { id: `\`${id}\``, value }))
-  return [
-    faults.length === 0
-      ? t('exercise.scenarioWithoutFaults', { title })
-      : t('exercise.scenarioWithFaults', { title, faults: faults.map(describeFault).join('; ') }),
-    ...(settings.length === 0 ? [] : [`${settings.join(', ')}.`]),
-  ].join(' ')
+/** Returns a sentence for each fault and parameter. Parameter names are enclosed in backticks. */
+export function describeInjection({ faults, knobs }: NonNullable<ReportedFailure['injected']>) {
+  const sentences = [
+    ...faults.map((fault) => toSentence(describeFault(fault))),
+    ...(faults.length === 0 ? [t('exercise.noFault')] : []),
+    ...knobs.map(({ id, value }) => t('exercise.knobValue', { id: `\`${id}\``, value })),
+  ]
+  return sentences.join(' ')
 }
 
 const quote = (text: string): string =>

@@ -7,7 +7,7 @@ import { panesStore } from '../store/visible-panes.ts'
 import { showWindowView } from '../store/window-view.ts'
 
 /** The parts of a lab that contain text. */
-type LessonTabId = 'lesson' | 'exercises' | 'cards' | 'own' | 'sources'
+type LessonTabId = 'lesson' | 'cards' | 'own' | 'sources'
 
 /**
  * Identifies the element to reveal, by selector or as the innermost element that contains some
@@ -31,7 +31,6 @@ export function showLessonTab(part: LessonTabId, target: LessonScrollTarget | nu
   const { showsAllPanes } = panesStore.get()
   const isBesidePanes = labLayoutStore.get().layout === 'explore' && !showsAllPanes
   if (labStore.get().contents?.challenge) panesStore.set({ showsAllPanes: false })
-  else if (part === 'exercises') showLabLayout('solve')
   else if (part === 'cards') showLabLayout('cards')
   else if (!isBesidePanes) showLabLayout('read')
   showWindowView('note')

@@ -70,11 +70,11 @@ test('formats every kind of fault as text', () => {
     faultForms.map((form) => formatFaultDescription(form.build(getInitialValues(form)))),
   ).toMatchInlineSnapshot(`
     [
-      "order#1 crashes before its 1st commit, restarts after 300 ms",
-      "order#1 crashes at 1 s, restarts after 300 ms",
-      "database/order crashes at 1 s and loses its disk, restarts after 300 ms",
-      "order#1 crashes right after event 1, restarts after 300 ms",
-      "order#1 crashes before its 1st call, restarts after 300 ms",
+      "order#1 crashes before its 1st commit and restarts after 300 ms",
+      "order#1 crashes at 1 s and restarts after 300 ms",
+      "database/order crashes at 1 s and loses its disk and restarts after 300 ms",
+      "order#1 crashes right after event 1 and restarts after 300 ms",
+      "order#1 crashes before its 1st call and restarts after 300 ms",
       "order#1 is paused from 1 s to 2 s",
       "order#1 takes 5 times as long from 1 s to 2 s",
       "the clock of order#1 steps back by 1 s at 1 s",

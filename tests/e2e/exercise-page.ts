@@ -27,7 +27,9 @@ export class ExercisePageObject {
       while (!(await this.task.isVisible()) && (await button.isEnabled())) await button.click()
     }
     // The editor moves to the line to change when the size of the solution appears.
-    await expect(this.task.getByRole('navigation')).toContainText(/lines?/, { timeout: 60_000 })
+    await expect(this.task.getByRole('navigation')).toContainText(/line|solved/i, {
+      timeout: 60_000,
+    })
     await expect(lines).not.toBeEmpty({ timeout: 60_000 })
   }
 

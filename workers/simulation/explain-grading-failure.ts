@@ -1,6 +1,7 @@
 /** Repeats the run that an answer failed, to find the faults and the line that were involved. */
 import { findFailureContext } from '../../app/exercise/failure-context.ts'
 import type { GradedCode } from '../../app/exercise/resolve-graded-code.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { FailedExerciseRun, FailureContext } from '../../app/protocol/exercise-types.ts'
 import type { LabFiles } from '../../app/protocol/run-types.ts'
 import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
@@ -11,18 +12,21 @@ export async function explainGradingFailure(
   executor: GradingRunExecutor,
   lab: LabFiles,
   { editable }: Exercise,
-  { answer, reference }: GradedCode,
+  { variant, answer, reference }: GradedCode,
   failed: FailedExerciseRun,
 ): Promise<FailureContext | undefined> {
   if (failed.check === null) return undefined
-  const isLearnerFile = (file: string): boolean => {
-    // A trace row does not say which version of a service recorded it.
-    const versionPrefix = `services/${file.replace(/\.ts$/, '@')}`
-    if (Object.keys(lab.files).some((name) => name.startsWith(versionPrefix))) return false
-    if (editable === undefined || editable.includes(file)) return true
-    const isSupplied = `services/${file}` in lab.files || file in (reference ?? {})
-    return file in answer && !isSupplied
-  }
+  const supplied = resolveVariantFiles(lab.files, variant) ?? {}
+  const files = { ...supplied, ...answer }
+  const learnerFiles = new Map(
+    Object.entries(files).filter(([file]) => {
+      // A trace row does not say which version of a service recorded it.
+      const versionPrefix = file.replace(/\.ts$/, '@')
+      if (Object.keys(files).some((name) => name.startsWith(versionPrefix))) return false
+      const isNewModule = !(file in supplied || file in (reference ?? {}))
+      return editable === undefined || editable.includes(file) || isNewModule
+    }),
+  )
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = failed
   const settings = { scenario, seed, knobs, faults, withoutScenarioFaults }
   let context: FailureContext | undefined
@@ -36,7 +40,7 @@ export async function explainGradingFailure(
         concernsWholeRun: checks.find(({ name }) => name === failed.check)?.kind === 'eventually',
         scenarioFaults: session.faults.slice(0, scenarioCount).filter(isTriggered),
         addedFaults: session.faults.slice(scenarioCount).filter(isTriggered),
-        isLearnerFile,
+        readLearnerFile: (file) => learnerFiles.get(file),
       })
       context = { ...found, measured }
     },

@@ -155,7 +155,7 @@ function findUntestedRequirements(
 ): Problem[] {
   if (!verdict.solved || spec.checklist === undefined) return []
   return createExerciseReport(lab, spec, verdict)
-    .checklist.filter(({ state }) => state !== 'met')
+    .checklist.filter(({ state, trials }) => state !== 'met' && !trials?.includes('races'))
     .map(({ text }) => [
       'untested-requirement',
       `No run evaluates the checks of the requirement "${text}". Correct its checks or trials.`,

@@ -112,7 +112,8 @@ export function formatVerdict(
   ]
   if (failed !== null && report.failure !== null) {
     const command = formatRerunCommand({ lab, variant, exercise: alias, ...failed }, { code })
-    const where = failed.event > 0 ? `See event ${groupDigits(failed.event)} in:` : 'To reproduce:'
+    const { event } = report.failure
+    const where = event > 0 ? `See event ${groupDigits(event)} in:` : 'To reproduce:'
     const reproduction = terminal.style('dim', `  ${where} ${command}`)
     return [...lines, ...formatFailure(terminal, report.failure), '', reproduction, '']
   }
@@ -120,6 +121,7 @@ export function formatVerdict(
   const notes = [
     waived &&
       `Not counted: ${pluralize(waived.length, 'run')} that the reference solution does not pass either.`,
+    verdict.races?.untested?.message,
     success,
     question && answer && `${question}\n${answer}`,
   ]
@@ -146,7 +148,7 @@ function formatFailure(terminal: Terminal, failure: ReportedFailure): string[] {
     ...(faults.length === 0 ? ['No fault preceded the failure.'] : []),
   ]
   const place = location && `${location.file}:${location.line}`
-  const role = location?.atMs === null ? 'The error is at' : 'Your last line before the failure:'
+  const role = location?.atMs === null ? 'The error is at' : 'Your line that led to it:'
   const time = atMs === null ? '' : `, at ${formatTime(atMs * 1000)}`
   return [
     ...formatSection(
