@@ -211,7 +211,7 @@ Why is it not enough to reload the map after a \`WrongShard\` error?`,
 - A stamp without a \`purchaseId\` counts once if it succeeds. It may fail if a message is lost, and then counts at most once.
 - Reads and stamps still return \`{ id, name, stamps }\`, with a count that includes every confirmed stamp. They still fail for a customer who does not exist.
 
-The simulated database runs one transaction at a time, but a production database does not. If you read a row before you update it, lock it.
+Transactions can overlap. If you read a row before you update it, lock it.
 
 Why can the ambassador not solve this problem alone?`,
     hint: 'The last argument of `callStore` enables retries after a timeout. Before you change it, let the shard recognize a purchase that it has already counted. Where must that record be stored to survive a move?',

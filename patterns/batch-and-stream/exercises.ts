@@ -96,7 +96,7 @@ export default [
     task: 'The board keeps the first result for each source and round and ignores all revisions. Make `getResults` return only the announced result with the most votes for each source and round, with the same fields. A newer result never has fewer votes for either song. Calls to `announce` can overlap, be repeated, or arrive out of order, and an acknowledged result must survive a crash or a database outage. `vote` must still store each vote in the log before it responds. Why do the producers send totals instead of increments, and what could go wrong if the board compared in one statement and wrote in another?',
     hint: 'A call that timed out can still arrive after its retry and after later calls. The payload already shows which of two results is newer.',
     answer:
-      'Storing a total twice has no further effect, whereas adding an increment twice counts a vote twice. The comparison and the write must be atomic. At READ COMMITTED, two overlapping transactions could both read the old row, and the smaller total could be written last. The embedded database runs one transaction at a time, so grading cannot detect that race inside a transaction.',
+      'Storing a total twice has no further effect, whereas adding an increment twice counts a vote twice. The comparison and the write must be atomic. At READ COMMITTED, two overlapping transactions could both read the old row, and the smaller total could be written last.',
     scenario: 'very-late',
     editable: ['contest.ts'],
     check: always('the board shows the newest result', findWrongReads, { role: 'invariant' }),

@@ -12,10 +12,10 @@ export default [
   exercise({
     id: 'counted-once',
     title: 'Tolerate duplicate and reordered events',
-    task: 'The view adds every review that it receives and stores whichever version of a course arrives last. Change `lib/view.ts` so that no search counts a review twice and the view ends up equal to the join of the owners’ tables. Events and backfill pages can repeat each other, an older course can arrive after a newer one, and a review can arrive before its course. The search service can crash, run as two instances, or lose its database. Keep the columns of `course_view`; you can add tables. Grading runs one transaction at a time, but your code should also be correct when transactions overlap. Why is it unsafe to look up a review ID with `select` and then update the totals?',
+    task: 'The view adds every review that it receives and stores whichever version of a course arrives last. Change `lib/view.ts` so that no search counts a review twice and the view ends up equal to the join of the owners’ tables. Events and backfill pages can repeat each other, an older course can arrive after a newer one, and a review can arrive before its course. The search service can crash, run as two instances, or lose its database. Keep the columns of `course_view`; you can add tables. Your code must also be correct when transactions overlap. Why is it unsafe to look up a review ID with `select` and then update the totals?',
     hint: 'Each review has an `id`, and each course has a `version`. Both functions run inside a transaction, and `insert … on conflict do nothing returning *` returns only the new rows.',
     answer:
-      'At READ COMMITTED, two overlapping transactions can both find that the ID is absent, and both then add the review. Insert the ID under a primary key instead, so that the second transaction waits and then finds a conflict. Likewise, compare versions in the statement that writes the course. The embedded database runs one transaction at a time, so grading cannot expose these races.',
+      'At READ COMMITTED, two overlapping transactions can both find that the ID is absent, and both then add the review. Insert the ID under a primary key instead, so that the second transaction waits and then finds a conflict. Likewise, compare versions in the statement that writes the course.',
     scenario: 'twice',
     variant: 'counting',
     editable: ['lib/view.ts'],

@@ -72,7 +72,7 @@ export default [
     task: 'The subscribers store every event that they receive, so a late event overwrites a newer number. Change `lib/contacts.ts` so that every copy has the current number when the run ends at 3.2 s. Events can be duplicated or reordered, versions can be skipped, and a service can have two instances whose transactions overlap. No change may be lost if an instance restarts or its database is down for up to 1.5 s. Why would a timestamp taken on arrival not work?',
     hint: 'Both the event and the stored row have a version. Decide where to compare them so that all instances reach the same result.',
     answer:
-      'An arrival timestamp records the delivery order, which is the order that is wrong. Only the owner knows the order of the changes, so it assigns the version. The subscriber must compare and write atomically in its database, because instances do not share memory. At READ COMMITTED, a transaction that reads the version before it writes must lock the row. The embedded database runs one transaction at a time, so grading cannot detect a transaction without that lock.',
+      'An arrival timestamp records the delivery order, which is the order that is wrong. Only the owner knows the order of the changes, so it assigns the version. The subscriber must compare and write atomically in its database, because instances do not share memory. At READ COMMITTED, a transaction that reads the version before it writes must lock the row.',
     scenario: 'correction',
     variant: 'last-arrival',
     editable: ['lib/contacts.ts'],

@@ -308,8 +308,8 @@ export default [
         'buyer who already has a ticket keeps it.\n' +
         '3. Both rules hold after the ledger restarts, and if a write runs concurrently with an ' +
         'election.\n' +
-        '4. A write locks the `leadership` row against updates until it commits. The database in ' +
-        'this lab runs one transaction at a time, but on a PostgreSQL server, transactions overlap.',
+        '4. A write locks the `leadership` row against updates until it commits, because ' +
+        'transactions can overlap.',
       'Why is it not enough for a node to confirm that it is the leader before it writes?',
     ].join('\n\n'),
     hint: 'The `leadership` table holds the current term. What can happen between two statements?',

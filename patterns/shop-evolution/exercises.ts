@@ -131,7 +131,7 @@ Make the counts include every stored order and no others, even if a server, a da
     // A crash of the only gateway exceeds the latency objective, whatever the answer does.
     suspends: ['95-100-requests-answered'],
     answer:
-      'The monolith stored the order and updated the counts in one transaction. Two services have no common transaction, so the order service commits the event with the order, and a relay publishes it afterward. The relay must track each event. A cursor over a sequence or a timestamp would skip orders, because concurrent transactions can commit out of order. The simulated database runs one transaction at a time, so grading does not detect that mistake.',
+      'The monolith stored the order and updated the counts in one transaction. Two services have no common transaction, so the order service commits the event with the order, and a relay publishes it afterward. The relay must track each event. A cursor over a sequence or a timestamp would skip orders, because concurrent transactions can commit out of order.',
   }),
   exercise({
     id: 'the-bill',
