@@ -123,7 +123,7 @@ export interface ExerciseVerdict {
   /** The variant whose files the submission overrides. */
   readonly variant: string
   readonly solved: boolean
-  /** The number of runs that were executed with the submission, except for the waived ones. */
+  /** The number of runs of the submission, except for the waived ones and the race tests. */
   readonly runs: number
   /** The number of seeds requested for the exercise's own scenario. */
   readonly seeds: number

@@ -54,7 +54,7 @@ export function rankRaceCandidates(candidates: readonly RaceCandidate[]): RaceCa
   return interleave([...byScenario.values()].map((runs) => runs.slice(0, defaultRaceCandidates)))
 }
 
-/** Selects at most `count` runs that fit the budget. The best run is selected even if it does not. */
+/** Selects at most `count` runs that fit the budget, but always the best run. */
 export function selectRaceCandidates(
   candidates: readonly RaceCandidate[],
   count = defaultRaceCandidates,
@@ -80,7 +80,9 @@ export function planOverlapFaults({ databases, endMs }: RaceCandidate): Fault[][
 
 export const createAbortedRaceTests = (reason: string): RaceTestSummary['untested'] => ({
   reason: 'aborted',
-  message: `Races between transactions were not fully tested, because a run on the PostgreSQL server did not finish. ${reason}`,
+  message:
+    'Races between transactions were not fully tested, because a run on the PostgreSQL server ' +
+    `did not finish. ${reason}`,
 })
 
 /** Combines the summaries of several jobs. The result is empty if none of them has one. */

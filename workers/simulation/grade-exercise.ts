@@ -118,6 +118,7 @@ class Grader {
   readonly #unhandled: FailedExerciseRun[] = []
   /** The runs of the answer in which transactions could have overlapped. */
   readonly #raceCandidates: RaceCandidate[] = []
+  readonly #waivedRaces: FailedExerciseRun[] = []
   #races: RaceTestSummary | null = null
   #measured: readonly ExerciseTargetMeasurement[] = []
   /** The runs of the answer that were executed, and those that are known to be planned. */
@@ -152,6 +153,7 @@ class Grader {
       if (thrown instanceof GradingInterrupted) return { failed: null, error: thrown.problem }
       throw thrown
     })
+    const waived = [...this.#waived, ...this.#waivedRaces]
     const context =
       explain &&
       failed &&
@@ -169,7 +171,7 @@ class Grader {
       trials: this.#log.list(failed !== null),
       error,
       ...(this.#races === null ? {} : { races: this.#races }),
-      ...(this.#waived.length === 0 ? {} : { waived: this.#waived }),
+      ...(waived.length === 0 ? {} : { waived }),
     }
   }
 
@@ -212,8 +214,9 @@ class Grader {
     const base = { ...candidates[0]!.settings, faults: [], lab, limits, variant, code, exercise }
     const tester = new RaceTester(runner, base, new TraceBufferPool(run, post))
     this.#total += 2 * candidates.length
+    const reportProgress = () => this.#reportProgress(this.#runs + tester.summary.runs)
     let result = passed
-    for await (const race of tester.findRaces(candidates, () => this.#countRun())) {
+    for await (const race of tester.findRaces(candidates, reportProgress)) {
       result = await this.#gradeRace(race)
       if (result !== passed) break
     }
@@ -236,7 +239,7 @@ class Grader {
     const failure = required.find(({ check }) => !excused.includes(check))
     const failed = { ...settings, ...(failure ?? required[0]!), problem: null }
     if (failure === undefined) {
-      this.#waived.push(failed)
+      this.#waivedRaces.push(failed)
       return passed
     }
     // Race tests depend on the computer, so they are listed as a trial only if they fail.
@@ -397,13 +400,13 @@ class Grader {
     this.#log.recordRun(outcome.checks)
     const unhandled = findUnhandledError(outcome)
     if (unhandled !== null) this.#unhandled.push(describeFailedRun(settings, outcome, unhandled))
-    this.#countRun()
+    this.#reportProgress(++this.#runs)
     return outcome
   }
 
-  #countRun(): void {
+  #reportProgress(runs: number): void {
     const { run, post } = this.#job
-    const counts = { done: ++this.#runs - this.#waived.length, total: this.#total, violations: 0 }
+    const counts = { done: runs - this.#waived.length, total: this.#total, violations: 0 }
     post({ type: 'report', report: { type: 'sweep-progress', run, ...counts } })
   }
 

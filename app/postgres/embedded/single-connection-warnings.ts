@@ -121,8 +121,8 @@ function createWaitWarning(stats: WaitStats): RunWarning {
   const message =
     `${subject} waited up to ${Math.round(longestUs / 1000)} ms for other transactions, because ` +
     'the embedded database runs one transaction at a time. On a PostgreSQL server, they would ' +
-    'overlap, which can cause lost updates. A sweep tests for such races. To overlap transactions ' +
-    'in every run, set database: { sessions: 4 } at the top level of the lab.'
+    'overlap, which can cause lost updates. A sweep tests for such races. To overlap ' +
+    'transactions in every run, set database: { sessions: 4 } at the top level of the lab.'
   return { message, file: `${getServiceOfInstance(service)}.ts`, line, service }
 }
 

@@ -39,7 +39,7 @@ export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width:
     ...targetTable(coverage),
     ...(races?.runs
       ? indent(
-          `Overlapping transactions: ${pluralize(races.runs, 'run')} on a PostgreSQL server, with invariants only.`,
+          `Overlapping transactions: ${pluralize(races.runs, 'run')}, with invariants only.`,
         )
       : []),
     'Not tried',
