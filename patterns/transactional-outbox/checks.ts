@@ -45,6 +45,14 @@ export const listFirstEvents = (run: Run): MessageView[] =>
 const hasSequenceNumbers = (run: Run): boolean =>
   listEvents(run).some(({ payload }) => payload?.sequence !== undefined)
 
+/** Only transactions that run one at a time are certain to commit in sequence order. */
+function hasOverlappingTransactions(run: Run): boolean {
+  const steps = run
+    .events('execute')
+    .filter(({ instance, name }) => instance.startsWith('order') && /^(begin|commit)$/.test(name))
+  return steps.some(({ name }, i) => name === 'commit' && steps[i - 1]?.name === 'commit')
+}
+
 /** Returns the last statement of the request that stored an order. */
 function findStoreEvent(run: Run, id: string): number | undefined {
   const request = findRequest(run, id)?.request
@@ -168,7 +176,7 @@ export default [
       }
       return undefined
     },
-    { id: 'events-leave-order-sequence', role: 'invariant', when: hasSequenceNumbers },
+    { id: 'events-leave-order-sequence', role: 'invariant', when: (run) => hasSequenceNumbers(run) && !hasOverlappingTransactions(run) },
   ),
 
   always(

@@ -9,6 +9,7 @@ import { t } from '../i18n/translate.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { showLabLayout } from '../store/lab-layout.ts'
+import { UntestedRaces } from '../sweep/UntestedRaces.tsx'
 import { describeInjection, formatReproduction } from './describe-injection.ts'
 import { getGradedEdits, isBeingGraded, submitExercise } from './grading-store.ts'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
@@ -175,14 +176,12 @@ function Success({ state }: ResultProps) {
     </>
   )
   const heading = t('exercise.allRunsPassed', { runs: verdict!.runs })
-  const untested = verdict!.races?.untested
   return (
     <Panel tone="solved" heading={heading} actions={actions}>
-      {untested && (
-        <p className="solve-notice">
-          <Icon name="warning" size={14} /> <CodeText text={untested.message} />
-        </p>
-      )}
+      <UntestedRaces
+        races={verdict!.races}
+        retry={{ label: t('exercise.gradeAgain'), run: () => void submitExercise(exercise.id) }}
+      />
       {exercise.success && <Markdown text={exercise.success} />}
       {solution && <ClosingQuestion question={task.question} answer={solution.answer} />}
     </Panel>

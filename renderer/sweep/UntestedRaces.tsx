@@ -1,6 +1,7 @@
 import type { RaceTestSummary } from '../../app/protocol/race-types.ts'
 import { t } from '../i18n/translate.ts'
 import { InstallPostgres } from '../viewer/checks/InstallPostgres.tsx'
+import './sweep.css'
 
 /** Says that races were not tested. `retry` is offered once a server has been installed. */
 export function UntestedRaces(props: {
@@ -9,6 +10,13 @@ export function UntestedRaces(props: {
 }) {
   const untested = props.races?.untested
   if (!untested) return null
-  if (untested.reason === 'aborted') return <p>{untested.message}</p>
-  return <InstallPostgres reason={t('postgres.racesUntested')} retry={props.retry} />
+  return (
+    <div className="untested-races">
+      {untested.reason === 'aborted' ? (
+        <p>{untested.message}</p>
+      ) : (
+        <InstallPostgres reason={t('postgres.racesUntested')} retry={props.retry} />
+      )}
+    </div>
+  )
 }
