@@ -131,19 +131,19 @@ const listStatements = (run: Run) =>
     .events('execute')
     .map(({ event, request, name }) => ({ event, request, sql: normalizeSql(name) }))
 
-/** Groups the executed statements into transactions. A statement outside one forms its own. */
+/**
+ * Groups the executed statements into transactions. A statement outside one forms its own. Attempts
+ * of one request cannot be told apart, so their transactions count as one if they overlap.
+ */
 function listTransactions(run: Run) {
   const transactions: { event: number; request: number; statements: string[] }[] = []
-  let isOpen = false
+  const openCounts = new Map<number, number>()
   for (const { event, request, sql } of listStatements(run)) {
-    const last = transactions.at(-1)
-    const isBegin = /^\s*begin\b/i.test(sql)
-    if (isOpen && !isBegin && last?.request === request) last.statements.push(sql)
-    else {
-      transactions.push({ event, request, statements: [sql] })
-      isOpen = isBegin
-    }
-    if (/^\s*(commit|rollback)\s*$/i.test(sql)) isOpen = false
+    const open = openCounts.get(request) ?? 0
+    if (open === 0) transactions.push({ event, request, statements: [sql] })
+    else transactions.findLast((other) => other.request === request)!.statements.push(sql)
+    if (/^\s*begin\b/i.test(sql)) openCounts.set(request, open + 1)
+    if (/^\s*(commit|rollback)\s*$/i.test(sql)) openCounts.set(request, Math.max(0, open - 1))
   }
   return transactions
 }
