@@ -293,7 +293,7 @@ function Finding(props: {
           </ul>
           <p className="dim num">
             {t('search.seed', { seed })}
-            {'tries' in violation && `, ${formatShrinkResult(violation)}`}
+            {'tries' in violation && violation.tries > 0 && `, ${formatShrinkResult(violation)}`}
           </p>
         </>
       )}
