@@ -233,9 +233,65 @@ function findIncorrectResumeCounts(run: Run): Witness[] {
 
 export default [
   exercise({
+    id: 'add-compensations',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Reverse a rejected purchase',
+    task: 'When the seat is already sold, the funds stay on hold and the order stays open. Give the steps that need one a compensation.',
+    checklist: [
+      { text: 'No funds remain on hold.', checks: ['no-abandoned-holds'] },
+      { text: 'No order of a failed purchase stays open.', told: ['its order is pending'] },
+    ],
+    hint: 'Two of the three steps before `reserve` store something.',
+    success: 'The orchestrator now walks back through the list after a rejection.',
+    question: 'Why does `reserve` need no compensation?',
+    answer:
+      'It is the pivot. If it is rejected, it has changed nothing. If it succeeds, no later step can reject the purchase, so the saga never has to take the seat back.',
+    scenario: 'seat-gone',
+    variant: 'pattern',
+    editable: ['lib/steps.ts'],
+    check: eventually('every failed purchase is reversed', findIncompletePurchases, {
+      id: 'failed-purchases-are-reversed',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'order-the-steps',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Design the steps of the saga',
-    task: 'In this version of `lib/steps.ts`, customers pay for seats that they do not get. Choose the order, the `kind`, and the `compensation` of the seven steps. Every purchase must end with a seat, a captured payment, a confirmed order, and one email, or else with no seat, no charge or hold, no open order, and no email. A blocked customer must never reach billing, and a purchase that a participant rejects must receive `rejected`. Valid purchases must complete, even if six consecutive replies to `reserve`, `capture`, or `confirmOrder` are lost. If five attempts at `authorize` fail, the purchase must be compensated instead. Why can a saga have only one step that can be rejected and whose effect cannot be reversed?',
+    task: 'In this version of `lib/steps.ts`, customers pay for seats that they do not get. Choose the order, the `kind`, and the `compensation` of the seven steps.',
+    checklist: [
+      {
+        text: 'A purchase ends with a seat, a captured payment, and a confirmed order, or else with no seat, no charge or hold, and no open order.',
+        trials: ['main'],
+      },
+      {
+        text: 'A valid purchase completes even if six consecutive replies to `reserve`, `capture`, or `confirmOrder` are lost.',
+      },
+      {
+        text: 'A customer gets one email for a seat, and none otherwise.',
+        checks: ['every-buyer-seat-gets'],
+      },
+      {
+        text: 'A blocked customer never reaches billing.',
+        checks: ['nobody-blacklist-holds-seat'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A purchase that a service rejects receives `rejected`.',
+        told: ['expected rejected'],
+      },
+      {
+        text: 'If five attempts at `authorize` fail, the purchase is compensated.',
+        told: ['expected a compensation after'],
+      },
+    ],
+    success: 'Every step that can be rejected now comes before every step that cannot be reversed.',
+    question:
+      'Why can a saga have only one step that can be rejected and whose effect cannot be reversed?',
     hint: 'Read the participants to see which commands can reject a valid request and which can be reversed. `lib/retry.ts` shows what `kind` controls.',
     answer:
       'If there were two such steps, the first could commit and the second could be rejected. The saga could then neither finish nor undo its work. You must make one of them compensatable, as billing does by separating the authorization from the capture.',
@@ -265,19 +321,46 @@ export default [
 
   exercise({
     id: 'reject-late-authorization',
+    level: 'rebuild',
+    section: 'a-command-that-arrives-after-its-compensation',
     title: 'Handle a command that arrives after its compensation',
-    task: 'The orchestrator abandons a delayed `authorize` command and sends `release`. In this version of `billing.ts`, the late command then holds the funds forever. Change billing so that a compensated purchase ends with no hold and a canceled order, whether `authorize` arrives at the same time as `release`, much later, or never. This must also hold if commands are duplicated, replies are lost, or billing or its database crashes. Assume that transactions can overlap, although this database runs them one at a time. Other purchases must work as before, and each card balance must stay correct. Keep the tables `cards` and `payments` and their status values, because the checks read them. Why is it not enough for both commands to be idempotent?',
+    task: 'A delayed `authorize` can reach billing after its own `release`, and it then holds the funds forever. Change `billing.ts` so that the late command holds nothing.',
+    checklist: [
+      {
+        text: 'A compensated purchase ends with no hold and a canceled order if `authorize` arrives after `release`.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if billing restarts in between, however late the command is.',
+        trials: ['restart'],
+      },
+      {
+        text: 'This holds if `authorize` overlaps `release` or never arrives, if commands are duplicated or replies are lost, and if billing or its database crashes.',
+      },
+    ],
+    constraints: [
+      { text: 'Each card balance stays correct.', checks: ['no-cent-lost-left'] },
+      'Other purchases work as before, and transactions can overlap.',
+      'Keep the tables `cards` and `payments` and their status values, because the checks read them.',
+    ],
+    success: 'The two commands now have the same result in either order.',
+    question: 'Why is it not enough for both commands to be idempotent?',
     hint: 'Consider what `release` leaves in the database when it finds no payment, and what `authorize` does if the ID already exists.',
     answer:
-      "Idempotency makes a repetition of one command harmless, but it says nothing about the order of two different commands. `release` must store a durable tombstone so that both orders have the same result. Storing it in the payment row lets the primary key order concurrent commands, whereas a separate table would also need a lock. Without one, two overlapping transactions can each miss the other's uncommitted row, which the grader cannot detect. Keep the tombstone for as long as a delayed command can arrive.",
+      "Idempotency makes a repetition of one command harmless, but it says nothing about the order of two different commands. `release` must store a durable tombstone so that both orders have the same result. Storing it in the payment row lets the primary key order concurrent commands, whereas a separate table would also need a lock. Without one, two overlapping transactions can each miss the other's uncommitted row. Keep the tombstone for as long as a delayed command can arrive.",
     scenario: 'late-command',
     variant: 'pattern',
     editable: ['billing.ts'],
     trials: [
       // Billing restarts between the compensation and the late command.
-      { faults: [crash('billing').after('commit', 1, { restartAfterMs: 10 })], seeds: 1 },
+      {
+        name: 'restart',
+        faults: [crash('billing').after('commit', 1, { restartAfterMs: 10 })],
+        seeds: 1,
+      },
       // Billing restarts, and the command arrives 10 s after the compensation.
       {
+        name: 'restart',
         scenario: 'long-outage',
         faults: [
           delay('orchestrator', 'billing', 1, 12_500),
@@ -335,8 +418,24 @@ export default [
 
   exercise({
     id: 'send-one-confirmation',
+    level: 'rebuild',
+    section: 'when-a-reply-is-lost',
     title: 'Send each confirmation once',
-    task: 'This version of `email.ts` calls the provider for every command, so a retry sends a second email. Each purchase that gets a seat must produce exactly one email with the current text, even if messages are lost, delayed, or duplicated, the provider is down, or the email service or its database crashes. The provider charges for each request. After the email service has replied to a command successfully, a later command for that purchase must therefore not call the provider, even after a restart. What could you guarantee if the provider did not deduplicate requests?',
+    task: 'This version of `email.ts` calls the provider for every command, so a retry sends a second email. The provider also charges for each request. Make the command idempotent.',
+    checklist: [
+      {
+        text: 'Each purchase with a seat produces exactly one email, even if messages are lost, delayed, or duplicated, the provider is down, or the email service or its database crashes.',
+        told: ['emails; expected', 'received "'],
+      },
+      {
+        text: 'After a successful reply, a later command for that purchase does not call the provider, even after a restart.',
+        told: ['called again'],
+      },
+    ],
+    constraints: ['The text of the email does not change.'],
+    success:
+      'The table avoids repeated calls, and the idempotency key covers a crash between the call and the insert.',
+    question: 'What could you guarantee if the provider did not deduplicate requests?',
     hint: 'Read the API in `provider.ts`. The email service has a database. Consider a crash just before and just after the call.',
     answer:
       'You could guarantee at-least-once or at-most-once delivery, but not both. If you record the email after the call, a crash between the two steps repeats it. If you record it first, a crash loses it. Only the provider can make the deduplication atomic with the effect.',
@@ -400,8 +499,41 @@ export default [
 
   exercise({
     id: 'answer-before-the-mail',
+    alias: 'respond-at-the-pivot',
+    level: 'extension',
+    section: 'when-the-customer-asks-again',
     title: 'Respond as soon as the outcome is certain',
-    task: "`buyTicket` waits for all seven steps, including a slow email provider. Make it return `{ status: 'confirmed' }` within 10 ms after the orchestrator learns that the seat is reserved, and never for a purchase that fails. A compensated purchase must still receive `rejected` and its `reason`, within 50 ms after the last compensation. Otherwise, return `pending` after 900 to 1,100 ms. A repeated request must receive a known outcome just as quickly, even after a restart, but it may otherwise receive `pending` without waiting. The lab's other checks must still pass: every purchase finishes after a crash, retries stay bounded and back off, and `resumeSagas` works and responds as before. What guarantees that a confirmed purchase is paid if the orchestrator crashes right after responding?",
+    task: '`buyTicket` waits for all seven steps, including a slow email provider. Make it respond as soon as the outcome can no longer change.',
+    checklist: [
+      {
+        text: "It returns `{ status: 'confirmed' }` within 10 ms after the orchestrator learns that the seat is reserved.",
+        told: ['after the reservation'],
+      },
+      { text: 'It never confirms a purchase that fails.', checks: ['buyer-told-yours-holds'] },
+      {
+        text: 'A repeated request receives a known outcome just as quickly, even after a restart.',
+        told: ['although its outcome was known', 'after the repeated request'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A compensated purchase receives `rejected` and its `reason` within 50 ms after the last compensation.',
+        told: ['after the compensation', 'expected the reason'],
+      },
+      {
+        text: 'Otherwise, the response is `pending` after 900 to 1,100 ms. A repeated request may receive `pending` without waiting.',
+        told: ['expected a wait', 'at most 1,100 ms'],
+      },
+      { text: 'Every purchase finishes after a crash.', checks: ['every-sale-ends-completed'] },
+      {
+        text: 'Retries stay bounded and back off.',
+        checks: ['retries-are-bounded', 'retries-back-off'],
+      },
+      { text: '`resumeSagas` works and responds as before.', told: ['resumeSagas'] },
+    ],
+    success: 'The customer now waits for four steps instead of seven.',
+    question:
+      'What guarantees that a confirmed purchase is paid if the orchestrator crashes right after responding?',
     hint: '`buyTicket` waits for the promise that `run` returns. Decide which saved state makes the outcome certain, and let the remaining steps continue after the response.',
     answer:
       'The saga is stored, and its pivot has committed. After a crash, the lease expires and the orchestrator continues with the remaining steps, none of which may reject the purchase. If a step exhausts its attempts, the saga is suspended instead of discarded, so an operator can resume it.',

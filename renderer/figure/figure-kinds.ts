@@ -2,6 +2,7 @@ import type { DrawnDataByKind } from '../../app/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
 import { gate } from './kinds/gate/gate.tsx'
 import { queues } from './kinds/queues/queues.tsx'
+import { steps } from './kinds/steps/steps.tsx'
 
 /** The kinds that are drawn from a frame. `LabViewDrawing` draws the others. */
 export const figureKinds: {
@@ -9,4 +10,5 @@ export const figureKinds: {
 } = {
   gate,
   queues,
+  steps,
 }

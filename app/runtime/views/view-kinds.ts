@@ -4,6 +4,7 @@ import { history } from './kinds/history.ts'
 import { logs } from './kinds/logs.ts'
 import { queues } from './kinds/queues.ts'
 import { ring } from './kinds/ring.ts'
+import { steps } from './kinds/steps.ts'
 import { windows } from './kinds/windows.ts'
 import type { ViewKind } from './view-parsers.ts'
 
@@ -13,5 +14,6 @@ export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
   logs,
   queues,
   ring,
+  steps,
   windows,
 }

@@ -27,6 +27,18 @@ function shorten(text: string, maxWidth: number, style: TextStyle): string {
   return `${kept.trimEnd()}…`
 }
 
+/** Breaks a text at spaces. The last of `maxLines` lines holds the rest, however long that is. */
+export function wrapText(text: string, maxWidth: number, maxLines: number): string[] {
+  const lines: string[] = []
+  for (const word of text.split(' ')) {
+    const joined = `${lines.at(-1)} ${word}`
+    const fits = lines.length === maxLines || measureText(joined) <= maxWidth
+    if (lines.length > 0 && fits) lines[lines.length - 1] = joined
+    else lines.push(word)
+  }
+  return lines
+}
+
 interface LabelProps extends TextStyle {
   readonly x: number
   /** The baseline. */
