@@ -165,8 +165,11 @@ test('tracks tables that are created or altered during the run', () => {
     'more insert · → 1|2',
     'more insert · → 3',
     'other update 3 → 4',
+    'third insert · → 2',
+    'third insert · → 4',
     'third delete 4 → ·',
     'apart.t insert · → 7',
+    'fifth insert · → null',
     'fifth insert · → ',
   ])
 })
