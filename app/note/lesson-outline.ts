@@ -1,4 +1,5 @@
 /** Finds the core of a lesson, its collapsed sections, and the text that its predictions hide. */
+import { slugify } from '../lab/slugify.ts'
 import { extractMarkdownSection, type MarkdownBlock } from './parse-markdown-blocks.ts'
 
 export type HeadingBlock = Extract<MarkdownBlock, { kind: 'heading' }>
@@ -10,7 +11,7 @@ export interface CollapsedSection {
   readonly blocks: readonly MarkdownBlock[]
 }
 
-export const goDeeperId = 'go-deeper'
+const goDeeperId = 'go-deeper'
 
 /** Returns the blocks before `## Go deeper`, or null if the lesson has no such heading. */
 export function findLessonCore(blocks: readonly MarkdownBlock[]): readonly MarkdownBlock[] | null {
@@ -18,6 +19,12 @@ export function findLessonCore(blocks: readonly MarkdownBlock[]): readonly Markd
     (block) => block.kind === 'heading' && block.level === 2 && block.id === goDeeperId,
   )
   return end < 0 ? null : blocks.slice(0, end)
+}
+
+/** Returns the IDs of the headings. Without a core, a link that starts with `#` opens a lab. */
+export function listLinkableHeadings(markdown: string): ReadonlySet<string> {
+  const ids = new Set([...markdown.matchAll(/^#{2,} +(.*)/gm)].map(([, text]) => slugify(text!)))
+  return ids.has(goDeeperId) ? ids : new Set()
 }
 
 export function listCollapsedSections(

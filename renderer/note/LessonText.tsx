@@ -8,12 +8,13 @@ import type { MarkdownBlock } from '../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
-import { NextExercise } from '../study/NextExercise.tsx'
 import { type LessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
+import { NextExercise } from './NextExercise.tsx'
 import { useIsEvaluatingAnswer } from './PredictionQuestion.tsx'
 import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
 import { showFirstMomentIn } from './reading-position.ts'
 import { type GatedLessonPart, splitLessonAtQuestions } from './split-at-questions.ts'
+import './lesson-column.css'
 
 interface Props {
   readonly blocks: readonly MarkdownBlock[]

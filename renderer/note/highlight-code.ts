@@ -5,17 +5,18 @@ export interface CodeToken {
   readonly text: string
 }
 
-const keywords =
-  'as async await break case catch class const continue default do else export extends false ' +
-  'finally for from function if import in instanceof interface let new null of return switch ' +
-  'this throw true try type typeof undefined void while yield'
+const keywords = [
+  /as|async|await|break|case|catch|class|const|continue|default|do|else|export|extends|false/,
+  /finally|for|from|function|if|import|in|instanceof|interface|let|new|null|of|return|switch/,
+  /this|throw|true|try|type|typeof|undefined|void|while|yield/,
+].map(({ source }) => source)
 
 const patterns: readonly (readonly [CodeToken['kind'], string])[] = [
   ['comment', String.raw`\/\/.*|\/\*[^]*?(?:\*\/|$)`],
   ['string', String.raw`'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|\x60(?:\\.|[^\x60\\])*(?:\x60|$)`],
   ['number', String.raw`\b\d[\w.]*`],
   // A property can have the name of a keyword.
-  ['keyword', String.raw`(?<![\w$]|[^.]\.)(?:${keywords.replaceAll(' ', '|')})(?![\w$:])`],
+  ['keyword', String.raw`(?<![\w$]|[^.]\.)(?:${keywords.join('|')})(?![\w$:])`],
   ['type', String.raw`\b(?:[A-Z]\w*|(?:number|string|boolean|unknown)\b(?!:))`],
   ['plain', String.raw`[\w$]+|[^]`],
 ]

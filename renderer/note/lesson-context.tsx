@@ -1,7 +1,6 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../app/contract/api.ts'
-import { slugify } from '../../app/lab/slugify.ts'
-import { goDeeperId } from '../../app/note/lesson-outline.ts'
+import { listLinkableHeadings } from '../../app/note/lesson-outline.ts'
 import {
   extractMarkdownSection,
   type MarkdownBlock,
@@ -82,11 +81,4 @@ export function useLessonContext(contents: LabContents): LessonContext {
       ),
     }
   }, [contents, headings])
-}
-
-/** In a lesson without a core, a link that starts with `#` always opens a lab. */
-function listLinkableHeadings(markdown: string): ReadonlySet<string> {
-  const ids = markdown.matchAll(/^#{2,} +(.*)/gm)
-  const headings = new Set([...ids].map(([, text]) => slugify(text!)))
-  return headings.has(goDeeperId) ? headings : new Set()
 }
