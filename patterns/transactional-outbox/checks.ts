@@ -176,7 +176,11 @@ export default [
       }
       return undefined
     },
-    { id: 'events-leave-order-sequence', role: 'invariant', when: (run) => hasSequenceNumbers(run) && !hasOverlappingTransactions(run) },
+    {
+      id: 'events-leave-order-sequence',
+      role: 'invariant',
+      when: (run) => hasSequenceNumbers(run) && !hasOverlappingTransactions(run),
+    },
   ),
 
   always(

@@ -1,11 +1,11 @@
-import type { RaceTestSummary } from '../../app/protocol/race-types.ts'
+import type { SweepResult } from '../../app/protocol/sweep-types.ts'
 import { t } from '../i18n/translate.ts'
 import { InstallPostgres } from '../viewer/checks/InstallPostgres.tsx'
 import './sweep.css'
 
 /** Says that races were not tested. `retry` is offered once a server has been installed. */
 export function UntestedRaces(props: {
-  races: RaceTestSummary | undefined
+  races: SweepResult['races']
   retry: { label: string; run: () => void }
 }) {
   const untested = props.races?.untested

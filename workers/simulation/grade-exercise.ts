@@ -12,8 +12,8 @@ import {
 import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
 import {
   defaultTrialSeeds,
-  listDefaultFaultKinds,
   isSingleRunExercise,
+  listDefaultFaultKinds,
   type PlannedGradingTrial,
   planGradingTrials,
   planOtherScenarios,

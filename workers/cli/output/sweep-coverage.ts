@@ -38,9 +38,7 @@ export function formatSweepCoverage(mode: SweepMode, result: SweepResult, width:
     ...describeTried(mode, coverage).flatMap(indent),
     ...targetTable(coverage),
     ...(races?.runs
-      ? indent(
-          `Overlapping transactions: ${pluralize(races.runs, 'run')}, with invariants only.`,
-        )
+      ? indent(`Overlapping transactions: ${pluralize(races.runs, 'run')}, with invariants only.`)
       : []),
     'Not tried',
     ...(races?.untested
