@@ -16,8 +16,8 @@ export interface StartupOutageContext {
 
 /**
  * Whether a database outage explains an error of an instance that is still starting. Libraries wrap
- * connection errors, so the state of the database decides and not the error. A failed call counts
- * if an outage also keeps another instance from starting.
+ * connection errors, so the state of the database also decides. A failed call counts if an
+ * outage also keeps another instance from starting.
  */
 export function isCausedByStartupOutage(
   { databases, deployment }: StartupOutageContext,
@@ -26,7 +26,8 @@ export function isCausedByStartupOutage(
 ): boolean {
   if (instance.ready) return false
   if (databases?.hasMetOutage?.(instance)) return true
-  const { code, message } = (error ?? {}) as { code?: unknown; message?: unknown }
+  const { name, code, message } = (error ?? {}) as Record<string, unknown>
+  if (name === 'DatabaseError' && (code === '08001' || code === '08006')) return true
   const isFailedCall = code === 'lost' || code === 'refused' || message === 'fetch failed'
   const { replicas } = deployment
   return (
