@@ -73,7 +73,7 @@ test('reports missing and unexpected files', () => {
   expect(validateLabFolder({ ...rest, 'naive/mail.ts': '', 'notes.txt': '' })).toEqual([
     'cards.md is missing.',
     'naive/mail.ts does not match any service. The services/ folder contains order.ts and shipping.ts.',
-    'notes.txt is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only shared.json, note.md, lab.ts, ' +
+    'notes.txt is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only shared.json, views.ts, note.md, lab.ts, ' +
       'checks.ts, exercises.ts and cards.md. File names must use lowercase letters, digits, and dashes.',
   ])
   expect(validateLabFolder({})).toContain(

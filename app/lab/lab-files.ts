@@ -227,11 +227,12 @@ export function validateLabFolder(files: LabFileMap, isCustom = false): readonly
     } else if (name.includes('/')) {
       if (!isServiceCode(path)) problems.push(`${path} is not a valid module. ${moduleNameRule}`)
     } else if (
+      path !== 'views.ts' &&
       !requiredLabFiles.some((part) => path === part || path === findMiscased(files, part))
     ) {
       problems.push(
         `${path} is not a valid lab file. In addition to services/, variant folders, and patches, a lab contains only ` +
-          `${formatList([sharedManifestFile, ...requiredLabFiles])}. File names must use lowercase letters, digits, and dashes.`,
+          `${formatList([sharedManifestFile, 'views.ts', ...requiredLabFiles])}. File names must use lowercase letters, digits, and dashes.`,
       )
     }
   }

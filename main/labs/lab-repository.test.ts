@@ -43,7 +43,7 @@ async function describe({ id, files }: LabFiles): Promise<LabDescribedReport> {
     return { type: 'described', run: 1, lab: null, error }
   }
   const services = [files['lab.ts']!]
-  const empty = { scenarios: [], knobs: [], checks: [], charts: [], exercises: [] }
+  const empty = { scenarios: [], knobs: [], checks: [], charts: [], views: [], exercises: [] }
   const description: LabDescription = { id, variants: ['pattern'], services, ...empty }
   return { type: 'described', run: 1, lab: description, error: null }
 }

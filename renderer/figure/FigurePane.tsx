@@ -1,7 +1,7 @@
-import type { ReactNode } from 'react'
 import { EmptyState } from '../controls/EmptyState.tsx'
 import { Select } from '../controls/Select.tsx'
 import { useStore } from '../create-store.ts'
+import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { t } from '../i18n/translate.ts'
@@ -12,20 +12,23 @@ import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
 import { type Figure, useFigure } from './use-figure.ts'
 
 /** Shows the displayed run as a `<figure>` with a caption and a play control. */
-export function FigurePane({ controls }: { controls?: ReactNode }) {
+export function FigurePane() {
   const figure = useFigure()
   const isOverview = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
   const isIdle = useRun(({ phase }) => phase !== 'starting' && phase !== 'running')
+  // A lesson computes its runs in the background.
+  const isLessonLeading = useStore(lessonFollowModeStore, ({ isLeading }) => isLeading)
   return (
     <figure className="figure-pane" data-pictured="lab-view" aria-busy={!isIdle}>
       {figure === null ? (
         <div className="figure-body">
-          <EmptyState>{isIdle ? t('figure.noRun') : t('figure.running')}</EmptyState>
+          <EmptyState>
+            {isIdle && !isLessonLeading ? t('figure.noRun') : t('figure.running')}
+          </EmptyState>
         </div>
       ) : (
         <FigureContent figure={figure} name={<RunName figure={figure} />} isOverview={isOverview} />
       )}
-      {controls && <div data-picture="none">{controls}</div>}
     </figure>
   )
 }

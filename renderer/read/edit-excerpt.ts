@@ -2,6 +2,8 @@
 import type { LabContents } from '../../app/contract/api.ts'
 import { saveTypedCode, showCodeBackups } from '../backups/code-backups.ts'
 import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { seekFigure } from '../figure/figure-playback.ts'
 import { t } from '../i18n/translate.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { replaceUserFiles } from '../store/edit-code.ts'
@@ -45,6 +47,9 @@ export function findMovedLine(original: string, edited: string, line: number): n
  * variant, and otherwise in the variant itself.
  */
 export function openExcerpt(excerpt: CodeExcerptTarget): void {
+  // The edited run appears at the same time, so the figure must not stop on the way to its result.
+  const { interval } = runStore.state
+  if (interval !== null) seekFigure(runStore, interval.untilUs / 1_000)
   exitLessonFollowMode()
   switchWorkspace(null)
   const { contents, edits } = labStore.get()

@@ -25,7 +25,7 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
   ['code, for lab.ts or a database', /^(import|select) |^null$|^\w+(\(|: )X/],
   ['classes', /^(btn|[a-z]+-[a-z]+) /],
   ['selectors', /^[.[#(]|^input|^(button|a), |^figcaption b$/],
-  ['drawings', /^translate\(|^<\?xml|italic$|^title description$/],
+  ['drawings', /^(translate|rotate)\(|^<\?xml|italic$|^title description$/],
   ['keys, two of them', /^Escape Tab$/],
   ['keys that scroll', /^Space Home End$/],
   ['what is compared, never shown', /^(variant|kept|drag|keys|fields|other) X$|^X [a-z]+s?$/],

@@ -64,9 +64,8 @@ export function collectFlow(reader: TraceReader): FlowData {
     const kind = reader.kind(row)
     const [lane, peer] = [reader.instance(row), reader.peer(row)]
     if (kind === EventKind.send || kind === EventKind.arrive) {
-      const [from, to] = kind === EventKind.send ? [lane, peer] : [peer, lane]
-      if (from !== 0 && reader.lane(from).kind === 'load') requests.set(row, { event: row })
-      if (from !== 0 && to !== 0) addMessage(getLaneNode(from), getLaneNode(to), row)
+      if (lane !== 0 && reader.lane(lane).kind === 'load') requests.set(row, { event: row })
+      if (lane !== 0 && peer !== 0) addMessage(getLaneNode(lane), getLaneNode(peer), row)
     } else if (kind === EventKind.publish) {
       addMessage(getLaneNode(lane), getNode('broker', 'broker'), row)
     } else if (kind === EventKind.deliver) {
@@ -85,7 +84,7 @@ export function collectFlow(reader: TraceReader): FlowData {
       const request = requests.get(call)
       if (request?.endEvent !== undefined) continue
       if (request !== undefined) Object.assign(request, { endEvent: row, isFailure })
-      const callee = isDirect ? reader.instance(call) : reader.peer(call)
+      const callee = reader.peer(call)
       if (isFailure && callee !== 0) getLaneNode(callee).failures.push(row)
     }
   }

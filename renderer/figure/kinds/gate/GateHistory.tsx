@@ -6,7 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { projectLevel } from './gate-state.ts'
+import { getCurrentLevel, projectLevel } from './gate-state.ts'
 
 type TrackProps = DrawingProps<GateData> & { top: number; bottom: number }
 
@@ -25,6 +25,7 @@ export function GateHistory(props: DrawingProps<GateData> & { top: number; isExc
   const isResetLabelLeft = resetX + measureText(reset, { isBold: true }) + 12 > frame.width
   return (
     <>
+      <TimeAxis frame={frame} top={top} />
       <Decisions data={data} frame={frame} top={top} bottom={top + third - 10} />
       <Levels data={data} frame={frame} top={top + third + 8} bottom={top + 2 * third - 10} />
       <Latencies data={data} frame={frame} top={top + 2 * third + 8} bottom={bottom} />
@@ -48,7 +49,6 @@ export function GateHistory(props: DrawingProps<GateData> & { top: number; isExc
           </Label>
         </>
       )}
-      <TimeAxis frame={frame} top={top} />
     </>
   )
 }
@@ -111,9 +111,12 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
   if (store === undefined) return null
   const { run, period } = frame
   const recorded = levels.filter(({ event }) => frame.has(event))
-  const max = recorded.reduce((highest, { value }) => Math.max(highest, value), store.max)
+  const max = recorded.reduce(
+    (highest, { value }) => Math.max(highest, value),
+    Math.max(store.max, getCurrentLevel(data, frame)),
+  )
   const point = (ms: number, value: number) =>
-    `L${frame.getX(ms)} ${bottom - (bottom - top) * clamp(value / max, 0, 1)}`
+    `L${frame.getX(ms)} ${bottom - (bottom - top) * clamp(value / max, 0, 1.12)}`
   const initial = store.shape === 'bucket' ? store.max : 0
   let path =
     point(period.fromMs, initial) +
@@ -147,6 +150,13 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
         stroke={tone.line}
         strokeWidth={1.25}
       />
+      {max > store.max && (
+        <path
+          d={`M${axisLeftPx} ${bottom - ((bottom - top) * store.max) / max}H${frame.width - marginPx}`}
+          stroke={tones.failure.line}
+          strokeDasharray="4 3"
+        />
+      )}
     </>
   )
 }

@@ -55,8 +55,10 @@ export function projectLevel(
   if (level.window !== undefined && ms >= level.window.toMs) return 0
   if (store?.perMs === undefined) return level.value
   const refilled = level.value + (ms - run.getMs(level.event)) * store.perMs
-  const ceiling = next === undefined ? store.max : Math.max(level.value, next.value + 1)
-  return clamp(refilled, level.value, Math.max(level.value, Math.min(store.max, ceiling)))
+  const before = next === undefined ? store.max : next.value + 1
+  // Only a recorded level above the capacity proves that the bucket overflowed.
+  const ceiling = before > store.max + 1 ? before : Math.min(store.max, before)
+  return clamp(refilled, level.value, Math.max(level.value, ceiling))
 }
 
 /** Returns the level at the playhead. An unused bucket is full, and an unused counter is empty. */
