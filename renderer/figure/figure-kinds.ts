@@ -1,5 +1,6 @@
 import type { DrawnDataByKind } from '../../app/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
+import { copies } from './kinds/copies/copies.tsx'
 import { gate } from './kinds/gate/gate.tsx'
 import { queues } from './kinds/queues/queues.tsx'
 import { steps } from './kinds/steps/steps.tsx'
@@ -8,6 +9,7 @@ import { steps } from './kinds/steps/steps.tsx'
 export const figureKinds: {
   readonly [Kind in keyof DrawnDataByKind]?: FigureKind<DrawnDataByKind[Kind]>
 } = {
+  copies,
   gate,
   queues,
   steps,

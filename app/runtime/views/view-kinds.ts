@@ -1,4 +1,5 @@
 import type { ViewSpec } from '../../sdk/orrery.d.ts'
+import { copies } from './kinds/copies.ts'
 import { gate } from './kinds/gate.ts'
 import { history } from './kinds/history.ts'
 import { logs } from './kinds/logs.ts'
@@ -9,6 +10,7 @@ import { windows } from './kinds/windows.ts'
 import type { ViewKind } from './view-parsers.ts'
 
 export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
+  copies,
   gate,
   history,
   logs,
