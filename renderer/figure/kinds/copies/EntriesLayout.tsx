@@ -352,7 +352,7 @@ function Queue({ data, frame, layout }: Props) {
         part="queue"
         x={cache.x - 8}
         y={laneY - 35}
-        width={width + 49}
+        width={width + 8}
         height={53}
       />
     </>

@@ -100,9 +100,11 @@ export function EvictionLayout(props: LayoutProps) {
           {`+${Math.min(hidden, keys.length - gap)}`}
         </Label>
       )}
-      <Label x={left + 2} y={bottom + 21} maxWidth={box.width - 12}>
-        {t('copiesFigure.mostRecent')}
-      </Label>
+      {box.width > 170 && (
+        <Label x={left + 2} y={bottom + 21}>
+          {t('copiesFigure.mostRecent')}
+        </Label>
+      )}
       {box.width > 340 && (
         <Label x={box.x + box.width - 10} y={bottom + 21} anchor="end">
           {t('copiesFigure.leastRecent')}
@@ -200,6 +202,7 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   const fromX = layout.getSlot(Math.max(0, before ?? 0)).x + first.width / 2
   const bend = Math.min(24, (fromX - x - 10) / 2)
   const out = { ...first, x: box.x + box.width + 8, y: first.y + 30, width: 34 }
+  const toX = layout.getSlot(Math.max(0, after ?? 0)).x + first.width / 2
   const archY = first.y - 36
   function getText(): string {
     if (hasMoved) return t('copiesFigure.moved', { key, place: before + 1 })
@@ -210,8 +213,8 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   }
   return (
     <>
-      <path d={`M${x} 56V${first.y - 8}`} stroke="var(--ink2)" strokeWidth={1.5} />
-      <ArrowHead x={x} y={first.y - 1} angle={90} />
+      <path d={`M${x} 56V${archY + 12}H${toX}V${first.y - 8}`} stroke="var(--ink2)" strokeWidth={1.5} />
+      <ArrowHead x={toX} y={first.y - 1} angle={90} />
       <Label
         x={x + 24}
         y={archY - 10}
