@@ -15,17 +15,26 @@ import {
   toleranceMs,
 } from './checks.ts'
 
-// An answer must also pass the lab's checks, so every task states what they require.
-const commonRequirements =
-  'The age of a price counts from its `pricedAtMs` until the shop returns it. Return the quotes ' +
-  'from `pricing` unchanged, and keep the 500 ms timeout, because `pricing` can be slow. No ' +
-  'request may fail outside an outage of `pricing`, and in a run without an outage, at most a ' +
-  'third of the requests may reach it.'
+// An answer must also pass the lab's checks, so every exercise states what they require. The app
+// collapses these constraints. A plain sentence is an assumption that no check tests by itself.
+const commonConstraints = [
+  'The age of a price counts from its `pricedAtMs` until the shop returns it.',
+  'Keep the 500 ms timeout, because `pricing` can be slow.',
+  { text: 'The shop returns the quotes from `pricing` unchanged.', checks: ['correct-prices'] },
+  { text: 'No request fails outside an outage of `pricing`.', checks: ['no-failed-requests'] },
+  {
+    text: 'In a run without an outage, at most a third of the requests reach `pricing`.',
+    checks: ['pricing-load'],
+  },
+]
 
 // The tasks, the targets, and the checks share these limits.
 const ttlMs = 1_000
 const maxPricingCalls = 60
 const maxStaleMs = 2_000
+
+// `told` is a part of the failure message. It tells the items of one check apart.
+const freshPrices = { text: `No price is more than ${ttlMs} ms old.`, told: ['ms old'] }
 
 // No default trial has a slow dependency. In this one, a call almost reaches its timeout.
 const slowResponse = { faults: [delay('pricing', 'shop', 1, 450)] }
@@ -68,15 +77,51 @@ function checkFallback(run: Run): Witness[] {
 }
 
 export default [
+  // The first exercise is a warm-up: at most 50 words and three lines of code, solvable from the
+  // lesson's core. A comment in its starting code supplies the API. It needs one wrong answer.
+  exercise({
+    id: 'store-the-quote',
+    level: 'warm-up',
+    title: 'Fill the cache',
+    task: 'The shop looks in its cache, but every lookup misses. Change `load` so that later requests for the same product are hits.',
+    checklist: [
+      {
+        text: `\`pricing\` receives at most ${maxPricingCalls} calls.`,
+        checks: ['few-calls', 'pricing-load'],
+      },
+    ],
+    hint: 'Nothing keeps the quote after `load` has returned it.',
+    success: 'Each miss now fills the cache, so a product costs about one call per TTL.',
+    question: 'Why does the number of calls hardly change if the traffic doubles?',
+    answer:
+      'The additional requests are hits. The calls depend on the number of products and the TTL.',
+    scenario: 'steady-traffic',
+    editable: ['shop.ts'],
+    check: always('pricing receives few calls', (run) => findExcessCalls(run, maxPricingCalls), {
+      id: 'few-calls',
+      role: 'performance',
+    }),
+  }),
+
   exercise({
     id: 'expire-entries',
-    // The title names the goal. The task states the current behavior, every graded requirement,
-    // and one question.
+    // In a rebuild, the learner reconstructs code that the lab contains.
+    level: 'rebuild',
+    // The title and the task name the goal, but not the edit.
     title: 'Limit the age of cached prices',
-    task:
-      'The shop caches each price forever. Change it so that no price is more than ' +
-      `${ttlMs} ms old and \`pricing\` receives at most ${maxPricingCalls} calls in steady ` +
-      `traffic. ${commonRequirements} Why do the two limits conflict?`,
+    task: 'The shop caches each price forever. Keep its prices recent without overloading `pricing`.',
+    // The checklist holds the requirements that decide the design. The app marks each one.
+    checklist: [
+      freshPrices,
+      {
+        text: `\`pricing\` receives at most ${maxPricingCalls} calls in steady traffic.`,
+        told: ['number of calls'],
+      },
+    ],
+    constraints: commonConstraints,
+    // These appear after success, and `answer` is the model answer to `question`.
+    success: 'The age limit is the TTL of an entry.',
+    question: 'Why do the two limits conflict?',
     hint: 'The cache in `shop.ts` does not record when it stored a quote.',
     answer:
       'Only a new call can replace an old price. A lower age limit therefore needs more calls: ' +
@@ -115,12 +160,21 @@ export default [
 
   exercise({
     id: 'coalesce-misses',
+    level: 'rebuild',
+    // The app links to the section of the lesson that the exercise needs.
+    section: 'concurrent-misses',
     title: 'Prevent a cache stampede',
-    task:
-      'Every request that misses the cache calls `pricing`, even if a call for the same product ' +
-      'is in flight. Allow at most one call per product at a time. No price may be more than ' +
-      `${ttlMs} ms old. ${commonRequirements} What happens to the waiting requests if the call ` +
-      'fails?',
+    task: 'Every request that misses the cache calls `pricing`, even if a call for the same product is in flight. Remove the duplicate calls.',
+    checklist: [
+      {
+        text: 'Each product has at most one call in flight.',
+        checks: ['no-stampede', 'coalesced-misses'],
+      },
+      freshPrices,
+    ],
+    constraints: commonConstraints,
+    success: 'This is request coalescing.',
+    question: 'What happens to the waiting requests if the call fails?',
     hint: '`shop.ts` stores a quote only after it arrives. What could it store before then?',
     answer:
       'If they share the call, they all receive its error. The shop must then forget the call, ' +
@@ -138,12 +192,30 @@ export default [
 
   exercise({
     id: 'serve-stale',
+    // The solution of an extension appears nowhere in the lab.
+    level: 'extension',
+    section: 'an-outage-of-the-source',
     title: 'Keep serving prices during an outage',
-    task:
-      'While `pricing` is down or unresponsive, requests for expired entries fail. Return the ' +
-      `last known price instead, unless it is more than ${maxStaleMs} ms old. Outside such an ` +
-      `outage, no price may be more than ${ttlMs} ms old. Keep at most one call per product ` +
-      `in flight. ${commonRequirements} For which requests would you not use this fallback?`,
+    task: 'While `pricing` is down or unresponsive, requests for expired entries fail. Return the last known price instead.',
+    checklist: [
+      {
+        text: `During an outage, a request succeeds if the shop has a price that is at most ${maxStaleMs} ms old.`,
+      },
+      {
+        text: `No price is ever more than ${maxStaleMs} ms old.`,
+        told: [`at most ${maxStaleMs} ms`],
+      },
+      {
+        text: `Outside an outage, no price is more than ${ttlMs} ms old.`,
+        told: [`at most ${ttlMs} ms`],
+      },
+    ],
+    constraints: [
+      { text: 'Each product has at most one call in flight.', checks: ['coalesced-misses'] },
+      ...commonConstraints,
+    ],
+    success: 'HTTP caches call this fallback `stale-if-error`.',
+    question: 'For which requests would you not use this fallback?',
     hint: 'An expired entry is still in the cache when the shared call [3] fails.',
     answer:
       'Do not use it where an old value causes more harm than an error. A product page can show ' +

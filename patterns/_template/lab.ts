@@ -34,7 +34,7 @@ export default lab({
   charts: [{ title: 'Cache hits and misses', unit: '/s', series: ['shop.hits', 'shop.misses'] }],
   // Keep scenarios short, because verification and grading run them thousands of times.
   scenarios: {
-    // A learner sees the first scenario first, so it shows the failure.
+    // A learner sees the first scenario first, so it shows the simplest form of the problem.
     'steady-traffic': scenario({
       title: 'Steady traffic',
       about: 'Shoppers request the prices of eight products. Watch the latency and the errors.',
