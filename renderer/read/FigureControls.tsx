@@ -136,12 +136,13 @@ function InstrumentButtons() {
             key={view}
             weight="quiet"
             icon={view}
+            title={t(`views.${view}`)}
             aria-pressed={view === shown}
             onClick={() =>
               panesStore.set({ instrument: view === shown ? null : { view, isLinked: false } })
             }
           >
-            {t(`views.${view}`)}
+            <span>{t(`views.${view}`)}</span>
           </Button>
         ))}
     </div>

@@ -37,7 +37,8 @@ const readBreakpoints = [
   { fromPx: 1_800, notePx: 640 },
   { fromPx: 1_400, notePx: 530 },
   { fromPx: minSideBySideWidthPx, notePx: 450 },
-  { fromPx: 1_000, notePx: 400 },
+  { fromPx: 1_150, notePx: 400 },
+  { fromPx: 1_000, notePx: 360 },
 ] as const
 
 /** Takes the window size in CSS pixels. */

@@ -112,7 +112,7 @@ test('edits an excerpt beside the figure and preserves the other saved edits', a
 
   await test.step('the editor opens at the line, and the figure shows the edited run', async () => {
     await editExcerpt('lib/token-bucket.ts')
-    await page.keyboard.press('ControlOrMeta+/')
+    await page.keyboard.insertText('// ')
     await panes.expectCode('// buckets.set(user')
     await expect(bar).toContainText('This run is outdated')
     await page.keyboard.press('ControlOrMeta+Enter')
@@ -121,6 +121,7 @@ test('edits an excerpt beside the figure and preserves the other saved edits', a
   })
 
   await test.step('an error appears below the previous figure', async () => {
+    await page.keyboard.press('End')
     await page.keyboard.insertText('\n)(')
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(bar.getByRole('alert')).toContainText('The previous run is still shown.')
@@ -138,7 +139,7 @@ test('edits an excerpt beside the figure and preserves the other saved edits', a
     await editExcerpt('lib/rate-limiter.ts')
     await page.getByRole('button', { name: 'Edit this variant' }).click()
     await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
-    await page.keyboard.press('ControlOrMeta+/')
+    await page.keyboard.insertText('// ')
     await expect(() => expect(readSaved('lib/rate-limiter.ts')).toMatch(/\/\/ counts\.clear/)).toPass()
     expect(readSaved('lib/token-bucket.ts')).toContain('// buckets.set(user')
   })
