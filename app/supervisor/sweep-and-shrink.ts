@@ -8,7 +8,8 @@ import type { LabProcessJobHandle, Supervisor } from './supervisor.ts'
 
 /**
  * Runs a sweep in `parts` processes. One process then runs the race tests and shrinks the example
- * of each failed check. The result does not depend on `parts`. A stopped job keeps what it has found so far.
+ * of each failed check. The result does not depend on `parts`. A stopped job keeps what it has
+ * found so far.
  */
 export function sweepAndShrink(
   supervisor: Supervisor,
