@@ -62,7 +62,9 @@ export interface SimulationDatabaseApi {
    * Whether the instance is a standby that waits to take over, which may last until the run ends.
    */
   isStandby(instance: ServiceInstance): boolean
-  /** Whether a fault has kept the instance from its database. Absent on hosts without such faults. */
+  /**
+   * Whether a fault has kept the instance from its database. Absent on hosts without such faults.
+   */
   hasMetOutage?(instance: ServiceInstance): boolean
   /** Returns the warnings for a run that ended at `endUs`. */
   listWarnings(endUs: number): RunWarning[]

@@ -27,7 +27,8 @@ export function findFailureContext(run: FailingRun): Omit<FailureContext, 'measu
     hasMoment && !run.concernsWholeRun ? Math.max(event, requestRows.at(-1) ?? 0) : trace.count
   const all = [...scenarioFaults, ...addedFaults]
   const isEarlier = (fault: Fault) => precedesRow(trace, fault, all, lastRow)
-  // An added fault can cause the failure of an earlier request, as a crash that loses its data does.
+  // An added fault can cause the failure of an earlier request, as a crash that loses its data
+  // does.
   const added = addedFaults.some(isEarlier) ? addedFaults.filter(isEarlier) : addedFaults
   // An `eventually` check judges the final state, which the request's last step has produced.
   const moment = run.concernsWholeRun ? Math.max(event, requestRows.at(-1) ?? 0) : event

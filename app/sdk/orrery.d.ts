@@ -757,7 +757,8 @@ export interface LabSpec {
    * instance. Transactions then run concurrently, wait for each other's locks, and can lose
    * updates. Without `sessions`, the built-in PostgreSQL runs one transaction at a time.
    *
-   * `maxConnections` limits the connections of all `pg` clients to one database. The default is 100.
+   * `maxConnections` limits the connections of all `pg` clients to one database. The default is
+   * 100.
    */
   database?: {
     linkMs?: number
@@ -2220,7 +2221,9 @@ export interface Exercise {
   task: string
   /** What the learner must think about. By default, it is derived from the checks. */
   checklist?: readonly Requirement[]
-  /** Everything else that is graded or assumed. A requirement in this list is marked if it fails. */
+  /**
+   * Everything else that is graded or assumed. A requirement in this list is marked if it fails.
+   */
   constraints?: readonly (string | Requirement)[]
   /** A sentence of Markdown that appears after success and says what the learner has built. */
   success?: string

@@ -27,7 +27,9 @@ export function searchContent(indexes: ContentIndexes, query: string, context: C
     .map((hit) => ({ ...hit, isExact: false, suggestion }))
 }
 
-/** A comparison such as "SQL vs NoSQL" finds the terms on both sides, unless it is a term itself. */
+/**
+ * A comparison such as "SQL vs NoSQL" finds the terms on both sides, unless it is a term itself.
+ */
 function findTerms(terms: TermIndex, query: string, context: Context): Hits {
   const hits = terms.find(query, context)
   if (hits.some(({ isTermMatch }) => isTermMatch)) return hits

@@ -34,7 +34,7 @@ const maxTextLength = 80
  * Returns the execution position in a file at a trace row, or null if its service has not run yet
  * or has no line.
  */
-export function findExecutionPosition(
+function findExecutionPosition(
   indexes: IndexedTrace,
   services: readonly string[],
   file: string,

@@ -57,7 +57,9 @@ export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisib
   )
 }
 
-/** Marks the lines that the user has changed, and the line of the failure until its file changes. */
+/**
+ * Marks the lines that the user has changed, and the line of the failure until its file changes.
+ */
 function useLineMarks({ contents, attempt, report: { failure } }: ExerciseState) {
   const startingCode = contents.variants[startingCodeVariant]
   return useCallback(

@@ -12,7 +12,7 @@ import { t } from '../i18n/translate.ts'
 import { MarkdownLine } from './Markdown.tsx'
 
 function Item({ state, children }: { state: RequirementState; children: ReactNode }) {
-  const label = t(`exercise.states.${state}`)
+  const label = t(`requirementStates.${state}`)
   return (
     <li data-state={state}>
       <span className="solve-mark" role="img" aria-label={label} title={label}>
@@ -28,7 +28,7 @@ export function Checklist({ items }: { items: readonly ReportedRequirement[] }) 
     <ul className="solve-checklist">
       {items.map(({ text, standardText, state }, index) => (
         <Item key={index} state={state}>
-          {standardText ? t(`exercise.standard.${standardText}`) : <MarkdownLine text={text} />}
+          {standardText ? t(`standardRequirements.${standardText}`) : <MarkdownLine text={text} />}
         </Item>
       ))}
     </ul>
@@ -63,13 +63,13 @@ export function TargetList(props: {
   return (
     <ul className="solve-checklist targets">
       {props.targets.map(({ title, unit, value, atMost, atLeast, state }) => {
-        const format = (number: number) => ({ value: `${number}\u00a0${unit}`.trim() })
+        const format = (number: number) => `${number}\u00a0${unit}`.trim()
         const best = findBestMeasurement(props.results, title)?.value ?? null
         const facts = [
-          atMost !== undefined && t('exercise.atMost', format(atMost)),
-          atLeast !== undefined && t('exercise.atLeast', format(atLeast)),
-          value !== null && t('exercise.measured', format(value)),
-          best !== null && best !== value && t('exercise.best', format(best)),
+          atMost !== undefined && t('exercise.atMost', { value: format(atMost) }),
+          atLeast !== undefined && t('exercise.atLeast', { value: format(atLeast) }),
+          value !== null && t('exercise.measured', { value: format(value) }),
+          best !== null && best !== value && t('exercise.best', { value: format(best) }),
         ]
         return (
           <Item key={title} state={state}>

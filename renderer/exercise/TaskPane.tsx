@@ -93,7 +93,7 @@ function Navigation({ state }: { state: ExerciseState }) {
     .filter(({ sign, text }) => sign === '+' && !/^\s*(\/\/|\/?\*|$)/.test(text))
   const facts = [
     t('exercise.position', { number: index + 1, count: all.length }),
-    exercise.level && t(`exercise.levels.${exercise.level}`),
+    exercise.level && t(`exerciseLevels.${exercise.level}`),
     !isSolved && added.length > 0 && t('exercise.aboutLines', { count: added.length }),
   ]
   // A disabled button would lose the focus.
@@ -103,7 +103,7 @@ function Navigation({ state }: { state: ExerciseState }) {
   })
   return (
     <nav className="solve-navigation" aria-label={t('note.exercises')}>
-      <p className="grow" title={exercise.level && t(`exercise.levelHints.${exercise.level}`)}>
+      <p className="grow" title={exercise.level && t(`exerciseLevelHints.${exercise.level}`)}>
         {facts.filter(Boolean).join(' · ')} {isSolved && <SolvedLabel state={state} />}
       </p>
       <IconButton icon="left" label={t('exercise.previous')} {...move(-1)} />

@@ -18,7 +18,12 @@ export function NextExercise() {
       href={formatLabUrlHash({ lab: summary.id, exercise: exercise.id })}
     >
       <span>
-        <small>{t('paths.nextExercise', { number: index + 1, count: exercises.length })}</small>{' '}
+        <small>
+          {t('paths.nextExercise', {
+            number: index + 1,
+            count: exercises.length,
+          })}
+        </small>{' '}
         <b lang="en">{exercise.title}</b>
       </span>
       <Icon name="right" size={16} />

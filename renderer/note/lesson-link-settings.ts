@@ -1,6 +1,6 @@
 /**
- * Tells the settings that a lesson's links and sliders make from those that the learner makes. Only the
- * learner's settings can change the numbers in a paragraph that does not name them.
+ * Tells the settings that a lesson's links and sliders make from those that the learner makes. Only
+ * the learner's settings can change the numbers in a paragraph that does not name them.
  */
 import type { ApiParams, LabContents } from '../../app/contract/api.ts'
 import { iterateLessonLinks } from '../../app/note/find-lesson-links.ts'

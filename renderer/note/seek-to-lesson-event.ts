@@ -207,7 +207,9 @@ function findViewCue({ pane }: EventLink, run: QueryableRun, lab: LabDescription
   return typeof cue === 'string' ? null : cue
 }
 
-/** A link without a cue uses the view of the previous links in its paragraph, but not their part. */
+/**
+ * A link without a cue uses the view of the previous links in its paragraph, but not their part.
+ */
 function findFigureForLink(
   link: EventLink | null,
   run: QueryableRun,

@@ -27,7 +27,9 @@ export function findRunForQuestion(
   return typeof run === 'object' ? run : null
 }
 
-/** Splits a lesson after each question that a run decides, and where the text that it hides ends. */
+/**
+ * Splits a lesson after each question that a run decides, and where the text that it hides ends.
+ */
 export function splitLessonAtQuestions(
   blocks: readonly MarkdownBlock[],
   lab: LabDescription | null,

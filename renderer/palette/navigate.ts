@@ -9,6 +9,7 @@ import { chooseScenario } from '../run-settings/select-scenario.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
+import { showLabLayout } from '../store/lab-layout.ts'
 import { openLab, openLabRevision } from '../store/open-lab.ts'
 import { updatePreferences } from '../store/preferences.ts'
 import { switchWorkspace } from '../store/switch-workspace.ts'
@@ -66,7 +67,8 @@ async function openLocation(
       showLessonTab('lesson')
       return
     case 'text':
-      showLessonTab(location.part, { text: location.text })
+      if (location.part === 'exercises') showLabLayout('solve')
+      else showLessonTab('lesson', { text: location.text })
       return
     case 'exercise':
       showExercise(location.exercise)

@@ -6,7 +6,7 @@ import { Icon } from '../controls/Icon.tsx'
 import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { t } from '../i18n/translate.ts'
-import { useIsRunOutdated } from '../run-settings/use-outdated-run.ts'
+import { useIsRunOutdated } from '../run-history/use-outdated-run.ts'
 import { runSettingsStore } from '../store/run-settings.ts'
 import { InstallPostgres } from '../viewer/checks/InstallPostgres.tsx'
 

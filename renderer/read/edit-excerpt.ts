@@ -36,7 +36,7 @@ export function locateExcerpt(
 }
 
 /** Returns the line of `edited` that is closest to `line` and has the same text in `original`. */
-export function findMovedLine(original: string, edited: string, line: number): number {
+function findMovedLine(original: string, edited: string, line: number): number {
   const text = original.split('\n')[line - 1]
   const matches = edited.split('\n').flatMap((other, index) => (other === text ? [index + 1] : []))
   return matches.sort((a, b) => Math.abs(a - line) - Math.abs(b - line))[0] ?? line

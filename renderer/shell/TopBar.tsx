@@ -20,7 +20,9 @@ import { connectionStore } from './connection-status.ts'
 import { LabMenu } from './LabMenu.tsx'
 import { LayoutTabs } from './LayoutTabs.tsx'
 
-/** Contains the home link, the breadcrumb, the layouts, search, and the appearance and help menu. */
+/**
+ * Contains the home link, the breadcrumb, the layouts, search, and the appearance and help menu.
+ */
 export function TopBar() {
   return (
     <header className="top">

@@ -18,7 +18,9 @@ import { readLabFiles } from '../../workers/read-labs.ts'
 export interface DrawingOptions {
   readonly root: string
   readonly lab: string
-  /** Link addresses such as `edge/naive/end`. `~MS` picks a time, and `#TITLE` is the link's title. */
+  /**
+   * Link addresses such as `edge/naive/end`. `~MS` picks a time, and `#TITLE` is the link's title.
+   */
   readonly addresses: readonly string[]
   readonly sizes: readonly (readonly [width: number, height: number])[]
   readonly code?: Readonly<Record<string, string>>

@@ -5,19 +5,22 @@ import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
-import { getSampleSeed, isFullTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
+import {
+  allLabIds,
+  getSampleSeed,
+  isFullTestRun,
+  labsFolder,
+  selectedLabIds,
+} from '../support/test-scope.ts'
 
-const labs = selectedLabIds.filter((id) => existsSync(path.join(labsFolder, id, 'views.ts')))
-const sampled = labs[getSampleSeed() % labs.length]
+const labs = allLabIds.filter((id) => existsSync(path.join(labsFolder, id, 'views.ts')))
+const tested = isFullTestRun ? labs : [labs[getSampleSeed() % labs.length]!]
 
-for (const lab of selectedLabIds.filter((id) =>
-  isFullTestRun ? labs.includes(id) : id === sampled,
-)) {
-  test(`no text in the figures of ${lab} overlaps, is clipped, or is too small`, async () => {
+for (const lab of tested) {
+  const title = `no text in the figures of ${lab} overlaps, is clipped, or is too small`
+  test.runIf(selectedLabIds.includes(lab))(title, async () => {
     const args = ['scripts/figures.mjs', lab, '--check']
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: repositoryRoot })
     expect(stdout).toMatch(/^Drew [1-9]\d* figures\.\n$/)
-  }, 180_000)
+  })
 }
-
-if (labs.length === 0) test.skip('the selected labs have no views.ts', () => {})

@@ -1,4 +1,6 @@
-/** Saves pictures of a lab's figures for `npm run figures`, and reports problems with their text. */
+/**
+ * Saves pictures of a lab's figures for `npm run figures`, and reports problems with their text.
+ */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'

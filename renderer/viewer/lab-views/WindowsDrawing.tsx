@@ -187,7 +187,9 @@ function Lane(props: {
   )
 }
 
-/** Centers each count in its window, or puts it after a narrow one. Higher counts are placed first. */
+/**
+ * Centers each count in its window, or puts it after a narrow one. Higher counts are placed first.
+ */
 function placeCountLabels(windows: WindowLane['windows'], axis: TimeAxis, limit: number) {
   const labels: { x: number; endX: number; text: string; count: number }[] = []
   for (const { fromMs, toMs, count } of [...windows].sort((a, b) => b.count - a.count)) {

@@ -21,7 +21,9 @@ import {
 const inlineLabelPx = 116
 const paddingPx = 22
 
-/** Previews a database's tables at the cursor, with a token for each row that has a readable key. */
+/**
+ * Previews a database's tables at the cursor, with a token for each row that has a readable key.
+ */
 export function DatabaseTablePreviews(props: {
   /** The services or instances that own the tables. */
   owners: ReadonlySet<string>

@@ -1,6 +1,6 @@
 /**
- * Generates short `pg` programs from seeds and runs them. This file runs unchanged in the simulation
- * and on Node.js.
+ * Generates short `pg` programs from seeds and runs them. This file runs unchanged in the
+ * simulation and on Node.js.
  */
 import pg from 'pg'
 

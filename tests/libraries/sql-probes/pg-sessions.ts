@@ -1,4 +1,7 @@
-/** Exercises the state of `pg` connections. This file runs unchanged in the simulation and on Node.js. */
+/**
+ * Exercises the state of `pg` connections. This file runs unchanged in the simulation and on
+ * Node.js.
+ */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import pg from 'pg'
 

@@ -128,7 +128,9 @@ async function grade(
   return 1
 }
 
-/** The number of runs is not known in advance, because some faults are derived from earlier runs. */
+/**
+ * The number of runs is not known in advance, because some faults are derived from earlier runs.
+ */
 function formatProgress(id: string, latest: SweepProgress | null): string {
   return `Grading ${id} …${latest === null ? '' : ` run ${groupDigits(latest.done)}`}`
 }

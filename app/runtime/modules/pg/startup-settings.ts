@@ -16,7 +16,9 @@ const environmentNames: Readonly<Record<string, string>> = {
 export type ParameterReader = (name: string) => unknown
 type Parameters = Readonly<Record<string, unknown>>
 
-/** As in `pg`, the order is the connection string, the options, the environment, and the defaults. */
+/**
+ * As in `pg`, the order is the connection string, the options, the environment, and the defaults.
+ */
 export function createParameterReader(
   config: Parameters,
   environment: Parameters,

@@ -2,10 +2,10 @@ import { useStore } from '../create-store.ts'
 import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import type { RunState } from '../current-run/run-state.ts'
 import { useRun } from '../current-run/use-run.ts'
-import { backgroundRunStore } from '../run-history/background-runs.ts'
+import { getNextRunRequest } from '../run-settings/start-and-stop-run.ts'
 import { labStore } from '../store/lab.ts'
 import { getRunCacheKey, runSettingsStore } from '../store/run-settings.ts'
-import { getNextRunRequest } from './start-and-stop-run.ts'
+import { backgroundRunStore } from './background-runs.ts'
 
 const isBusy = ({ phase }: RunState): boolean => phase === 'starting' || phase === 'running'
 
