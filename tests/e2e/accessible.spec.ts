@@ -13,7 +13,7 @@ function selectThemes(screenIndex: number) {
 
 test('has no serious axe violations and no tiny text', async ({ orrery }) => {
   test.slow()
-  orrery.preferTourDone({ 'workedThrough.transactional-outbox': true })
+  orrery.preferExplore({ 'workedThrough.transactional-outbox': true })
   const page = await orrery.open()
   const panes = new AppPageObject(page)
   let screenCount = 0
@@ -96,7 +96,7 @@ async function checkStudyScreens(
 }
 
 test('clips nothing at 1280 × 800', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await expect(panes.labs).toContainText('Traffic')
@@ -120,7 +120,7 @@ test.describe('at 200% zoom', () => {
   test.use({ viewport: { width: 640, height: 400 } })
 
   test('remains usable', async ({ orrery }) => {
-    orrery.preferTourDone()
+    orrery.preferExplore()
     const page = await orrery.open()
     const panes = new AppPageObject(page)
     const expectNoClipping = async (where: string) =>

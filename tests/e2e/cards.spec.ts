@@ -6,7 +6,7 @@ import { expect, test } from './fixtures.ts'
 test('reviews due cards by keyboard, undoes a grade, and postpones a known card', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   const marks = { 'workedThrough.retry': true, 'workedThrough.indexing': true }
   const preferences = { lastLab: 'retry', ...marks }
@@ -45,7 +45,7 @@ test('reviews due cards by keyboard, undoes a grade, and postpones a known card'
 })
 
 test("pauses a card's run at an event and continues it as the answer", async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#message-queue')
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
@@ -70,7 +70,7 @@ test("pauses a card's run at an event and continues it as the answer", async ({ 
 test('creates a card from a failed run and replays the failure as its answer', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox?variant=naive&scenario=crash-between')
   await page.getByRole('button', { name: /^Run/ }).click()
   await page.getByRole('button', { name: 'create card' }).first().click()

@@ -20,7 +20,7 @@ handle('disable', async ({ code }) => (await find('update links set url = null w
 test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
   test.slow()
   // A challenge has its own layout, whichever one the labs open in.
-  orrery.preferTourDone({ lastLab: 'indexing', opensInExplore: false, lessonInExplore: false })
+  orrery.preferExplore({ lastLab: 'indexing', opensInExplore: false, lessonInExplore: false })
   const page = await orrery.open()
   const app = new AppPageObject(page)
   const brief = app.note

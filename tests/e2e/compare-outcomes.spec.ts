@@ -7,7 +7,7 @@ import { AppPageObject } from './panes.ts'
 test('opens on outcomes, folds timers, pairs the charts, and ends with a button', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#sharding', { viewport: { width: 1280, height: 720 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()

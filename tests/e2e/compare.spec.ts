@@ -6,7 +6,7 @@ import { AppPageObject } from './panes.ts'
 test('shows where edited code diverges from the pattern and compares the metrics', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

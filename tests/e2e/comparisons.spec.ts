@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('evaluates comparisons on request and opens one of their runs', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#gateway-aggregation?variant=pattern')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

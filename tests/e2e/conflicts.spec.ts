@@ -37,7 +37,7 @@ function readFiles(folder: string, pattern: RegExp): string[] {
 browserTest(
   'conflicts: two tabs and an editor share a service file and a note',
   async ({ context, orrery }) => {
-    orrery.preferTourDone()
+    orrery.preferExplore()
     const url = `${await orrery.start()}#cap-theorem?variant=mine`
     const first = await openTab(context, url)
     const second = await openTab(context, url)
@@ -90,7 +90,7 @@ browserTest(
 )
 
 test('conflicts: a custom lab follows an external editor', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#cap-theorem', { viewport })
   const panes = new AppPageObject(page)
   await panes.waitForLab()

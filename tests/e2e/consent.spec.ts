@@ -55,7 +55,7 @@ async function expectReadOnly(panes: AppPageObject): Promise<void> {
 }
 
 test('consent: a replay with code is view-only until its code is approved', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const file = saveForeignReplay(orrery)
   const { events } = JSON.parse(readFileSync(file, 'utf8'))
   const page = await orrery.open('#load-balancer')
@@ -114,7 +114,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
 })
 
 test('consent: imported labs, workspace files, and cards wait for approval', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   const names = readdirSync(retry, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(ts|md|patch)$/.test(name))

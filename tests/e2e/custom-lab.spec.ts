@@ -36,7 +36,7 @@ async function expectAnotherFile({ page, status }: AppPageObject) {
 }
 
 test('edits a custom lab, reports an error in it, and adds a service', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#retry')
   const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })

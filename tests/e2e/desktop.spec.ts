@@ -27,7 +27,7 @@ const readMenuTitles = ({ main }: DesktopWindow): Promise<string[] | undefined> 
   main.evaluate(async ({ Menu }) => Menu.getApplicationMenu()?.items.map(({ label }) => label))
 
 test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
-  orrery.preferTourDone({ theme: 'dark' })
+  orrery.preferExplore({ theme: 'dark' })
   const replay = path.join(orrery.folder, 'my run.orrery')
   const cli = path.join(e2eRepositoryRoot, 'out', 'workers', 'cli.js')
   execFileSync(process.execPath, [cli, 'run', 'retry', '--save', replay])
@@ -164,7 +164,7 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
 })
 
 test('survives an import, a busy page, a restart, and crashes', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const first = await orrery.launch()
   const { page } = first
   const panes = new AppPageObject(page)

@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.ts'
 test.use({ locale: 'de-DE', viewport: { width: 1440, height: 900 } })
 
 test('shows a diagram without scrolling and describes it in German', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#circuit-breaker')
   const diagram = page.getByRole('img', { name: /^Von Start nach closed\. Von closed nach open: / })
   await expect(diagram).toBeVisible()

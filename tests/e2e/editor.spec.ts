@@ -24,7 +24,7 @@ await db.query('create table if not exists links (code text primary key)')
 handle('greet', ({ n }) => db.query('insert into links values ($1)', [String(n)]))`
 
 test('maximizes the editor next to the reference', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#sharding')
   const panes = new AppPageObject(page)
   const exercise = new ExercisePageObject(panes, 'grow-quietly')
@@ -77,7 +77,7 @@ test('maximizes the editor next to the reference', async ({ orrery }) => {
 })
 
 test('builds a system from a blank lab', async ({ orrery }) => {
-  orrery.preferTourDone({ opensInExplore: false, lessonInExplore: false, course: 'interview' })
+  orrery.preferExplore({ opensInExplore: false, lessonInExplore: false, course: 'interview' })
   const page = await orrery.open('', { viewport: { width: 1440, height: 900 } })
   const panes = new AppPageObject(page)
   const dialog = page.getByRole('dialog', { name: 'Your lab' })

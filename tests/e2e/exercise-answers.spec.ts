@@ -25,7 +25,7 @@ test('the user solves one exercise, and the others keep their own code', async (
     mkdirSync(path.dirname(getPath(name!)), { recursive: true })
     writeFileSync(getPath(name!), text!)
   }
-  orrery.preferTourDone({ follow: false })
+  orrery.preferExplore({ follow: false })
   const page = await orrery.open('#payment', { viewport: { width: 1280, height: 720 } })
   const app = new AppPageObject(page)
   const first = new ExercisePageObject(app, 'charge')

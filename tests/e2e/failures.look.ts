@@ -16,7 +16,7 @@ const labs =
 test('takes a screenshot of each lab at its first failure', async ({ page, orrery }) => {
   test.setTimeout(120_000 * labs.length)
   mkdirSync(folder, { recursive: true })
-  orrery.preferTourDone()
+  orrery.preferExplore()
   // With reduced motion, answering a prediction reveals the run without playing it.
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' })
   const panes = new AppPageObject(page)

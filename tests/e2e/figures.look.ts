@@ -32,7 +32,7 @@ test('measures startup time', async ({ launchOptions, viewport, watch }) => {
 })
 
 test('measures UI response times', async ({ page, orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const panes = new AppPageObject(page)
   await page.goto(`${await orrery.start({ isCold: false })}#${lab}`)
   await awaitWithinSeconds(30, 'the lab did not open with its first run', panes.waitForLab())

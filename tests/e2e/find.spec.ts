@@ -7,7 +7,7 @@ import { expect, test } from './fixtures.ts'
 const folder = process.env.ORRERY_SHOTS
 
 test('opens each search result at its location from any page', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   mkdirSync(path.join(data, 'notes'), { recursive: true })
   writeFileSync(path.join(data, 'notes', 'retry.md'), 'Ask Mira about jitter on Tuesday.\n')
@@ -51,7 +51,7 @@ test('opens each search result at its location from any page', async ({ orrery }
 })
 
 test('opens a term at its explanation and keeps predictions hidden', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('', { viewport: { width: 1280, height: 720 } })
   await expect(page.getByRole('navigation', { name: 'Labs' })).toContainText('Retry')
   const dialog = page.getByRole('dialog')

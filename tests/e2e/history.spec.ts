@@ -5,7 +5,7 @@ import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('keeps a run across a restart and replays it identically', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   // With a variant in the URL, the app shows its code and the lesson does not start a run.
   let page = await orrery.open('#retry?variant=pattern')
   let panes = new AppPageObject(page)

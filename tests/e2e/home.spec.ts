@@ -46,7 +46,7 @@ test('returns to the last paragraph read and lists labs by course', async ({ orr
 })
 
 test('shows chapters on the first start and the last timeline afterward', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open()
   const { labs, bar } = new AppPageObject(page)
   await expect(page.getByRole('heading', { name: /labs in \d+ chapters/ })).toBeVisible()

@@ -28,7 +28,7 @@ const hostile = {
 }
 
 test('stays responsive with runaway code, and Stop always works', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   const run = panes.bar.getByRole('button', { name: 'Run', exact: true })

@@ -7,7 +7,7 @@ import { AppPageObject } from './panes.ts'
 test.use({ viewport: { width: 2200, height: 1700 } })
 
 test('supports the main workflow without a mouse', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open()
   const panes = new AppPageObject(page)
   const { code, note, checks, steps, timeBar, status } = panes

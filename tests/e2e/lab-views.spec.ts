@@ -39,7 +39,7 @@ test('a figure waits for a prediction, follows the scrubber, and can be saved', 
 })
 
 test('a clock fault can be added in the dialog', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#rate-limiting?scenario=edge&variant=naive&seed=1&event=5', {
     viewport: { width: 1440, height: 900 },
   })
@@ -61,7 +61,7 @@ test('a clock fault can be added in the dialog', async ({ orrery }) => {
 })
 
 test('a history view marks the operation that cannot be placed', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#replication?scenario=reload&variant=naive&seed=1&event=5', {
     viewport: { width: 1440, height: 900 },
   })

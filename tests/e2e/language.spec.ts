@@ -6,7 +6,7 @@ import { expect, test } from './fixtures.ts'
 test('switches to German and back by keyboard while the lesson stays in English', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#retry')
   const root = page.locator('html')
   const heading = page.getByRole('heading', { level: 1, name: 'Retry' })

@@ -74,7 +74,7 @@ test('follows lesson links and answers a question by keyboard', async ({ orrery 
 })
 
 async function openCircuitBreaker(orrery: OrreryTestApp): Promise<AppPageObject> {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const panes = new AppPageObject(await orrery.open('#circuit-breaker'))
   await panes.waitForLab()
   return panes

@@ -9,7 +9,7 @@ test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 test('pauses at a question, answers it with the run, and follows the lesson', {
   tag: '@smoke',
 }, async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox', {
     viewport: { width: 1440, height: 900 },
   })
@@ -101,7 +101,7 @@ async function readByKey(panes: AppPageObject): Promise<void> {
 test('navigates to every lesson step except those that would reveal an answer', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox', {
     viewport: { width: 1440, height: 900 },
   })

@@ -36,7 +36,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
     const [, name] = /\/types-(.+)-[\w-]{8}\.js$/.exec(request.url()) ?? []
     if (name !== undefined) requestedTypes.push(name)
   }
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#circuit-breaker', {
     beforeLoad: (blank) => blank.context().on('request', noteTypes),
   })

@@ -9,7 +9,7 @@ import { AppPageObject } from './panes.ts'
 const getMarkers = (page: Page) => page.getByRole('button', { name: /^Your fault:/ })
 
 test('injects faults and restores the last run after a restart', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox?variant=pattern', {
     viewport: { width: 1280, height: 720 },
   })

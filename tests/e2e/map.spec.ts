@@ -5,7 +5,7 @@ import { findOverlappingText, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('the map shows what has failed at the playhead', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#global-load-balancing', {
     viewport: { width: 1280, height: 720 },
   })

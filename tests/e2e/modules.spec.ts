@@ -12,7 +12,7 @@ import { greet } from './lib/greeting.ts'
 handle('reserve', () => log(greet('a module')))`
 
 test('a new module runs, is restored after a restart, and can be deleted', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   let page = await orrery.open('#retry')
   let panes = new AppPageObject(page)
   const stored = path.join(orrery.dataFolder, 'workspace/retry@2/lib/greeting.ts')

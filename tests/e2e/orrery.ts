@@ -51,7 +51,7 @@ export abstract class OrreryTestApp {
    * Writes preferences that open labs in Explore with the lesson beside it, merged with
    * `overrides`. Call this before `open`.
    */
-  preferTourDone(overrides: object = {}): void {
+  preferExplore(overrides: object = {}): void {
     mkdirSync(this.dataFolder, { recursive: true })
     const preferences = { opensInExplore: true, lessonInExplore: true, ...overrides }
     writeFileSync(path.join(this.dataFolder, 'preferences.json'), JSON.stringify(preferences))

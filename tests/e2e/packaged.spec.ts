@@ -48,7 +48,7 @@ function defineWindowTest(): void {
   test('supports a study session', async ({ orrery, getDisplay }) => {
     const orderService = readLabFile('transactional-outbox/services/order.ts')
     const exportFile = path.join(orrery.folder, 'export.json')
-    orrery.preferTourDone()
+    orrery.preferExplore()
     const first = await orrery.launch({ env: withoutPrograms })
     const { page } = first
     const panes = new AppPageObject(page)

@@ -6,7 +6,7 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('restores the state of a lab when the user returns to it', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#load-balancer')
   const panes = new AppPageObject(page)
   const { bar } = panes
@@ -51,7 +51,7 @@ test('restores the state of a lab when the user returns to it', async ({ orrery 
 })
 
 test('opens read-only if the data folder is not writable', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   mkdirSync(path.join(data, 'notes'))
   writeFileSync(path.join(data, 'notes', 'retry.md'), 'Backoff.')
@@ -103,7 +103,7 @@ async function chooseImport(page: Page, content: string | Buffer): Promise<Locat
 }
 
 test('previews an import, allows canceling it, and reports its backup', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   const note = Buffer.from('Größe', 'latin1')
   const answers = (said: string) => JSON.stringify({ retry: { 'Why?': { said, shown: null } } })
@@ -159,7 +159,7 @@ test('previews an import, allows canceling it, and reports its backup', async ({
 test('exports and imports large and numerous files, and lists the omitted files', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   const page = await orrery.open('#retry')
   await new AppPageObject(page).waitForLab()

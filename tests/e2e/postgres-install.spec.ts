@@ -11,7 +11,7 @@ test.skip(!canRun, 'The mock needs a POSIX shell and a PostgreSQL installation t
 
 test('installs a missing server by keyboard and then runs the lab', async ({ orrery }) => {
   const { folder } = orrery
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const env = {
     ORRERY_POSTGRES: '',
     ORRERY_SYSTEM_POSTGRES: '0',

@@ -4,7 +4,7 @@ import path from 'node:path'
 import { expect, test } from './fixtures.ts'
 
 test('keeps the order of the options and the outcome of a saved answer', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const saved = { 'Who hears of this order?': { said: 'An earlier option', shown: 'Nobody, ever' } }
   const data = orrery.dataFolder
   mkdirSync(data, { recursive: true })

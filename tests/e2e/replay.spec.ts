@@ -23,7 +23,7 @@ async function openOldReplay(page: Page) {
 }
 
 test('verifies, saves, opens, and pins a replay', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open(address)
   const panes = new AppPageObject(page)
   await panes.waitForLab()
@@ -102,7 +102,7 @@ async function drop(page: Page, text: string): Promise<void> {
 }
 
 test('names the library that changed since a replay was recorded', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open(address)
   await new AppPageObject(page).waitForLab()
   const order = readFileSync('patterns/transactional-outbox/naive/order.ts', 'utf8').split('\n')

@@ -21,7 +21,7 @@ test('the user starts over on the current version and returns to the old work', 
   const workspace = path.join(orrery.dataFolder, 'workspace')
   mkdirSync(path.join(workspace, 'retry'), { recursive: true })
   writeFileSync(path.join(workspace, 'retry/shop.ts'), oldShop)
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#retry', { root })
   const app = new AppPageObject(page)
   const bar = page.getByRole('region', { name: 'Archived version' })

@@ -8,7 +8,7 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('exports the images, traces, and tables of a run', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

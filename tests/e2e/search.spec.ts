@@ -4,7 +4,7 @@ import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
 test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

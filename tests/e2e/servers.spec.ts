@@ -10,7 +10,7 @@ import { AppPageObject } from './panes.ts'
 const missing = listMissingPrograms(readMachineInfo(process.env, path.delimiter, os.tmpdir()))
 
 test('offers real servers if they are installed, and runs a lab on them', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#response-time', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()

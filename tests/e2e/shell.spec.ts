@@ -15,7 +15,7 @@ const hasSignals = process.platform !== 'win32'
 
 test('saves the latest edit when the app receives SIGTERM', async ({ orrery }) => {
   test.skip(!hasSignals, 'Windows has no signals.')
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const panes = new AppPageObject(await orrery.open('#retry?variant=pattern'))
   await panes.waitForLab()
   await panes.focusEditor()

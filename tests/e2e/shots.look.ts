@@ -52,7 +52,7 @@ function createShooter(page: Page, theme: string): Shoot {
 for (const theme of themes) {
   test(`takes screenshots (${theme})`, async ({ context, orrery }) => {
     mkdirSync(folder, { recursive: true })
-    orrery.preferTourDone({ 'workedThrough.transactional-outbox': true })
+    orrery.preferExplore({ 'workedThrough.transactional-outbox': true })
     const page = await context.newPage()
     await page.emulateMedia(getThemeMedia(theme))
     const panes = new AppPageObject(page)

@@ -6,7 +6,7 @@ import { AppPageObject } from './panes.ts'
 test('shows query results for the selected event and updates them with the timeline', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

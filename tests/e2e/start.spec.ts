@@ -8,7 +8,7 @@ const lab = 'transactional-outbox'
 test('provides wrapping, completion, hover help, find, and type checks in the first editor', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open(`#${lab}`, { viewport: { width: 1440, height: 900 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()

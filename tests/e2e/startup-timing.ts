@@ -39,7 +39,7 @@ export class StartupBrowserProfile {
     watch: PageViolationMonitor,
   ): Promise<StartupBrowserProfile> {
     const orrery: WebTestApp = new WebTestApp(() => context)
-    orrery.preferTourDone()
+    orrery.preferExplore()
     const context = await chromium.launchPersistentContext(`${orrery.folder}/browser`, options)
     await watch.follow(context)
     await context.addInitScript(recordTimes, marker)

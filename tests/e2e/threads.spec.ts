@@ -5,7 +5,7 @@ import { findClippedElements } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 
 test('labels a run on real threads as measured and steps through it', async ({ orrery }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#response-time', { viewport: { width: 1280, height: 800 } })
   const panes = new AppPageObject(page)
   await panes.waitForLab()

@@ -6,7 +6,7 @@ import { AppPageObject } from './panes.ts'
 test('drags a fault, moves it by keyboard, undoes the change, and moves its end', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const page = await orrery.open('#mapreduce')
   const panes = new AppPageObject(page)
   await panes.waitForLab()

@@ -11,7 +11,7 @@ const folder = process.env.ORRERY_SHOTS
 test('tracks best results and stars, copies a lab, and exports and imports all data', async ({
   orrery,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   const data = orrery.dataFolder
   const ownership = readFileSync(
     path.join(e2eRepositoryRoot, 'patterns/bounded-contexts/services/lib/ownership.ts'),

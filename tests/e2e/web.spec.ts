@@ -10,7 +10,7 @@ test('paints the page in the chosen theme before any script loads', { tag: '@smo
   page,
   orrery,
 }) => {
-  orrery.preferTourDone({ theme: 'dark' })
+  orrery.preferExplore({ theme: 'dark' })
   await page.emulateMedia({ colorScheme: 'light' })
   // Block all assets so that only the HTML loads.
   await page.route('**/assets/*', () => {})
@@ -26,7 +26,7 @@ test('opens a lesson URL directly and reconnects after a restart', async ({
   orrery,
   watch,
 }) => {
-  orrery.preferTourDone()
+  orrery.preferExplore()
   await page.addInitScript(() => {
     const look = () => document.querySelector('.front') && Reflect.set(window, 'sawFront', true)
     new MutationObserver(look).observe(document, { childList: true, subtree: true })
