@@ -125,7 +125,7 @@ async function probeIdleTimeout(config: pg.ClientConfig): Promise<unknown> {
   const events: unknown[] = [readProcessId(client)]
   client.on('error', (error) => events.push(error.message))
   await client.connect()
-  const ended = new Promise((resolve) => client.on('end', resolve))
+  const ended = new Promise<void>((resolve) => client.on('end', resolve))
   await client.query('begin')
   await ended
   return [events, typeof readProcessId(client)]
