@@ -1,6 +1,8 @@
 /** The interface between the engine and a run's databases. It is implemented in `app/postgres`. */
+
 import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
+import type { PageRows, StatementAccesses } from '../sdk/orrery.d.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { EventDeferredByPause, ScheduledEvent } from './scheduler/scheduled-event.ts'
 
@@ -32,6 +34,8 @@ export interface DatabaseFaultState {
 
 /** Handles database events and the effects of crashes on databases. */
 export interface SimulationDatabaseApi {
+  /** The page accesses of a displayed run, for its views. */
+  readonly pageHistory?: PageHistoryApi
   /** Handles a statement's arrival at its database. */
   onStatement(event: ScheduledEvent): boolean
   /** Handles the completion of a statement. */
@@ -70,4 +74,9 @@ export interface SimulationDatabaseApi {
   listWarnings(endUs: number): RunWarning[]
   /** Returns the embedded databases in which transactions could have overlapped. */
   listOverlaps(): TransactionOverlap[]
+}
+
+export interface PageHistoryApi {
+  listAccesses(service: string): StatementAccesses[]
+  listRowPages(service: string, table: string, where: string, params: unknown[]): PageRows[]
 }

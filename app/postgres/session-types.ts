@@ -1,5 +1,7 @@
 /** The interface between the engine and a database. */
+
 import { locateLine } from '../engine/source-locations.ts'
+import type { RelationAccesses } from '../sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../trace/fault-target-names.ts'
 import type { DriverOptions } from './driver-options.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
@@ -95,6 +97,8 @@ export interface DatabaseJob {
   costUs: number
   /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
+  /** The accesses per table and index. Set only if the run also records its history. */
+  relations?: readonly RelationAccesses[]
   /** Whether the job committed a write. */
   hasCommitted?: boolean
   /** Whether a response has already been sent, regardless of what later happens to the job. */

@@ -24,6 +24,7 @@ import { DatabasePartitions } from './database-partitions.ts'
 import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import { EndOfRunTableReader } from './end-of-run-tables.ts'
 import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
+import { PageHistory } from './page-history.ts'
 import {
   getStatementName,
   type PendingStatement,
@@ -105,6 +106,7 @@ export class SimulatedDatabases
 {
   readonly timers: DatabaseTimeoutHost<PendingStatement> = this
   readonly changes: TableRowChange[] = []
+  readonly pageHistory = new PageHistory()
   readonly #sim: SimulationContext
   readonly #databases = new Map<string, DatabaseWithFaultState>()
   /** The contents of the tables at the end of the run. */
@@ -462,6 +464,7 @@ export class SimulatedDatabases
     sim.record(EventKind.execute, job.instance.lane, 0, job.nameId, 0, job.row, job.request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
+    if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
     const { fatal } = job.database
     if (fatal === null) return
     const { session, instance } = job

@@ -336,7 +336,8 @@ export class RunSession {
     enterLabContext(definition)
     const measures = { totals: this.totals(), series: this.sim.metrics.series() }
     const { view } = this.#prepareEvaluation(tables, measures)
-    const run = createViewRun(view, { history, checks, reader: this.reader() })
+    const pages = this.sim.databases?.pageHistory
+    const run = createViewRun(view, { history, pages, checks, reader: this.reader() })
     const describesRun = (key: string) => isCaptionedRun(key, this.#input, this.knobs)
     const file = display?.views === undefined ? 'lab.ts' : 'views.ts'
     return specs.map((spec) => {

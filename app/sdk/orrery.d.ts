@@ -862,6 +862,7 @@ export interface ViewDataByKind {
   gate: GateData
   history: HistoryData
   logs: LogsData
+  pages: PagesData
   queues: QueuesData
   ring: RingData
   steps: StepsData
@@ -879,6 +880,21 @@ export interface ViewRun extends Run {
   rowChanges(service: string, table: string): readonly RowChange[]
   /** Returns whether `rowChanges` can read a table. Edited code might not create it. */
   hasTable(service: string, table: string): boolean
+  /**
+   * Returns the statements of a service that accessed pages. The list is empty unless the lab sets
+   * `database.pageMs` and the run uses the embedded database in the simulation.
+   */
+  pageAccesses(service: string): readonly StatementAccesses[]
+  /**
+   * Returns the pages that hold the rows for which a SQL condition is true at the end of the run.
+   * The list is empty if that of `pageAccesses` is. Throws an error if the condition is invalid.
+   */
+  rowPages(
+    service: string,
+    table: string,
+    where: string,
+    params?: readonly (string | number | boolean | null)[],
+  ): readonly PageRows[]
   /** Returns the number of the last event at or before a time, or 0 if there is none. */
   eventAt(ms: number): number
   /** Returns the time of an event. */
@@ -910,6 +926,33 @@ export interface Visit {
   readonly servedMs: number | undefined
   /** The event at which the handler returned or threw, even if the caller had given up by then. */
   readonly endEvent: number | undefined
+}
+/** The page accesses of one statement. */
+export interface StatementAccesses {
+  /** The number of the statement's `execute` event. */
+  readonly event: number
+  /** Every table and index on the service's search path, as it was after the statement. */
+  readonly relations: readonly RelationAccesses[]
+}
+/** A table or an index, with the page accesses of one statement. */
+export interface RelationAccesses {
+  /** The name of the table or index. */
+  readonly name: string
+  /** Its size in pages of 8 kB. */
+  readonly pages: number
+  /** Its number of rows at the last `ANALYZE`, `VACUUM`, or index build. */
+  readonly estimatedRows: number
+  /** The number of accesses, including the planner's. A page can be accessed repeatedly. */
+  readonly accesses: number
+  /** For an index: its table, a method such as `btree`, its keys, and any `WHERE` condition. */
+  readonly index?: { table: string; method: string; keys: readonly string[]; predicate?: string }
+}
+/** The matching rows in one page of a table. */
+export interface PageRows {
+  /** The number of the page, which is the first part of a row's `ctid`. It starts at 0. */
+  readonly page: number
+  /** The number of matching rows in the page. */
+  readonly rows: number
 }
 /** A committed change to one row of a table. */
 export interface RowChange {
@@ -1112,6 +1155,36 @@ export interface GateLevel extends ViewRecord {
   value: number
   /** The period to which a count belongs. */
   window?: { fromMs: number; toMs: number }
+}
+/** Statements that read or write the pages of a table and its indexes. */
+export interface PagesData extends ViewData {
+  /** The statements, each at the event at which it was requested. */
+  statements: readonly PagesStatement[]
+  /** Requests whose latencies appear below the table. By default, the statements are compared. */
+  requests?: readonly (ViewRecord & { endEvent?: number; isFailure?: boolean })[]
+  /** The timeout, which is the top of the latency chart. */
+  timeoutMs?: number
+}
+/** A statement with its page accesses. The figure draws the table that it accessed most. */
+export interface PagesStatement extends ViewRecord {
+  /** The event at which the database began to execute it. */
+  startEvent: number
+  /** The event at which it had finished. */
+  endEvent?: number
+  /** The statement in one line. */
+  sql: string
+  /** A short name, such as its condition. */
+  label: string
+  /** The tables and indexes, as `pageAccesses` returns them. */
+  relations: readonly RelationAccesses[]
+  /** The pages of the rows that it selected or wrote, as `rowPages` returns them. */
+  matches?: readonly PageRows[]
+  /** Roughly where it searches the index, from 0 to 1. A skip scan has several positions. */
+  keyPositions?: readonly number[]
+  /** Whether it writes, in which case all indexes are drawn. */
+  isWrite?: boolean
+  /** Whether its cost is harmful. */
+  isFailure?: boolean
 }
 /** Requests that a dispatcher deals to stations, where they wait in line. */
 export interface QueuesData extends ViewData {

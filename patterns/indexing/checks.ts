@@ -14,7 +14,10 @@ type Params = readonly (string | number)[]
 
 /** The conditions of the queries, from which the checks compute the expected results. */
 const conditions: Partial<Record<QueryName, (sale: Sale, params: Params) => boolean>> = {
+  byId: (sale, [id]) => sale.id === id,
   byCustomer: (sale, [customer]) => sale.customer_id === customer,
+  byCustomerRange: ({ customer_id: id }, [first, last]) =>
+    id >= Number(first) && id <= Number(last),
   byEmail: (sale, [email]) => sale.email.toUpperCase() === email,
   byReceiptRange: (sale, [first, last]) => sale.receipt >= first! && sale.receipt <= last!,
   storeRevenue: (sale, [store]) => sale.store_id === store,
@@ -123,7 +126,10 @@ function checkPlans(
 
 const createSizeRuns = (variant: string): Record<string, ComparedRun> =>
   Object.fromEntries(
-    [1_000, 3_000, 9_000, 27_000].map((rows) => [`${rows} rows`, { variant, knobs: { rows } }]),
+    [1_000, 3_000, 9_000, 27_000].map((rows) => [
+      `${rows} rows`,
+      { variant, scenario: 'purchase-history', knobs: { rows } },
+    ]),
   )
 
 /** Fits pages = c × rows ^ exponent by least squares. An exponent of 1 means linear growth. */
@@ -147,7 +153,7 @@ export default [
   always('every query returns the matching sales, including new ones', findIncorrectResults, {
     id: 'correct-results',
     role: 'invariant',
-    scenarios: ['purchase-history', 'writing', 'back-office'],
+    scenarios: ['lookups', 'customer-range', 'purchase-history', 'writing', 'back-office'],
   }),
 
   always(
@@ -168,10 +174,10 @@ export default [
     (run) => {
       const pages = measureHistoryPages(run)
       if (pages <= 10) return undefined
-      const { event } = listQueries(run, 'byCustomer')[0]!
+      const { lastEvent: event } = listQueries(run, 'byCustomer')[0]!
       return { event, because: `the median query accessed ${pages} pages; expected at most 10` }
     },
-    { id: 'history-pages', role: 'performance', scenarios: ['purchase-history'] },
+    { id: 'history-pages', role: 'performance', scenarios: ['lookups', 'purchase-history'] },
   ),
 
   checkPlans(
@@ -229,7 +235,7 @@ export default [
     (run) => {
       const pages = measureInsertPages(run)
       if (pages <= 16) return undefined
-      const { event } = listSuccessful(run, 'recordSale')[0]!
+      const { lastEvent: event } = listSuccessful(run, 'recordSale')[0]!
       return { event, because: `the median insert accessed ${pages} pages; expected at most 16` }
     },
     { id: 'insert-pages', role: 'performance', scenarios: ['writing'], when: isSmallTable },
@@ -247,7 +253,10 @@ export default [
 
   compare('the index reduces P95 latency by a factor of at least 20', {
     id: 'index-reduces-latency',
-    runs: { scan: { variant: 'naive' }, index: { variant: 'pattern' } },
+    runs: {
+      scan: { variant: 'naive', scenario: 'purchase-history' },
+      index: { variant: 'pattern', scenario: 'purchase-history' },
+    },
     measure: (run) =>
       run.percentile(
         run.requests().map(({ sentMs, endMs = run.endMs }) => endMs - sentMs),

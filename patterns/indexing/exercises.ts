@@ -8,13 +8,25 @@ interface Goal {
   maxIndexes: number
 }
 
-function findMissedGoal(run: Run, { query, maxPages, maxIndexes }: Goal): Witness | undefined {
+const rowsPerPage = 58
+
+function explainCost(run: Run, pages: number): string {
+  if (pages === 0) return 'The query did not run in the database.'
+  if (pages >= run.knobs.rows / rowsPerPage) return 'No index saves work over a full table scan.'
+  return 'An index narrows the search, but it still leads to too many pages.'
+}
+
+function findCostlyQuery(run: Run, query: QueryName, maxPages: number): Witness | undefined {
   for (const request of listQueries(run, query)) {
     const pages = countPages(run, request)
     if (pages >= 1 && pages <= maxPages) continue
-    const because = `${query} accessed ${pages} pages; expected between 1 and ${maxPages}`
-    return { event: request.event, because }
+    const because = `${query} accessed ${pages} pages; expected between 1 and ${maxPages}. ${explainCost(run, pages)}`
+    return { event: request.lastEvent, because }
   }
+  return undefined
+}
+
+function findExtraIndex(run: Run, maxIndexes: number): Witness | undefined {
   const count = getIndexStats(run)?.count
   if (count === undefined) return { because: 'getIndexStats failed; expected a response' }
   if (count <= maxIndexes) return undefined
@@ -44,25 +56,61 @@ function findChangedSale(run: Run): Witness | undefined {
   return { because: `the table has ${stored.size} sales; expected at most ${maxSales}` }
 }
 
-type SharedFields = Pick<Exercise, 'task' | 'scenario' | 'editable' | 'check' | 'targets'>
+const unchangedSales = {
+  text: 'Old and new sales are stored unchanged. A customer can make the same purchase twice.',
+  told: ['is missing', 'sale ', 'sales; expected'],
+}
 
-/** Builds the task and the grading from the same limits. */
-function tuneQuery(goal: Goal, problem: string, question: string): SharedFields {
+const limitIndexes = (maxIndexes: number, initial: number) => ({
+  text: `The table has at most ${maxIndexes} indexes, including the primary key. It starts with ${initial}.`,
+  told: ['indexes; expected', 'getIndexStats'],
+})
+
+const constraints = [
+  unchangedSales,
+  {
+    text: 'No request fails, and every query returns the matching sales.',
+    checks: ['no-failed-requests', 'correct-results', 'failed-requests'],
+  },
+  {
+    text: 'Other operations stay within these page limits: 5 for `byReceipt`, 10 for the three `byCustomer` queries, 16 for the median insert, 25 for `byDay`, and 40 for `byIdRange` and `pending`.',
+    checks: [
+      'hash-finds-equal-5',
+      'history-pages',
+      'index-three-columns-serves',
+      'insert-pages',
+      'behind-first-column-few',
+      'range-key-open-sales',
+    ],
+  },
+]
+
+type SharedFields = Pick<
+  Exercise,
+  'level' | 'checklist' | 'constraints' | 'scenario' | 'editable' | 'check' | 'targets'
+>
+
+/** Builds the checklist and the grading from the same limits. */
+function tuneQuery(goal: Goal): SharedFields {
   const { query, maxPages, maxIndexes } = goal
   return {
+    level: 'extension',
     scenario: 'back-office',
     editable: ['lib/indexes.ts'],
-    task: `${problem} Change \`lib/indexes.ts\` to meet these requirements:
-
-- Each \`${query}\` query runs in the database and accesses at most ${maxPages} pages, for old and new sales.
-- The table has at most ${maxIndexes} indexes, including the primary key. It starts with 5.
-- Old and new sales are stored unchanged, and no request fails. A customer can make the same purchase twice.
-- Other operations stay within these page limits: 5 for \`byReceipt\`, 10 for the three \`byCustomer\` queries, 16 for the median insert, 25 for \`byDay\`, and 40 for \`byIdRange\` and \`pending\`.
-
-${question}`,
+    checklist: [
+      {
+        text: `Each \`${query}\` query runs in the database and accesses at most ${maxPages} pages, for old and new sales.`,
+        told: [`${query} accessed`],
+      },
+      limitIndexes(maxIndexes, 5),
+    ],
+    constraints,
     check: always(
       `${query} accesses at most ${maxPages} pages with at most ${maxIndexes} indexes and unchanged data`,
-      (run) => findMissedGoal(run, goal) ?? findChangedSale(run),
+      (run) =>
+        findCostlyQuery(run, query, maxPages) ??
+        findExtraIndex(run, maxIndexes) ??
+        findChangedSale(run),
       { role: 'performance', scenarios: ['back-office'] },
     ),
     targets: [
@@ -86,13 +134,78 @@ const suspends = ['second-column-alone', 'hash-serves-no-range', 'low-selectivit
 
 export default [
   exercise({
+    id: 'index-the-day',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Find the sales of one day',
+    task: 'The query `where day = $1` reads the whole table to find 20 sales. Change `lib/indexes.ts` so that it reads only a few pages.',
+    checklist: [
+      { text: 'The search by day accesses at most 10 pages.' },
+      { text: 'Searches by customer stay fast.', checks: ['index-three-columns-serves'] },
+    ],
+    scenario: 'prefixes',
+    variant: 'one-index',
+    editable: ['lib/indexes.ts'],
+    suspends: ['second-column-alone', 'behind-first-column-few'],
+    check: always('byDay accesses at most 10 pages', (run) => findCostlyQuery(run, 'byDay', 10), {
+      id: 'day-pages',
+      role: 'performance',
+    }),
+    hint: 'An index helps only a search by the column that it is sorted by. The list can hold several statements.',
+    success: 'The query did not change. PostgreSQL found the new index and used it.',
+    question: 'Why do the 20 sales of a day take fewer pages than the five sales of a customer?',
+    answer:
+      'The sales of one day were inserted together, so they share one or two table pages. The sales of a customer are in five different pages. The cost depends on the number of pages that hold the rows, not on the number of rows.',
+  }),
+
+  exercise({
+    id: 'order-the-columns',
+    level: 'rebuild',
+    section: 'composite-indexes',
+    title: 'Serve three searches with one index',
+    task: 'Staff search by customer, by customer and product, and by both of those and the day. Add one index that serves all three searches.',
+    checklist: [
+      { text: '`byCustomer` accesses at most 10 pages.', told: ['byCustomer accessed'] },
+      {
+        text: '`byCustomerProduct` and `byCustomerProductDay` each access at most 4 pages.',
+        told: ['byCustomerProduct'],
+      },
+      { ...limitIndexes(5, 4), trials: ['index-count'] },
+    ],
+    constraints,
+    scenario: 'prefixes',
+    editable: ['lib/indexes.ts'],
+    trials: [{ name: 'index-count', scenario: 'back-office', seeds: 1 }],
+    suspends,
+    check: always(
+      'one index serves the three searches by customer',
+      (run) =>
+        findCostlyQuery(run, 'byCustomer', 10) ??
+        findCostlyQuery(run, 'byCustomerProduct', 4) ??
+        findCostlyQuery(run, 'byCustomerProductDay', 4) ??
+        (run.scenario === 'back-office' ? findExtraIndex(run, 5) : undefined) ??
+        findChangedSale(run),
+      {
+        id: 'one-index-three-searches',
+        role: 'performance',
+        scenarios: ['prefixes', 'back-office'],
+      },
+    ),
+    hint: 'Which column occurs in all three conditions? An index is sorted by its first column.',
+    success: 'Each search can use a leftmost prefix of your composite index.',
+    question: 'Why is an index on `(product_id, customer_id)` not enough?',
+    answer:
+      'It is sorted by product first, so the entries of one customer are spread over the whole index. It serves the searches that name a product, but not the search by customer alone.',
+  }),
+
+  exercise({
     id: 'receipt-range',
     title: 'Search a range of receipts',
-    ...tuneQuery(
-      { query: 'byReceiptRange', maxPages: 12, maxIndexes: 5 },
-      'A search for one receipt is fast, but a search for ten consecutive receipts reads the whole table.',
-      'What does your change give up?',
-    ),
+    section: 'hash-indexes-and-ranges',
+    task: 'A search for one receipt is fast, but a search for ten consecutive receipts reads the whole table. Make the range search cheap without adding to the number of indexes.',
+    ...tuneQuery({ query: 'byReceiptRange', maxPages: 12, maxIndexes: 5 }),
+    success: 'One B-tree now serves both the single receipt and the range.',
+    question: 'What does your change give up?',
     suspends,
     hint: 'Find the index on `receipt`. Which comparison operators does its type support?',
     answer:
@@ -102,11 +215,11 @@ export default [
   exercise({
     id: 'search-by-email',
     title: 'Speed up a case-insensitive search',
-    ...tuneQuery(
-      { query: 'byEmail', maxPages: 14, maxIndexes: 6 },
-      'Support staff search for sales by email address, ignoring case. Each search reads the whole table.',
-      'Why does an ordinary index on the column not help?',
-    ),
+    section: 'trade-offs',
+    task: 'Support staff search for sales by email address, ignoring case. Each search reads the whole table. Add an index that this search can use.',
+    ...tuneQuery({ query: 'byEmail', maxPages: 14, maxIndexes: 6 }),
+    success: 'This is an expression index. It stores the value that the query compares.',
+    question: 'Why does an ordinary index on the column not help?',
     suspends,
     hint: 'Read the condition of `byEmail` in `lib/queries.ts`. Which value does it compare with the parameter?',
     answer:
@@ -116,11 +229,11 @@ export default [
   exercise({
     id: 'largest-sales',
     title: 'Find the ten largest sales of a product',
-    ...tuneQuery(
-      { query: 'largestSales', maxPages: 16, maxIndexes: 6 },
-      'A report lists the ten largest sales of a product. It reads the whole table to find the sales of that product and then sorts them. Most products have about 40 sales, but a new product can have fewer than ten.',
-      'How did you choose the order of the columns?',
-    ),
+    section: 'composite-indexes',
+    task: 'A report lists the ten largest sales of a product. It reads the whole table to find the sales of that product and then sorts them. Most products have about 40 sales, but a new product can have fewer than ten. Add an index that makes the report cheap in both cases.',
+    ...tuneQuery({ query: 'largestSales', maxPages: 16, maxIndexes: 6 }),
+    success: 'The report now reads only the sales that it needs.',
+    question: 'How did you choose the order of the columns?',
     suspends,
     hint: 'Read `largestSales` in `lib/queries.ts`. A scan can stop after ten rows only if it finds them in the requested order.',
     answer:
@@ -130,11 +243,11 @@ export default [
   exercise({
     id: 'store-revenue',
     title: 'Sum the sales of a store in a few pages',
-    ...tuneQuery(
-      { query: 'storeRevenue', maxPages: 12, maxIndexes: 6 },
-      'A report counts and sums the sales of one store. Only about 150 rows match, but almost every page of the table contains one.',
-      'Would the query stay this cheap if the sales were updated frequently?',
-    ),
+    section: 'when-many-rows-match',
+    task: 'A report counts and sums the sales of one store. Only about 150 rows match, but almost every page of the table contains one. Add an index that makes the report cheap anyway.',
+    ...tuneQuery({ query: 'storeRevenue', maxPages: 12, maxIndexes: 6 }),
+    success: 'This is a covering index, which answers the query without the table.',
+    question: 'Would the query stay this cheap if the sales were updated frequently?',
     suspends,
     hint: 'List the columns that `storeRevenue` reads. Under what condition does PostgreSQL not need to visit the table?',
     answer:

@@ -41,6 +41,7 @@ export function createSale(id: number, rows: number): Sale {
 
 /** For each query, the parameters that select a given sale. */
 const parameters = {
+  byId: (sale) => [sale.id],
   byCustomer: (sale) => [sale.customer_id],
   byCustomerProduct: (sale) => [sale.customer_id, sale.product_id],
   byCustomerProductDay: (sale) => [sale.customer_id, sale.product_id, sale.day],
@@ -56,9 +57,9 @@ const parameters = {
   largestSales: (sale) => [sale.product_id],
 } satisfies Record<string, (sale: Sale) => (string | number)[]>
 
-export type QueryName = keyof typeof parameters
+export type QueryName = keyof typeof parameters | 'byCustomerRange'
 
-const createQuery = (query: QueryName, sale: Sale): object => ({
+const createQuery = (query: keyof typeof parameters, sale: Sale): object => ({
   query,
   params: parameters[query](sale),
 })
@@ -106,7 +107,7 @@ const send = (
   })
 
 const explainQueries =
-  (...names: QueryName[]) =>
+  (...names: (keyof typeof parameters)[]) =>
   (knobs: Knobs, chance: Chance): Load[] => {
     const sale = pickSale(knobs, chance)
     const queries = names.map((name) => createQuery(name, sale))
@@ -114,7 +115,7 @@ const explainQueries =
     return [send('analyst', 'explain', queries, { startMs: 200, rate: 5, timeScale })]
   }
 
-const reports: QueryName[] = ['byEmail', 'largestSales', 'storeRevenue', 'byReceiptRange']
+const reports = ['byEmail', 'largestSales', 'storeRevenue', 'byReceiptRange'] as const
 
 export default lab({
   services: { sales: { database: true, restartAfterMs: 300 } },
@@ -130,8 +131,40 @@ export default lab({
       verifiedMax: 32_000,
       default: 8_000,
     },
+    customers: {
+      about: 'Size of the report',
+      unit: 'customers',
+      min: 1,
+      max: 40,
+      step: 1,
+      default: 4,
+    },
   },
   scenarios: {
+    lookups: scenario({
+      title: 'Two lookups',
+      about: 'Support staff look up one sale by its ID, and then the five sales of its customer.',
+      endMs: (knobs) => 1_000 * getTimeScale(knobs),
+      load: (knobs, chance) => {
+        const sale = pickSale(knobs, chance)
+        const queries = [createQuery('byId', sale), createQuery('byCustomer', sale)]
+        return [send('staff', 'query', queries, { startMs: 100, timeScale: getTimeScale(knobs) })]
+      },
+      variant: 'naive',
+    }),
+    'customer-range': scenario({
+      title: 'A report on several customers',
+      about: 'A report lists the sales of one customer, and then those of a range of customers.',
+      endMs: (knobs) => 1_000 * getTimeScale(knobs),
+      load: (knobs, chance) => {
+        const first = Math.floor(knobs.rows / 20) + chance.integer(0, 50)
+        const queries = [
+          { query: 'byCustomer', params: [first] },
+          { query: 'byCustomerRange', params: [first, first + knobs.customers - 1] },
+        ]
+        return [send('staff', 'query', queries, { startMs: 100, timeScale: getTimeScale(knobs) })]
+      },
+    }),
     'purchase-history': scenario({
       title: 'Purchase history under load',
       about:

@@ -125,7 +125,7 @@ export class EmbeddedSqlJobExecutor {
     this.#port = port
     this.#history = history
     this.#options = options
-    this.#pages = options.costs.pageUs ? new PageAccessCounter(connection) : null
+    this.#pages = options.costs.pageUs ? new PageAccessCounter(connection, history !== null) : null
   }
 
   /** Starts a run on a database to which these migrations have been applied. */
@@ -153,6 +153,7 @@ export class EmbeddedSqlJobExecutor {
     }
     if (this.#pages !== null) job.pages = 0
     this.#pages?.begin(session)
+    const reading = this.#pages?.reading ?? null
     const nowUs = this.#context.nowUs()
     const timeouts = this.timeouts.before(job, nowUs)
     const isLimited = control === 'none' || control === 'migrate'
@@ -160,6 +161,7 @@ export class EmbeddedSqlJobExecutor {
     const { driverOptions } = job
     const changes = driverOptions ? this.#executeForDriver(job, driverOptions) : this.#execute(job)
     this.#chargePages(job)
+    if (job.pages && this.#history !== null) job.relations = this.#pages!.listRelations(reading)
     if (timeouts === undefined) return changes
     if (this.#missesDeadline(job)) this.#context.warn(job, sqlWarningMessages.notCanceled)
     const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0

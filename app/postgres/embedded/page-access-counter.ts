@@ -1,3 +1,4 @@
+import type { RelationAccesses } from '../../sdk/orrery.d.ts'
 import type { DbSession } from '../session-types.ts'
 import { PgTransactionStatus } from '../wire/response-parser.ts'
 import type { EmbeddedConnection } from './connection.ts'
@@ -10,12 +11,35 @@ const buildTotalSql = (counter: string): string =>
  * The counters of every table, index, and sequence over the life of the database. System catalogs,
  * which have lower OIDs, are excluded, because their use depends on earlier statements.
  */
-const countersSql = `
+const buildCountersSql = (moreColumns: string): string => `
 select oid::int8::float8 as id, ${buildTotalSql('blocks_fetched')}::float8 as accesses,
   ${buildTotalSql('tuples_inserted')}::float8 as inserted,
   (${buildTotalSql('tuples_updated')} + ${buildTotalSql('tuples_deleted')})::float8 as changed,
-  case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size
-from pg_catalog.pg_class where oid >= 16384`
+  case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size${moreColumns}
+from pg_catalog.pg_class c where oid >= 16384`
+
+const countersSql = buildCountersSql('')
+
+/**
+ * Also describes each table and index. It reads only catalogs and file sizes, so it cannot change
+ * the page accesses of a later statement.
+ */
+const describedCountersSql = buildCountersSql(`,
+  case when relkind in ('r', 'm', 'i') and relnamespace <> 'pg_toast'::regnamespace
+    and pg_table_is_visible(oid)
+  then json_strip_nulls(json_build_object(
+    'name', relname,
+    'pages', pg_relation_size(oid) / 8192,
+    'estimatedRows', greatest(reltuples, 0)::int8,
+    'index', (
+      select json_build_object(
+        'table', (select t.relname from pg_catalog.pg_class t where t.oid = indrelid),
+        'method', (select amname from pg_catalog.pg_am a where a.oid = c.relam),
+        'keys', array(
+          select pg_get_indexdef(indexrelid, n, true) from generate_series(1, indnkeyatts) n),
+        'predicate', pg_get_expr(indpred, indrelid, true))
+      from pg_catalog.pg_index where indexrelid = c.oid)))::text
+  end as description`)
 
 const buildSizesSql = (ids: readonly number[]): string => `
 select id::int8::float8, (pg_relation_size(id) / 8192)::float8 as size
@@ -30,6 +54,8 @@ interface Counters {
   readonly changed: number
   /** The pages of a table. It is null for other relations. */
   readonly size: number | null
+  /** A table or index as JSON, if the counter describes relations. */
+  readonly description?: string | null
 }
 
 /**
@@ -40,9 +66,12 @@ export class PageAccessCounter {
   readonly #connection: EmbeddedConnection
   /** Null until the first statement of a run. */
   #counters: ReadonlyMap<number, Counters> | null = null
+  readonly #sql: string
 
-  constructor(connection: EmbeddedConnection) {
+  /** Only a run that is displayed needs `describesRelations`, which makes each reading slower. */
+  constructor(connection: EmbeddedConnection, describesRelations: boolean) {
     this.#connection = connection
+    this.#sql = describesRelations ? describedCountersSql : countersSql
   }
 
   reset(): void {
@@ -52,6 +81,22 @@ export class PageAccessCounter {
   /** Reads the baseline counters if necessary. Call this before every statement. */
   begin(session: DbSession): void {
     this.#counters ??= this.#read(session)
+  }
+
+  /** The latest reading. Pass it to {@link listRelations} after a statement. */
+  get reading(): ReadonlyMap<number, Counters> | null {
+    return this.#counters
+  }
+
+  /** Returns the described tables and indexes, with their accesses since an earlier reading. */
+  listRelations(before: PageAccessCounter['reading']): RelationAccesses[] {
+    return [...(this.#counters?.values() ?? [])]
+      .filter(({ description }) => description)
+      .sort((a, b) => a.id - b.id)
+      .map((now) => ({
+        ...JSON.parse(now.description!),
+        accesses: subtract(now, before?.get(now.id)).accesses,
+      }))
   }
 
   /** Returns the pages accessed since the previous call, or 0 in a failed transaction. */
@@ -87,7 +132,7 @@ export class PageAccessCounter {
 
   #read(session: DbSession): Map<number, Counters> | null {
     if (this.#connection.response.status === PgTransactionStatus.failed) return null
-    const rows = this.#connection.queryInSession(session, countersSql) as Counters[]
+    const rows = this.#connection.queryInSession(session, this.#sql) as Counters[]
     return new Map(rows.map((row) => [row.id, row]))
   }
 }

@@ -1,4 +1,5 @@
 /** Extends the run that checks receive with what figures need. */
+import type { PageHistoryApi } from '../../engine/database-interface.ts'
 import { type CheckResult, isCheckViolated } from '../../protocol/run-types.ts'
 import type { RowChange, Run, ViewRun } from '../../sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
@@ -13,11 +14,13 @@ export interface TableHistoryInput {
 
 interface ViewRunInput {
   readonly history: TableHistoryInput
+  readonly pages?: PageHistoryApi | undefined
   readonly checks: readonly CheckResult[]
   readonly reader: TraceReader
 }
 
-export function createViewRun(run: Run, { history, checks, reader }: ViewRunInput): ViewRun {
+export function createViewRun(run: Run, input: ViewRunInput): ViewRun {
+  const { history, pages, checks, reader } = input
   const isEvent = (event: number) => event >= 1 && event <= reader.count
   const failures = []
   for (const check of checks) {
@@ -34,6 +37,9 @@ export function createViewRun(run: Run, { history, checks, reader }: ViewRunInpu
         if (isTable(definition, service, table)) return true
       return false
     },
+    pageAccesses: (service) => pages?.listAccesses(service) ?? [],
+    rowPages: (service, table, where, params = []) =>
+      pages?.listRowPages(service, table, where, [...params]) ?? [],
     eventAt: (ms) => reader.rowAt(Math.round(ms * 1_000)),
     timeOf: (event) => (isEvent(event) ? reader.time(event) / 1_000 : 0),
     parentOf: (event) => (isEvent(event) ? reader.parent(event) : 0),

@@ -3,6 +3,7 @@ import { copies } from './kinds/copies.ts'
 import { gate } from './kinds/gate.ts'
 import { history } from './kinds/history.ts'
 import { logs } from './kinds/logs.ts'
+import { pages } from './kinds/pages.ts'
 import { queues } from './kinds/queues.ts'
 import { ring } from './kinds/ring.ts'
 import { steps } from './kinds/steps.ts'
@@ -14,6 +15,7 @@ export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
   gate,
   history,
   logs,
+  pages,
   queues,
   ring,
   steps,

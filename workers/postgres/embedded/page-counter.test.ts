@@ -1,5 +1,6 @@
 /** Tests the cost of statements by the number of pages that they access. */
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
+import { listRowPages } from '../../../app/postgres/embedded/list-row-pages.ts'
 import type { EmbeddedDatabaseActorState } from '../../../app/postgres/embedded/simulated-database.ts'
 import { DbSession } from '../../../app/postgres/session-types.ts'
 import { bootPostgres, type EmbeddedDatabase } from './database.ts'
@@ -142,4 +143,32 @@ test('charges a bulk write for distinct pages and not for every row', () => {
   expect(appended).toBeLessThan(size('orders_pkey') + 5 * (size('orders') - before + 1))
 
   expect(countPages(scheduler, 'update orders set amount = 0')).toBe(size('orders', 'orders_pkey'))
+})
+
+test('only a run with history describes the relations, and it counts the same pages', () => {
+  const [plain, described] = [false, true].map((history) => {
+    const scheduler = startRun(history)
+    const session = new DbSession('order', 'order')
+    const jobs = [7, 8].map((id) => scheduler.send(id, session, `table orders limit ${id}`))
+    jobs.push(scheduler.send(9, session, 'select amount from orders where id = 7'))
+    scheduler.run()
+    return jobs
+  })
+  expect(described!.map(({ pages }) => pages)).toEqual(plain!.map(({ pages }) => pages))
+  expect(plain![2]!.relations).toBeUndefined()
+  expect(described![2]!.relations).toMatchObject([
+    { name: 'orders', accesses: 1 },
+    { name: 'orders_pkey', accesses: 2, index: { table: 'orders', method: 'btree', keys: ['id'] } },
+    { name: 'small', accesses: 0, pages: 0 },
+    { name: 'small_pkey', accesses: 0 },
+  ])
+})
+
+test('locates the pages of rows, and explains an invalid condition', () => {
+  const { connection } = startRun().actor
+  expect(listRowPages(connection, 'order', 'orders', 'id in (1, $1, 100)', [2])).toEqual([
+    { page: 0, rows: 2 },
+    { page: 1, rows: 1 },
+  ])
+  expect(() => listRowPages(connection, 'order', 'orders', 'price = 1', [])).toThrow('"price"')
 })

@@ -6,7 +6,9 @@ const total = (condition: string): string =>
 
 const queries = new Map(
   Object.entries({
+    byId: list('id = $1'),
     byCustomer: list('customer_id = $1'),
+    byCustomerRange: list('customer_id between $1 and $2'),
     byCustomerProduct: list('customer_id = $1 and product_id = $2'),
     byCustomerProductDay: list('customer_id = $1 and product_id = $2 and day = $3'),
     byProduct: list('product_id = $1'),
