@@ -204,6 +204,8 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   const out = { ...first, x: box.x + box.width + 8, y: first.y + 30, width: 34 }
   const toX = layout.getSlot(Math.max(0, after ?? 0)).x + first.width / 2
   const archY = first.y - 36
+  const rise = `M${fromX} ${first.y}Q${fromX} ${archY} ${fromX - bend} ${archY}`
+  const arch = `${rise}H${x + 10 + bend}Q${x + 10} ${archY} ${x + 10} ${first.y - 8}`
   function getText(): string {
     if (hasMoved) return t('copiesFigure.moved', { key, place: before + 1 })
     if (result === 'hit') return t('copiesFigure.found', { key })
@@ -213,7 +215,11 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   }
   return (
     <>
-      <path d={`M${x} 56V${archY + 12}H${toX}V${first.y - 8}`} stroke="var(--ink2)" strokeWidth={1.5} />
+      <path
+        d={`M${x} 56V${archY + 12}H${toX}V${first.y - 8}`}
+        stroke="var(--ink2)"
+        strokeWidth={1.5}
+      />
       <ArrowHead x={toX} y={first.y - 1} angle={90} />
       <Label
         x={x + 24}
@@ -226,11 +232,7 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
       </Label>
       {hasMoved && (
         <>
-          <path
-            d={`M${fromX} ${first.y}Q${fromX} ${archY} ${fromX - bend} ${archY}H${x + 10 + bend}Q${x + 10} ${archY} ${x + 10} ${first.y - 8}`}
-            stroke={tones.subject.line}
-            strokeWidth={2}
-          />
+          <path d={arch} stroke={tones.subject.line} strokeWidth={2} />
           <ArrowHead x={x + 10} y={first.y - 1} angle={90} tone="subject" />
         </>
       )}
