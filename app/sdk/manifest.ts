@@ -195,6 +195,8 @@ export const sdkTypeExports: readonly string[] = [
   'StepAttempt',
   'StepFact',
   'LogsData',
+  'ReplicaMessage',
+  'LogRequest',
   'LogEntryChange',
   'ReplicaChange',
   'WindowsData',

@@ -1327,6 +1327,38 @@ export interface LogsData extends ViewData {
   replicas?: readonly ReplicaChange[]
   /** What the protocol calls a leader's period of office. Defaults to `term`. */
   termName?: 'term' | 'epoch'
+  /** The number of replicas that form a majority. If it is set, the view counts the copies. */
+  majority?: number
+  /** The messages between replicas. */
+  messages?: readonly ReplicaMessage[]
+  /** The requests of clients, with their outcomes. */
+  requests?: readonly LogRequest[]
+}
+/** A message that one replica sends to another at `event`. */
+export interface ReplicaMessage extends ViewRecord {
+  /** The replica that sends the message. */
+  from: string
+  /** The replica to which it is addressed. */
+  to: string
+  /** The event at which it arrives. Omit it if the message never arrives. */
+  endEvent?: number
+  /** The content, in about ten characters. A message without text, like a heartbeat, is a dot. */
+  text?: string
+  /** The sender's term or epoch. */
+  term?: number
+}
+/** A request that a client sends at `event`. */
+export interface LogRequest extends ViewRecord {
+  /** The replica that receives the request. */
+  replica: string
+  /** For a write, the `value` of its entry. For a read, what it returned, or else its key. */
+  value: string
+  /** If true, the request is a read. Otherwise, it is a write. */
+  isRead?: boolean
+  /** The event at which the client learns the outcome. Omit it if the request is pending. */
+  endEvent?: number
+  /** What the client learns. A `stale` or `wrong` response is a success that violates a check. */
+  outcome?: 'ok' | 'rejected' | 'failed' | 'stale' | 'wrong'
 }
 /** Stores an entry in a replica's log, which replaces any entry at that index, or removes it. */
 export interface LogEntryChange extends ViewRecord {
@@ -1347,6 +1379,8 @@ export interface ReplicaChange extends ViewRecord {
   replica: string
   /** The role to display, such as `candidate` or `out of sync`. */
   role?: string
+  /** A short line below the role, such as `voted for node 2`. */
+  detail?: string
   /** Whether the replica acts as a leader. Logs are compared with that of the latest leader. */
   isLeader?: boolean
   /** The replica's current term or epoch. */

@@ -2,6 +2,7 @@ import type { DrawnDataByKind } from '../../app/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
 import { copies } from './kinds/copies/copies.tsx'
 import { gate } from './kinds/gate/gate.tsx'
+import { logs } from './kinds/logs/logs.tsx'
 import { pages } from './kinds/pages/pages.tsx'
 import { queues } from './kinds/queues/queues.tsx'
 import { steps } from './kinds/steps/steps.tsx'
@@ -12,6 +13,7 @@ export const figureKinds: {
 } = {
   copies,
   gate,
+  logs,
   pages,
   queues,
   steps,

@@ -150,7 +150,15 @@ export function ClientPill({
 
 /** An instance, which has red stripes while it is down. `note` appears in its top right corner. */
 export function InstanceBox(
-  props: Box & { frame: Frame; name: string; title?: string; note?: string; children?: ReactNode },
+  props: Box & {
+    frame: Frame
+    name: string
+    title?: string
+    note?: string
+    /** The baseline of the title, for a low box with two lines. */
+    titleY?: number
+    children?: ReactNode
+  },
 ) {
   const { frame, name, x, y, width, height, title = name.replace('#', ' '), children } = props
   const outage = frame.getOutage(name)
@@ -162,7 +170,7 @@ export function InstanceBox(
     slow: t('figure.slow'),
   }
   const fault = faults[outage ?? '']
-  const baseline = y + Math.min(23, height / 2 + 5)
+  const baseline = props.titleY ?? y + Math.min(23, height / 2 + 5)
   const titleWidth = Math.min(width - 37, measureText(title, { size: 14, isBold: true }))
   const note = fault ?? props.note ?? ''
   const noteWidth = width - titleWidth - 46

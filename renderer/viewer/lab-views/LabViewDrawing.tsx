@@ -4,7 +4,6 @@ import { EmptyState } from '../../controls/EmptyState.tsx'
 import { t } from '../../i18n/translate.ts'
 import type { DrawingProps } from './drawing-props.ts'
 import { HistoryDrawing } from './HistoryDrawing.tsx'
-import { LogsDrawing } from './LogsDrawing.tsx'
 import { RingDrawing } from './RingDrawing.tsx'
 import { findLastChange, listDrawnRecords } from './view-records.ts'
 import { WindowsDrawing } from './WindowsDrawing.tsx'
@@ -43,7 +42,6 @@ export function LabViewDrawing(props: {
 
 const Drawing = memo(function Drawing({ data: view, ...props }: DrawingProps<DrawnView>) {
   if (view.kind === 'ring') return <RingDrawing data={view.data} {...props} />
-  if (view.kind === 'logs') return <LogsDrawing data={view.data} {...props} />
   if (view.kind === 'history') return <HistoryDrawing data={view.data} {...props} />
   return view.kind === 'windows' && <WindowsDrawing data={view.data} {...props} />
 })

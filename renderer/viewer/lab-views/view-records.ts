@@ -27,8 +27,6 @@ export function listDrawnRecords(view: LabView): readonly (readonly ViewRecord[]
   switch (view.kind) {
     case 'ring':
       return [view.data.tokens ?? [], view.data.keys ?? []]
-    case 'logs':
-      return [view.data.entries, view.data.replicas ?? []]
     case 'windows':
       return [view.data.events, view.data.windows ?? [], view.data.watermarks ?? []]
     case 'history':

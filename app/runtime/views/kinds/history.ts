@@ -20,6 +20,9 @@ const operation = {
   startMs: number,
   endMs: optional(number),
   endEvent: optional(eventNumber),
+  // A lab can pass the same operations to the check and to the view, which ignores these fields.
+  input: () => undefined,
+  output: () => undefined,
 }
 
 /** Keeps the indexes of a violation. Its key and state are not displayed. */

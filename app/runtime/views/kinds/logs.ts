@@ -1,10 +1,12 @@
 import {
+  eventNumber,
   figure,
   flag,
   integer,
   label,
   oneOf,
   optional,
+  positive,
   records,
   type ViewKind,
 } from '../view-parsers.ts'
@@ -19,11 +21,26 @@ const logEntry = {
 const replicaChange = {
   replica: label,
   role: optional(label),
+  detail: optional(label),
   isLeader: flag,
   term: optional(integer),
   committed: optional(integer),
   applied: optional(integer),
   firstIndex: optional(integer),
+}
+const message = {
+  from: label,
+  to: label,
+  endEvent: optional(eventNumber),
+  text: optional(label),
+  term: optional(integer),
+}
+const request = {
+  replica: label,
+  value: label,
+  isRead: flag,
+  endEvent: optional(eventNumber),
+  outcome: optional(oneOf('ok', 'rejected', 'failed', 'stale', 'wrong')),
 }
 
 export const logs: ViewKind = {
@@ -31,6 +48,9 @@ export const logs: ViewKind = {
     entries: records(logEntry, 'replica'),
     replicas: optional(records(replicaChange, 'replica')),
     termName: optional(oneOf('term', 'epoch')),
+    majority: optional(positive),
+    messages: optional(records(message)),
+    requests: optional(records(request)),
   }),
-  parts: [],
+  parts: ['majority', 'term', 'commit', 'conflict', 'clients'],
 }

@@ -1,6 +1,11 @@
 /** Computes the logs of several replicas at a trace row, and compares them with the leader's. */
-import type { LogEntryChange, LogsData, ReplicaChange } from '../../../app/sdk/orrery.d.ts'
-import { listUpTo } from './view-records.ts'
+import type {
+  LogEntryChange,
+  LogRequest,
+  LogsData,
+  ReplicaChange,
+} from '../../../../app/sdk/orrery.d.ts'
+import { listUpTo } from '../../../viewer/lab-views/view-records.ts'
 
 export interface ReplicaLog {
   readonly status: ReplicaChange
@@ -14,8 +19,17 @@ export interface ReplicaLog {
 
 export interface LogsState {
   readonly replicas: readonly ReplicaLog[]
-  /** The entries that were committed or applied, and that no replica stores any longer. */
+  readonly leader: ReplicaLog | undefined
+  /** The entries that a replica has removed for good, each with the event of its removal. */
+  readonly erased: readonly LogEntryChange[]
+  /** The erased entries that were committed, applied, or confirmed, and have no copy left. */
   readonly lost: readonly LogEntryChange[]
+}
+
+interface Removal {
+  readonly entry: LogEntryChange
+  /** Whether the replica had committed or applied the entry. */
+  readonly isFinal: boolean
 }
 
 class Replica {
@@ -28,8 +42,8 @@ class Replica {
     this.status = { event: 0, replica }
   }
 
-  /** Applies a change, and returns the committed or applied entry that it discards, if any. */
-  changeEntry(change: LogEntryChange): LogEntryChange | undefined {
+  /** Applies a change, and returns the entry that it discards, if any. */
+  changeEntry(change: LogEntryChange): Removal | undefined {
     const old = this.entries.get(change.index)
     if (!change.isRemoved && isSameEntry(old, change)) return undefined
     if (change.isRemoved) this.entries.delete(change.index)
@@ -37,7 +51,7 @@ class Replica {
       this.entries.set(change.index, change)
       this.#pending.add(change)
     }
-    return old === undefined || this.#pending.delete(old) ? undefined : old
+    return old && { entry: { ...old, event: change.event }, isFinal: !this.#pending.delete(old) }
   }
 
   changeStatus(change: ReplicaChange): void {
@@ -57,6 +71,8 @@ class Replica {
   }
 }
 
+const identify = ({ index, term, value }: LogEntryChange) => `${index} ${term} ${value}`
+
 function isSameEntry(a: LogEntryChange | undefined, b: LogEntryChange): boolean {
   return a !== undefined && a.term === b.term && a.value === b.value
 }
@@ -65,12 +81,14 @@ function isSameEntry(a: LogEntryChange | undefined, b: LogEntryChange): boolean 
 export function computeLogsState(data: LogsData, names: readonly string[], row: number): LogsState {
   const byName = new Map(names.map((name) => [name, new Replica(name)]))
   const entries = listUpTo(data.entries, row)
-  const discarded = new Map<string, LogEntryChange>()
+  const discarded = new Map<string, Removal>()
   let next = 0
   const applyEntriesUpTo = (event: number) => {
     for (; next < entries.length && entries[next]!.event <= event; next++) {
       const old = byName.get(entries[next]!.replica)!.changeEntry(entries[next]!)
-      if (old) discarded.set(`${old.index} ${old.term} ${old.value}`, old)
+      if (old === undefined) continue
+      const key = `${old.entry.replica} ${identify(old.entry)}`
+      if (!discarded.get(key)?.isFinal) discarded.set(key, old)
     }
   }
   const leaders = new Set<Replica>()
@@ -86,14 +104,42 @@ export function computeLogsState(data: LogsData, names: readonly string[], row: 
   // A deposed leader may still act as one. The highest term wins, and then the latest election.
   const leader = [...leaders].sort((a, b) => (a.status.term ?? 0) - (b.status.term ?? 0)).at(-1)
   const replicas = [...byName.values()]
-  const survives = (entry: LogEntryChange) =>
-    byName.get(entry.replica)!.isCompacted(entry.index) ||
-    replicas.some(({ entries }) => isSameEntry(entries.get(entry.index), entry))
+  const stores = (replica: Replica | undefined, entry: LogEntryChange) =>
+    isSameEntry(replica?.entries.get(entry.index), entry)
+  const removals = [...discarded.values()].filter(
+    ({ entry }) =>
+      !byName.get(entry.replica)!.isCompacted(entry.index) &&
+      !stores(byName.get(entry.replica), entry) &&
+      !stores(leader, entry),
+  )
+  const isLost = ({ entry, isFinal }: Removal) =>
+    (isFinal || isConfirmed(findWrite(data, entry, row), row)) &&
+    !replicas.some((replica) => stores(replica, entry))
+  const lost = new Map(removals.filter(isLost).map(({ entry }) => [identify(entry), entry]))
+  const logs = replicas.map((replica) => compareWithLeader(replica, leader))
   return {
-    replicas: replicas.map((replica) => compareWithLeader(replica, leader)),
-    lost: [...discarded.values()].filter((entry) => !survives(entry)),
+    replicas: logs,
+    leader: leader && logs[replicas.indexOf(leader)],
+    erased: removals.map(({ entry }) => entry),
+    lost: [...lost.values()],
   }
 }
+
+/** Returns the latest request, up to a row, that asked for an entry. */
+export const findWrite = (data: LogsData, entry: LogEntryChange, row: number) =>
+  data.requests?.findLast(
+    ({ event, isRead, value }) => event <= row && !isRead && value === entry.value,
+  )
+
+export const getOutcome = ({ endEvent = Infinity, outcome = 'ok' }: LogRequest, row: number) =>
+  endEvent <= row ? outcome : 'pending'
+
+export const isConfirmed = (write: LogRequest | undefined, row: number): boolean =>
+  write !== undefined && ['ok', 'wrong'].includes(getOutcome(write, row))
+
+/** Returns the replicas that store an entry. */
+export const listHolders = ({ replicas }: LogsState, entry: LogEntryChange): ReplicaLog[] =>
+  replicas.filter(({ entries }) => isSameEntry(entries.get(entry.index), entry))
 
 function compareWithLeader(replica: Replica, leader: Replica | undefined): ReplicaLog {
   const { status } = replica
@@ -118,7 +164,7 @@ function compareWithLeader(replica: Replica, leader: Replica | undefined): Repli
 
 /**
  * Chooses the indexes to draw. The range ends with the longest log. It has `preferredCount` cells,
- * or up to `maxCount` if that is needed to include lagging, divergent, and lost entries.
+ * or up to `maxCount` if that is needed to include lagging, divergent, and erased entries.
  */
 export function chooseIndexRange(state: LogsState, preferredCount: number, maxCount: number) {
   let [first, last, notable] = [Infinity, -Infinity, Infinity]
@@ -132,6 +178,7 @@ export function chooseIndexRange(state: LogsState, preferredCount: number, maxCo
       include(index, divergent.has(index) || index === lastIndex || index === status.applied)
   }
   for (const { index } of state.lost) include(index, true)
+  for (const { index } of state.erased) include(index, last - index < maxCount - 1)
   if (first > last) return { first: 1, count: preferredCount }
   const count = Math.min(maxCount, Math.max(preferredCount, last - notable + 2))
   return { first: Math.max(first, last - count + 1), count }
