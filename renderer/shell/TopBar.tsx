@@ -47,7 +47,7 @@ export function TopBar() {
           onClick={() => runCommand('palette')}
         >
           <span>{t('app.search')}</span>
-          <kbd>{formatShortcut('palette')}</kbd>
+          <kbd data-hint={formatShortcut('palette')} />
         </Button>
         <AppearanceMenu />
       </div>

@@ -153,7 +153,7 @@ function VariantMenu() {
           className="variant"
           aria-label={t('stage.selectedVariant', { variant })}
         >
-          <span className="dim longer">{t('layouts.variant')}</span>
+          <span className="dim longer" data-hint={t('layouts.variant')} />
           <span className="cut">{variant}</span>
           <Icon name="down" size={12} />
         </Button>
@@ -190,7 +190,7 @@ function ScenarioMenu(props: {
           className="scenario"
           aria-label={t('stage.scenario', { title: scenario.title })}
         >
-          <span className="dim longer">{t('stage.scenarioHeading')}</span>
+          <span className="dim longer" data-hint={t('stage.scenarioHeading')} />
           <span className="cut">{scenario.title}</span>
           <Icon name="down" size={12} />
         </Button>

@@ -87,6 +87,7 @@ async function checkStudyScreens(
   await expectAccessible('Read')
   await panes.showLayout('Explore')
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
+  await page.getByText('Follow a course').click()
   await page.getByRole('button', { name: /^The Complete Cloud Computing/ }).click()
   await expect(page.getByRole('img', { name: /as you left it/ })).toBeVisible()
   await expectAccessible('home')

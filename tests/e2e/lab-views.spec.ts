@@ -67,6 +67,7 @@ test('a history view marks the operation that cannot be placed', async ({ orrery
   })
   const panes = new AppPageObject(page)
   await panes.waitForRunEnd()
+  await page.locator('.picture-switch').getByText('Figure').click()
   await page.getByRole('combobox', { name: 'Figure' }).click()
   await page.getByRole('option', { name: 'History of reads and writes' }).click()
   const view = page.getByRole('region', { name: 'History of reads and writes' })

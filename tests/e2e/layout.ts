@@ -100,8 +100,9 @@ export function findTinyText(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const minFontPx = 11
     const getScale = (element: Element) => {
-      if (element instanceof SVGGraphicsElement) return element.getScreenCTM()?.a ?? 1
-      return element.currentCSSZoom
+      if (!(element instanceof SVGGraphicsElement)) return element.currentCSSZoom
+      const { a = 1, b = 0 } = element.getScreenCTM() ?? {}
+      return Math.hypot(a, b)
     }
     const found = new Set<string>()
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
