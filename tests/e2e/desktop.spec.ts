@@ -127,7 +127,7 @@ test('offers menus, search, history, PDFs, and help', async ({ orrery }) => {
     await chooseMenuItem(desktop, 'go-back')
     await expect(title).toHaveText('The desktop window')
     await chooseMenuItem(desktop, 'go-forward')
-    await expect(title).toHaveText('Studying')
+    await expect(title).toHaveText("Learner's guide")
     for (const id of ['go-forward', 'run', 'save-pdf', 'undo'])
       await expect.poll(() => isEnabled(desktop, id)).toBe(false)
   })
