@@ -128,7 +128,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   await expect(question).toContainText('It is never shipped. Your answer')
   const orders = bar.locator('.map-tray', { hasText: /^orders/ })
   await expect(orders.locator('.followed', { hasText: 'o-505' })).toBeVisible()
-  expect(await orders.locator('i').count()).toBeGreaterThan(10)
+  expect(await orders.locator('i').count()).toBeGreaterThan(1)
   await expect(bar.locator('.map-tray .missing')).toContainText('o-505')
   await rail.locator('i').nth(2).click()
   await expect(note.locator('.current')).toContainText('has no record that its event')

@@ -50,9 +50,14 @@ export class LabSession {
     this.isOnServer = requiresPostgresServer(lab)
   }
 
-  /** A variant that no scenario uses to show a failure is another correct implementation. */
+  /**
+   * A variant is another correct implementation unless a scenario uses it to show a failure or a
+   * warm-up asks the learner to complete it.
+   */
   isCorrectVariant(name: string): boolean {
-    return name === 'pattern' || this.description.scenarios.every(({ variant }) => variant !== name)
+    const { scenarios, exercises } = this.description
+    const uses = [...scenarios, ...exercises.filter(({ level }) => level === 'warm-up')]
+    return name === 'pattern' || uses.every(({ variant }) => variant !== name)
   }
 
   createSpec(variant: string, scenario: string): RunSpec {
