@@ -28,9 +28,10 @@ export async function executeGoldenRuns(
     if (result.error !== null) throw new Error(`${key}: ${result.error.message}`)
     runs[key] = result.fingerprint
     const violation = result.checks.find(isCheckViolated)
+    const { seed, variant } = scenarios[run.scenario]!
     if (session.isCorrectVariant(run.variant)) {
       if (violation) problems.push(`${key}: ${violation.name}: ${violation.witness?.because}`)
-    } else if (!violation && run.seed === scenarios[run.scenario]!.seed) {
+    } else if (!violation && run.seed === seed && run.variant === variant) {
       problems.push(`${key}: the faulty variant passes every check`)
     }
   }
