@@ -33,9 +33,15 @@ test('grades a submission on five seeds of its scenario and then on its trials',
     { scenario: 'busy', knobs: { rate: 9 } },
     { faults: [crash], seeds: 2 },
   ]
-  const plain = { scenario: 'calm', knobs: { rate: 2 }, faults: [], crashPoints: false }
+  const plain = {
+    scenario: 'calm',
+    knobs: { rate: 2 },
+    faults: [],
+    crashPoints: false,
+    name: 'unnamed',
+  }
   expect(planWith({ knobs: { rate: 2 }, trials })).toEqual([
-    { ...plain, seed: 1, seeds: 5 },
+    { ...plain, name: 'main', seed: 1, seeds: 5 },
     { ...plain, scenario: 'busy', knobs: { rate: 9 }, seed: 40, seeds: 5 },
     { ...plain, faults: [crash], seed: 1, seeds: 2 },
   ])

@@ -12,9 +12,6 @@ import { AppPageObject } from './panes.ts'
 import { getThemeMedia } from './themes.ts'
 
 const folder = process.env.ORRERY_SHOTS ?? path.join(e2eRepositoryRoot, 'out', 'shots')
-/** The folder for the README's screenshots, which `npm run shots -- --readme` updates. */
-const readmeFolder =
-  process.env.ORRERY_README === undefined ? '' : path.join(e2eRepositoryRoot, 'resources/screens')
 const labs = process.env.ORRERY_LAB?.split(',')
 const defaultSize = { width: 1440, height: 900 }
 /** Viewport sizes, keyed by screenshot name. */
@@ -43,9 +40,6 @@ function createShooter(page: Page, theme: string): Shoot {
     // stops.
     await page.waitForTimeout(400)
     await (of ?? page).screenshot({ path: path.join(folder, `${name}-${theme}.png`) })
-    if (readmeFolder !== '' && name === '4-crash' && theme !== 'forced') {
-      await page.screenshot({ path: path.join(readmeFolder, `${theme}.png`) })
-    }
   }
 }
 

@@ -1,8 +1,8 @@
 /**
  * `npm run shots -- [--lab ID,ID] [--readme] [--out DIR] [--failures] [--figures]` writes
- * screenshots of the given labs, or of every screen, to DIR (out/shots by default). `--readme` also
- * updates the README's screenshots. `--failures` takes one screenshot of each lab at its first
- * failure. `--figures` measures UI performance instead.
+ * screenshots of the given labs, or of every screen, to DIR (out/shots by default). `--readme`
+ * updates the screenshots in docs/images instead. `--failures` takes one screenshot of each lab at
+ * its first failure. `--figures` measures UI performance instead.
  */
 import { spawn } from 'node:child_process'
 import path from 'node:path'
@@ -19,16 +19,16 @@ const { values } = parseArgs({
     lab: { type: 'string' },
   },
 })
+const looks = values.figures ? 'figures' : values.failures ? 'failures' : 'shots'
 const cli = path.join(root, 'node_modules', '@playwright', 'test', 'cli.js')
 const child = spawn(process.execPath, [cli, 'test'], {
   cwd: root,
   stdio: 'inherit',
   env: {
     ...process.env,
-    ORRERY_LOOKS: values.figures ? 'figures' : values.failures ? 'failures' : 'shots',
+    ORRERY_LOOKS: values.readme ? 'guide' : looks,
     ...(values.out ? { ORRERY_SHOTS: path.resolve(values.out) } : {}),
     ...(values.lab ? { ORRERY_LAB: values.lab } : {}),
-    ...(values.readme ? { ORRERY_README: '1' } : {}),
   },
 })
 child.on('close', (code) => {
