@@ -33,7 +33,9 @@ export function FigureControls() {
   return (
     <div className="figure-controls">
       {isCovered && <p className="dim">{t('layouts.continuesAfterAnswer')}</p>}
-      {!isCovered && contents && <VariantSwitch contents={contents} labels={view?.variants ?? {}} />}
+      {!isCovered && contents && (
+        <VariantSwitch contents={contents} labels={view?.variants ?? {}} />
+      )}
       {!isCovered && knob && <Parameter key={knob.id} knob={knob} />}
       <InstrumentButtons />
     </div>

@@ -66,7 +66,9 @@ test('edits, answers, and solved marks carry over once, and replays stay archive
   expect(revision).toBe(2)
   const { variant: base, scenario, seed, knobs, faults, code, fingerprint } = replay
   const run = { lab, revision, variant: 'mine', base, scenario, seed, knobs, code }
-  expect(await runToEnd({ ...run, faults: [...faults], history: false })).toMatchObject({ fingerprint })
+  expect(await runToEnd({ ...run, faults: [...faults], history: false })).toMatchObject({
+    fingerprint,
+  })
 
   await call('resetFile', { lab, revision: 3 })
   expect((await call('openLab', { lab })).edits).toEqual({})

@@ -140,13 +140,17 @@ test('edits an excerpt beside the figure and preserves the other saved edits', a
     await page.getByRole('button', { name: 'Edit this variant' }).click()
     await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1)
     await page.keyboard.insertText('// ')
-    await expect(() => expect(readSaved('lib/rate-limiter.ts')).toMatch(/\/\/ counts\.clear/)).toPass()
+    await expect(() =>
+      expect(readSaved('lib/rate-limiter.ts')).toMatch(/\/\/ counts\.clear/),
+    ).toPass()
     expect(readSaved('lib/token-bucket.ts')).toContain('// buckets.set(user')
   })
 
   await test.step('Reset restores only this file, as its variant has it', async () => {
     await page.getByRole('button', { name: 'Reset', exact: true }).click()
-    await expect(() => expect(readSaved('lib/rate-limiter.ts')).toMatch(/^ +counts\.clear/m)).toPass()
+    await expect(() =>
+      expect(readSaved('lib/rate-limiter.ts')).toMatch(/^ +counts\.clear/m),
+    ).toPass()
     expect(readSaved('lib/token-bucket.ts')).toContain('// buckets.set(user')
   })
 })

@@ -30,7 +30,12 @@ beforeAll(() => {
   }
   const archive = getLabArchivePath(path.join(root, 'rebuilt'), lab)
   mkdirSync(path.dirname(archive), { recursive: true })
-  const released = { revision: 1, simulation: 2, files: createPaymentLabFolder() }
+  // An answer is carried over unless its starting code has changed.
+  const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
+    name,
+    text.replace('// Charge here.', '// Charge the order here.'),
+  ])
+  const released = { revision: 1, simulation: 2, files: Object.fromEntries(files) }
   writeFileSync(archive, encodeLabArchive([released]))
 })
 afterAll(() => rmSync(root, { recursive: true, force: true }))
