@@ -15,8 +15,6 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
   await panes.waitForRunEnd()
 
   await panes.zoomToWholeRun()
-  // The Run button is highlighted if the settings differ from those of the current run.
-  const run = panes.bar.getByRole('button', { name: 'Run', exact: true })
   const scenarioFault = page.getByRole('button', { name: /^Scenario fault: worker#2 crashes at/ })
   const userFault = page.getByRole('button', { name: /^Your fault: worker#2 crashes at/ })
   await test.step('a drag can be undone', async () => {
@@ -26,11 +24,11 @@ test('drags a fault, moves it by keyboard, undoes the change, and moves its end'
     await page.mouse.move(box.x + 80, box.y + box.height / 2, { steps: 6 })
     await page.mouse.up()
     await expect(userFault).toBeVisible()
-    await expect(run).toHaveClass(/primary/)
+    await expect(panes.bar).toContainText('Outdated run')
     await panes.clearFocus()
     await page.keyboard.press('ControlOrMeta+z')
     await expect(scenarioFault).toBeVisible()
-    await expect(run).not.toHaveClass(/primary/)
+    await expect(panes.bar).not.toContainText('Outdated run')
     await expect(userFault).toHaveCount(0)
   })
 
