@@ -149,6 +149,8 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
   wrappingIndent: 'indent',
   minimap: { enabled: false },
   folding: false,
+  // Monaco throws while rendering if the file changes while it reserves space for the search box.
+  find: { addExtraSpaceOnTop: false },
   glyphMargin: true,
   lineNumbersMinChars: 3,
   lineDecorationsWidth: 8,

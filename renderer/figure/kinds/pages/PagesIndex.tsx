@@ -55,6 +55,7 @@ export function PagesIndex(props: IndexProps & { index: RelationAccesses }) {
   const [from, to] = [getBottom(root), getTop(accessed[0]!)]
 
   const inner = { x: (from.x + to.x) / 2 - 9, y: (from.y + to.y) / 2 - 11, width: 18, height: 22 }
+  const name = t('pagesFigure.indexOn', { method, keys: keys.join(', ') })
   const textWidth = root.x - area.x - 12
   const isLeft = to.x < root.x + root.width / 2
   return (
@@ -80,8 +81,9 @@ export function PagesIndex(props: IndexProps & { index: RelationAccesses }) {
         {t('pagesFigure.index')}
       </Label>
       <Label x={area.x} y={root.y + 28} maxWidth={textWidth}>
-        {t('pagesFigure.indexOn', { method, keys: keys.join(', ') }) +
-          (predicate ? ` where ${removeCasts(predicate)}` : '')}
+        {predicate
+          ? t('pagesFigure.partialIndex', { index: name, predicate: removeCasts(predicate) })
+          : name}
       </Label>
       {progress === 1 && (
         <Label x={area.x + area.width} y={root.y + 28} anchor="end" maxWidth={textWidth}>
@@ -277,7 +279,7 @@ export function PagesIndexList({ access, progress, layout }: IndexProps) {
             {!isHash && <PageShapes boxes={[root]} isAccessed={isAccessed} />}
             {isAccessed && <PageShapes boxes={[leaves[2]!]} isAccessed />}
             <Label {...text} y={y + 19 * scale - 5} ink="strong">
-              {isHash ? `${keys} (hash)` : keys}
+              {isHash ? t('pagesFigure.hashIndex', { keys }) : keys}
             </Label>
             <Label {...text} y={y + 19 * scale + 14} isBold={isAccessed}>
               {isAccessed || progress === 1
