@@ -45,8 +45,9 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
 
   await test.step('a scaled load shows the full rate, and the bottleneck stands out', async () => {
     await page.evaluate(() => location.assign('#shop-evolution'))
-    await expect(page.locator('.map-scale')).toContainText('represents 1,000 real requests')
+    await expect(panes.note).toContainText('The shop has 18 servers')
     await answerAndSeekToFailure()
+    await expect(page.locator('.map-scale')).toContainText('represents 1,000 real requests')
     await expect(getCard('customers')).toContainText(/≈\d+,000\/s/)
     await expect(getCard('shop')).toContainText('database saturated')
     expect(await findOverlappingText(map)).toEqual([])

@@ -87,6 +87,9 @@ export class GradingRunExecutor {
     runner.realm.api.leaveLabCode()
     onFinish?.(completed.session, prepared.inputs, completed.outcome)
     completed.session.release()
-    return completed.outcome
+    // Only an exercise with `editable` has a reference solution. Without one, race tests could not
+    // tell a faulty answer from a check that assumes one transaction at a time.
+    const definition = prepared.inputs.definition.exercises.find(({ id }) => id === exercise)
+    return definition?.editable ? completed.outcome : { ...completed.outcome, overlaps: [] }
   }
 }
