@@ -55,8 +55,9 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
 
   await test.step('the map and the timeline show every replica', async () => {
     await page.evaluate(() => location.assign('#load-balancer'))
-    await expect(getCard('server 5')).toBeVisible()
+    await expect(panes.note).toContainText('loses power')
     await answerAndSeekToFailure()
+    await expect(getCard('server ×5')).toContainText('1 of 5 crashed')
     await expect(getCard('balancer')).toContainText(/2[0-2]% errors/)
     await expect(panes.timeBar.locator('.lane-name', { hasText: /^server \d/ })).toHaveCount(5)
     expect(await findOverlappingText(map)).toEqual([])
@@ -76,6 +77,7 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
     await page.getByRole('button', { name: /^Failed \d+/ }).click()
     await page.getByRole('button', { name: 'Duration' }).click()
     const requests = page.getByRole('listbox', { name: 'Client requests' })
+    await requests.getByRole('option').first().click()
     await expect(requests.getByRole('option', { selected: true })).toContainText(
       /failed1(\.\d+)? s/,
     )
