@@ -153,7 +153,7 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
   find: { addExtraSpaceOnTop: false },
   glyphMargin: true,
   lineNumbersMinChars: 3,
-  lineDecorationsWidth: 8,
+  lineDecorationsWidth: 14,
   scrollBeyondLastLine: false,
   padding: { top: 10, bottom: 10 },
   overviewRulerLanes: 0,

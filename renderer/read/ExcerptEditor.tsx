@@ -58,7 +58,7 @@ export function ExcerptEditor({ excerpt }: { excerpt: CodeExcerptTarget }) {
         </Button>
         <RunButton />
       </div>
-      <EarlierEditsNote state={state} excerpt={excerpt} />
+      <EditingNote state={state} excerpt={excerpt} />
       <div className="rest">
         <CodePane hasFileTabs={false} />
       </div>
@@ -84,15 +84,18 @@ function RunButton() {
   )
 }
 
-/** A shipped variant is read-only while the user has edits, which typing would overwrite. */
-function EarlierEditsNote({ state, excerpt }: { state: OpenLabState; excerpt: CodeExcerptTarget }) {
+/**
+ * Says how to edit. A shipped variant is read-only while the user has edits, which typing would
+ * overwrite.
+ */
+function EditingNote({ state, excerpt }: { state: OpenLabState; excerpt: CodeExcerptTarget }) {
   const { contents, edits, variant, file } = state
   const isBlocked =
     variant !== userVariant &&
     !(file in contents.definition) &&
     !isCodeLocked(state) &&
     !canEditCurrentFile(state)
-  if (!isBlocked) return null
+  if (!isBlocked) return <p className="excerpt-note">{t('layouts.editHint')}</p>
   const files = listFilesToReplace(contents, edits, variant)
   const edit = async () => {
     await continueFromVariant(variant)

@@ -23,6 +23,8 @@ test('the three layouts', async ({ orrery }) => {
   await panes.showLayout('Solve')
   await page.getByRole('button', { name: /^Check my solution/ }).click()
   await expect(page.getByText('What was observed')).toBeVisible()
+  // Monaco colors the code when the window is idle.
+  await page.locator('.view-line span', { hasText: /^import$/ }).waitFor()
   await save('solve')
 
   await page.evaluate(() =>
