@@ -24,7 +24,13 @@ const listMembers = (text: string) =>
 let realm: Record<string, unknown>
 beforeAll(() => {
   const { makeFunction } = createSimulationRealm(`${repositoryRoot}/out/workers/realm.js`)
-  realm = makeFunction({ file: 'lab.ts', code: 'return globalThis', imports: [] }, [])() as never
+  const module = {
+    file: 'lab.ts',
+    code: 'return globalThis',
+    imports: [],
+    isLabFile: true,
+  } as const
+  realm = makeFunction(module, [])() as never
 })
 
 test('declares exactly the globals that the realm provides', () => {

@@ -40,5 +40,5 @@ export function isCausedByStartupOutage(
 export function takeRestartDelayUs({ replica, service }: ServiceInstance): number {
   const earlierFailures = replica.failedStarts++
   if (service.restartAfterUs >= 0) return service.restartAfterUs
-  return Math.min(maxRestartDelayUs, firstRestartDelayUs * 2 ** earlierFailures)
+  return Math.min(maxRestartDelayUs, firstRestartDelayUs * (1 << Math.min(earlierFailures, 30)))
 }
