@@ -78,7 +78,7 @@ export interface RunState {
   readonly playing: boolean
   /** The ratio of virtual time to real time. */
   readonly speed: number
-  /** Set while a figure plays a part of the run at a steady speed of its own. */
+  /** Set while a figure plays a part of the run at a constant speed that it chooses. */
   readonly interval: { readonly untilUs: number; readonly speed: number } | null
   /** Selects the visible steps. */
   readonly filter: SequenceStepFilter

@@ -8,7 +8,7 @@ export interface FigureCue {
   readonly part: string | null
   /** The trace row that is the evidence. The figure highlights the item that it belongs to. */
   readonly row: number
-  /** True to play a short interval that ends at `row`, and false to show that moment at once. */
+  /** If true, the figure plays a short interval that ends at `row`. Otherwise, it jumps there. */
   readonly plays: boolean
 }
 

@@ -17,7 +17,7 @@ export interface ManualPart {
 
 const codeOrImage = /^(`{3,})[\s\S]*?^\1|^!\[(.*)\]\(([^)\s]+)\)$/gm
 
-/** Splits a page at each image that is on a line of its own. */
+/** Splits a page at each image that is alone on its line. */
 export function splitPageAtImages(
   { id, markdown }: Pick<ManualPage, 'id' | 'markdown'>,
   images: Readonly<Record<string, string>> = bundledImages,

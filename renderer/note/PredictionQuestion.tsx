@@ -104,7 +104,7 @@ function InteractiveQuestion({
       {result ? (
         <MarkedOptions {...result} />
       ) : (
-        // Scrolling moves the options below a resting pointer, which is not a movement of its own.
+        // Scrolling moves the options below a stationary pointer. That is not pointer movement.
         <ol
           onFocus={preview}
           onPointerMove={(move) => (move.movementX || move.movementY) && preview()}

@@ -11,7 +11,7 @@ const isBusy = ({ phase }: RunState): boolean => phase === 'starting' || phase =
 
 /**
  * Returns true if the code and the settings differ from those of the displayed run, and no new run
- * is under way. With `countsRefusedRun`, it compares them with a run that failed to start, if any.
+ * has begun. With `countsRefusedRun`, it compares them with a run that failed to start, if any.
  */
 export function useIsRunOutdated({ countsRefusedRun = false } = {}): boolean {
   const spec = useRun((run) => (countsRefusedRun && run.refused ? run.refused.spec : run.spec))

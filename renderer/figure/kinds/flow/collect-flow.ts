@@ -1,4 +1,4 @@
-/** Derives the flow of requests from a trace, for a run that has no figure of its own. */
+/** Derives the flow of requests from a trace, for a run that has no declared figure. */
 import { EventKind } from '../../../../app/trace/format.ts'
 import type { TraceReader } from '../../../../app/trace/reader.ts'
 

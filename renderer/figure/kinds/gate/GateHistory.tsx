@@ -161,7 +161,7 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
   )
 }
 
-/** A bar stands at the time when its request arrived. */
+/** Each bar is positioned at the arrival time of its request. */
 function Latencies(props: TrackProps) {
   const { data, frame, top, bottom } = props
   const isCovered = frame.coverRow !== null

@@ -219,7 +219,7 @@ function RowEnd(props: RowProps) {
   ))
 }
 
-/** Returns up to two lines: the state of the log's last entries, and what a client was told. */
+/** Returns up to two lines: the state of the log's last entries, and a client's response. */
 function describeLogEnd({ data, frame, layout: { state }, log }: RowProps): NoteLine[] {
   const { replica, isLeader } = log.status
   const last = log.entries.get(log.lastIndex ?? -1)

@@ -1,4 +1,4 @@
-/** The history below the logs: who was the leader, and what clients were told. */
+/** Draws the history of leaders and client responses below the logs. */
 import type { LogRequest, LogsData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'

@@ -20,7 +20,7 @@ export interface ReplicaLog {
 export interface LogsState {
   readonly replicas: readonly ReplicaLog[]
   readonly leader: ReplicaLog | undefined
-  /** The entries that a replica has removed for good, each with the event of its removal. */
+  /** The entries that a replica has permanently removed, each with the event of its removal. */
   readonly erased: readonly LogEntryChange[]
   /** The erased entries that were committed, applied, or confirmed, and have no copy left. */
   readonly lost: readonly LogEntryChange[]

@@ -13,7 +13,7 @@ export type HealthCondition =
   /** `count` of the card's `total` instances have the fault. */
   | { readonly kind: InstanceFault; readonly count: number; readonly total: number }
   | { readonly kind: 'brokerDown' }
-  /** A problem of a database that has no card of its own. */
+  /** A problem of a database that has no separate card. */
   | { readonly kind: 'database'; readonly state: 'crashed' | 'frozen' | 'slow' | 'saturated' }
   | { readonly kind: 'saturated' | 'deadLetters' | 'lateErrors'; readonly count: number }
   | { readonly kind: 'backlog'; readonly isGrowing: boolean }
