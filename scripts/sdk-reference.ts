@@ -1,7 +1,8 @@
 /** Derives the app's SDK reference from the SDK's declarations and from the manuals. */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
+import { inlineViewDeclarations } from '../app/sdk/inline-view-declarations.ts'
 import type { ReferenceEntry } from '../renderer/reference/reference-entry.ts'
 
 /** The manuals in `docs/` that an author of services and labs needs. */
@@ -16,7 +17,6 @@ const manuals = [
   'lessons',
 ]
 
-const declarationsFile = 'app/sdk/orrery.d.ts'
 const getManualPath = (name: string): string => `docs/${name}.md`
 
 const docComment = String.raw`\/\*\*(?:(?!\*\/)[\s\S])*\*\/`
@@ -113,14 +113,16 @@ export function buildSdkReference(root: string): ReferenceEntry[] {
     })
     return { ...entry, markdown }
   })
-  return [...extractDeclarations(read(declarationsFile)), ...linked]
+  const declarations = inlineViewDeclarations((file) => read(`app/sdk/${file}`))
+  return [...extractDeclarations(declarations), ...linked]
 }
 
 const moduleId = 'virtual:sdk-reference'
 
 /** Provides the reference as the export `entries` of `virtual:sdk-reference`. */
 export function sdkReferencePlugin(root: string): Plugin {
-  const inputs = [declarationsFile, ...manuals.map(getManualPath)].map((file) =>
+  const views = readdirSync(path.join(root, 'app/sdk/views')).map((name) => `app/sdk/views/${name}`)
+  const inputs = ['app/sdk/orrery.d.ts', ...views, ...manuals.map(getManualPath)].map((file) =>
     path.join(root, file),
   )
   return {

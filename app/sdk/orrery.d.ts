@@ -10,6 +10,23 @@
  * The functions for services validate their arguments. An argument that cannot be used throws a
  * `TypeError`. An unknown option, or an invalid value that can still be used, produces a warning.
  */
+import type { BoundariesData } from './views/boundaries.d.ts'
+import type { ClocksData } from './views/clocks.d.ts'
+import type { CopiesData } from './views/copies.d.ts'
+import type { GateData } from './views/gate.d.ts'
+import type { HistoryData } from './views/history.d.ts'
+import type { LogsData } from './views/logs.d.ts'
+import type { MessagesData } from './views/messages.d.ts'
+import type { PagesData } from './views/pages.d.ts'
+import type { QueuesData } from './views/queues.d.ts'
+import type { ReplicasData } from './views/replicas.d.ts'
+import type { RingData } from './views/ring.d.ts'
+import type { ViewRun } from './views/run.d.ts'
+import type { SpansData } from './views/spans.d.ts'
+import type { StepsData } from './views/steps.d.ts'
+import type { TapeData } from './views/tape.d.ts'
+import type { TiersData } from './views/tiers.d.ts'
+import type { WindowsData } from './views/windows.d.ts'
 
 /**
  * Plain data that can be used in a message, a query parameter, or `state`. The data is copied when
@@ -858,112 +875,22 @@ export type ViewSpec = {
 }[keyof ViewDataByKind]
 /** The data that each kind of view draws. */
 export interface ViewDataByKind {
+  boundaries: BoundariesData
+  clocks: ClocksData
   copies: CopiesData
   gate: GateData
   history: HistoryData
   logs: LogsData
+  messages: MessagesData
   pages: PagesData
   queues: QueuesData
+  replicas: ReplicasData
   ring: RingData
+  spans: SpansData
   steps: StepsData
+  tape: TapeData
+  tiers: TiersData
   windows: WindowsData
-}
-/** A finished run, which is passed to the `data` function of a view. */
-export interface ViewRun extends Run {
-  /** The checks that failed, each with its first counterexample. */
-  readonly failures: readonly ViewFailure[]
-  /**
-   * Returns the committed changes to a table, in order. Rows that a migration created come first,
-   * as inserts at event 0. If each instance has its own database, pass the service to get the
-   * changes of all instances. Throws an error if the table does not exist.
-   */
-  rowChanges(service: string, table: string): readonly RowChange[]
-  /** Returns whether `rowChanges` can read a table. Edited code might not create it. */
-  hasTable(service: string, table: string): boolean
-  /**
-   * Returns the statements of a service that accessed pages. The list is empty unless the lab sets
-   * `database.pageMs` and the run uses the embedded database in the simulation.
-   */
-  pageAccesses(service: string): readonly StatementAccesses[]
-  /**
-   * Returns the pages that hold the rows for which a SQL condition is true at the end of the run.
-   * The list is empty if that of `pageAccesses` is. Throws an error if the condition is invalid.
-   */
-  rowPages(
-    service: string,
-    table: string,
-    where: string,
-    params?: readonly (string | number | boolean | null)[],
-  ): readonly PageRows[]
-  /** Returns the number of the last event at or before a time, or 0 if there is none. */
-  eventAt(ms: number): number
-  /** Returns the time of an event. */
-  timeOf(event: number): number
-  /** Returns the number of the event that caused an event, or 0 if there is none. */
-  parentOf(event: number): number
-  /** Returns the calls that reached a service, in order, with their waits for a CPU core. */
-  visits(service: string): readonly Visit[]
-}
-/** A check that failed in a run. */
-export interface ViewFailure {
-  /** The ID of the check. */
-  readonly check: string
-  /** The event of the first counterexample. */
-  readonly event: number
-  /** The table rows that the check reports as missing. */
-  readonly missing: readonly MissingRow[]
-}
-/** The time that a call spent at the instance that received it. */
-export interface Visit {
-  /** The call, as its caller saw it. */
-  readonly call: CallView
-  /** The event at which the call arrived. */
-  readonly event: number
-  /**
-   * The time at which its first CPU work got a core, or its arrival if it used no CPU. It is
-   * undefined if that work never finished.
-   */
-  readonly servedMs: number | undefined
-  /** The event at which the handler returned or threw, even if the caller had given up by then. */
-  readonly endEvent: number | undefined
-}
-/** The page accesses of one statement. */
-export interface StatementAccesses {
-  /** The number of the statement's `execute` event. */
-  readonly event: number
-  /** Every table and index on the service's search path, as it was after the statement. */
-  readonly relations: readonly RelationAccesses[]
-}
-/** A table or an index, with the page accesses of one statement. */
-export interface RelationAccesses {
-  /** The name of the table or index. */
-  readonly name: string
-  /** Its size in pages of 8 kB. */
-  readonly pages: number
-  /** Its number of rows at the last `ANALYZE`, `VACUUM`, or index build. */
-  readonly estimatedRows: number
-  /** The number of accesses, including the planner's. A page can be accessed repeatedly. */
-  readonly accesses: number
-  /** For an index: its table, a method such as `btree`, its keys, and any `WHERE` condition. */
-  readonly index?: { table: string; method: string; keys: readonly string[]; predicate?: string }
-}
-/** The matching rows in one page of a table. */
-export interface PageRows {
-  /** The number of the page, which is the first part of a row's `ctid`. It starts at 0. */
-  readonly page: number
-  /** The number of matching rows in the page. */
-  readonly rows: number
-}
-/** A committed change to one row of a table. */
-export interface RowChange {
-  /** The number of the trace event at which the change became visible. */
-  readonly event: number
-  /** The service that owns the table, or the instance if it has its own database. */
-  readonly owner: string
-  /** The kind of change. */
-  readonly op: 'insert' | 'update' | 'delete'
-  /** The new row, or the deleted row. Values are in PostgreSQL's text format. */
-  readonly row: Readonly<Record<string, string | null>>
 }
 /** A record of a view. It takes effect when the playhead reaches its event. */
 export interface ViewRecord {
@@ -988,474 +915,23 @@ export interface ViewData {
   /** Sentences that explain what the figure cannot show, because edited code records less. */
   omissions?: readonly string[]
 }
-/** A cache that holds copies of a source's values, and the reads that use them. */
-export interface CopiesData extends ViewData {
-  /**
-   * `entries`, the default, shows all entries and the source's queue. `versions` shows the history
-   * of the first key. `eviction` shows the entries in the order of `orders`.
-   */
-  layout?: 'entries' | 'versions' | 'eviction'
-  /** The service that reads the cache and the source. */
-  client: string
-  /** The service that has the original values, and its capacity in words. */
-  source: { name: string; capacity?: string }
-  /** The instance that holds the copies, and loses them in a crash. Omit it if there is none. */
-  cache?: { name: string; title?: string; note?: string; capacity?: number }
-  /** The keys in the order in which they are drawn. About four characters of each are visible. */
-  keys: readonly string[]
-  /** The source's values. Without them, no copy is drawn as stale. */
-  originals?: readonly SourceValue[]
-  /** The changes to the cache's entries. Omit them if the code does not record them. */
-  copies?: readonly CopyChange[]
-  /** The reads, each at the event of its lookup. */
-  reads: readonly CopyRead[]
-  /** The queries, each at the event at which it reached the source. */
-  queries: readonly SourceQuery[]
-  /** For `entries`: the smallest top of the latency scale. Defaults to 1,000. */
-  latencyScaleMs?: number
-  /** For `entries`: the latency above which a read counts as slow. */
-  latencyLimitMs?: number
-  /** For `versions`: the fills and invalidations, each at its arrival at the cache. */
-  updates?: readonly CopyUpdate[]
-  /** For `versions`: numbered explanations, with at most one in each place. */
-  steps?: readonly CopyStep[]
-  /** For `eviction`: the order that the cache recorded after each change. */
-  orders?: readonly EvictionOrder[]
-  /** For `eviction`: the number of recent lookups in the hit ratio. Defaults to all of them. */
-  hitRatioLookups?: number
-}
-
-/** A value that the source holds from this event on. */
-export interface SourceValue extends ViewRecord {
-  /** One of the view's keys. */
-  key: string
-  /** The value as text. A copy with another text differs from it. */
-  value: string
-  /** A number that increases with each write. */
-  version?: number
-}
-
-/** The state of a cache entry from this event on. */
-export interface CopyChange extends ViewRecord {
-  /** One of the view's keys. */
-  key: string
-  /** The value as text. An entry without a value or a `removal` is a lease. */
-  value?: string
-  /** The version of the value. */
-  version?: number
-  /** The time at which the entry expires. */
-  expiresMs?: number
-  /** The whole lifetime of the entry. */
-  ttlMs?: number
-  /** The reason that the entry is gone. */
-  removal?: 'deleted' | 'evicted' | 'lost'
-}
-
-/** A read of one key. */
-export interface CopyRead extends ViewRecord {
-  /** One of the view's keys. */
-  key: string
-  /** The result of its lookup, if it had one. */
-  result?: 'hit' | 'miss'
-  /** The event at which the reader received the outcome. */
-  endEvent?: number
-  /** The value that it returned. */
-  value?: string
-  /** The version of that value. */
-  version?: number
-  /** The latency that the reader saw. */
-  latencyMs?: number
-  /** Whether the value was older than the lab allows. */
-  isStale?: boolean
-  /** Whether it timed out or ended with an error. */
-  isFailure?: boolean
-}
-
-/** A query that waits for the source's CPU core. */
-export interface SourceQuery extends ViewRecord {
-  /** The time at which the source began to work on it. */
-  servedMs?: number
-  /** The event at which the source finished it. */
-  finishedEvent?: number
-}
-
-/** A fill or an invalidation that reaches the cache. */
-export interface CopyUpdate extends ViewRecord {
-  /** One of the view's keys. */
-  key: string
-  /** The event at which the source read or wrote the value. */
-  fromEvent: number
-  /** The version that the source read or wrote. */
-  version?: number
-  /** The label of a writer's update, such as `delete`. A fill has none. */
-  method?: string
-  /** Whether the cache refused it. */
-  isRejected?: boolean
-}
-
-/** A short sentence that explains an event. */
-export interface CopyStep extends ViewRecord {
-  /** The sentence. In the margin, it has room for about 24 characters. */
-  text: string
-  /** Above the source's versions, in the left margin, or above the cache's versions. */
-  place: 'source' | 'margin' | 'cache'
-  /** Whether the event causes harm. */
-  isFailure?: boolean
-}
-
-/** The order of a cache's entries from this event on. */
-export interface EvictionOrder extends ViewRecord {
-  /** The keys, ending with the one that the cache would evict next. */
-  keys: readonly string[]
-}
-
-/** Requests that a limiter admits or rejects in front of a server. */
-export interface GateData extends ViewData {
-  /** The service that contains the limiter. */
-  gate: string
-  /** The name of its algorithm, such as `token bucket`. */
-  algorithm: string
-  /** The service behind the limiter, and its capacity in words, such as `100/s`. */
-  server: { name: string; capacity: string }
-  /** The client whose requests are counted, and the name for all other clients. */
-  clients: { subject: string; others: string }
-  /** The limit in words, and the number of admissions in `windowMs` above which it is exceeded. */
-  limit?: { text: string; count: number; windowMs: number }
-  /** The requests of all clients, each at the event at which the limiter received it. */
-  requests: readonly GateRequest[]
-  /** How the limiter stores the subject's usage. Without it, only its decisions are drawn. */
-  store?: { shape: 'bucket' | 'counter' | 'slots'; max: number; perMs?: number }
-  /** The tokens, the count, or the occupied slots that the limiter recorded. */
-  levels?: readonly GateLevel[]
-  /** The smallest top of the latency scale, which keeps variants comparable. Defaults to 1,000. */
-  latencyScaleMs?: number
-}
-/** A request at a limiter. */
-export interface GateRequest extends ViewRecord {
-  /** Whether the subject sent it. */
-  isSubject: boolean
-  /** The status with which the limiter rejected it. */
-  rejectedWith?: string
-  /** The event at which it reached the server, if it was admitted. */
-  admittedEvent?: number
-  /** The time at which the server began to work on it. */
-  servedMs?: number
-  /** The event at which the server finished it. */
-  finishedEvent?: number
-  /** The event at which its client received the outcome. */
-  endEvent?: number
-  /** The latency that its client saw. */
-  latencyMs?: number
-  /** Whether it timed out or ended with an error other than a rejection. */
-  isFailure?: boolean
-}
-/** A value that a limiter recorded. */
-export interface GateLevel extends ViewRecord {
-  /** The number of tokens left, or the number of requests counted. */
-  value: number
-  /** The period to which a count belongs. */
-  window?: { fromMs: number; toMs: number }
-}
-/** Statements that read or write the pages of a table and its indexes. */
-export interface PagesData extends ViewData {
-  /** The statements, each at the event at which it was requested. */
-  statements: readonly PagesStatement[]
-  /** Requests whose latencies appear below the table. By default, the statements are compared. */
-  requests?: readonly (ViewRecord & { endEvent?: number; isFailure?: boolean })[]
-  /** The timeout, which is the top of the latency chart. */
-  timeoutMs?: number
-}
-/** A statement with its page accesses. The figure draws the table that it accessed most. */
-export interface PagesStatement extends ViewRecord {
-  /** The event at which the database began to execute it. */
-  startEvent: number
-  /** The event at which it had finished. */
-  endEvent?: number
-  /** The statement in one line. */
-  sql: string
-  /** A short name, such as its condition. */
-  label: string
-  /** The tables and indexes, as `pageAccesses` returns them. */
-  relations: readonly RelationAccesses[]
-  /** The pages of the rows that it selected or wrote, as `rowPages` returns them. */
-  matches?: readonly PageRows[]
-  /** Roughly where it searches the index, from 0 to 1. A skip scan has several positions. */
-  keyPositions?: readonly number[]
-  /** Whether it writes, in which case all indexes are drawn. */
-  isWrite?: boolean
-  /** Whether its cost is harmful. */
-  isFailure?: boolean
-}
-/** Requests that a dispatcher deals to stations, where they wait in line. */
-export interface QueuesData extends ViewData {
-  /** The service that deals the requests, its policy in up to two lines, and its load in words. */
-  dispatcher: { name: string; policy: string; inflow: string }
-  /** The stations. A later record replaces the earlier one with the same name. */
-  stations: readonly QueueStation[]
-  /** The calls from the dispatcher, each at the event at which it was sent. */
-  visits: readonly QueueVisit[]
-  /** The requests of the clients, each at the event at which it was sent. */
-  requests: readonly (ViewRecord & { endEvent?: number; isFailure?: boolean })[]
-  /** The results of health checks. */
-  probes?: readonly (ViewRecord & { station: string; isFailure?: boolean })[]
-  /** The events to label on the latency chart, such as a crash. */
-  marks?: readonly (ViewRecord & { text: string })[]
-  /** The timeout, which is the top of the latency chart. */
-  timeoutMs?: number
-}
-/** A server with a line of waiting requests. */
-export interface QueueStation extends ViewRecord {
-  /** The name of the instance. */
-  name: string
-  /** A short description, such as `20 ms per page`. */
-  detail?: string
-  /** The reason why the dispatcher does not use it, such as `out of rotation`. */
-  exclusion?: string
-}
-/** A call to a station. */
-export interface QueueVisit extends ViewRecord {
-  /** The name of the station. */
-  station: string
-  /** The time at which the station began to work on it. */
-  servedMs?: number
-  /** The event at which the station finished it. */
-  finishedEvent?: number
-  /** The event at which the dispatcher received the response or gave up. */
-  endEvent?: number
-  /** Whether the call failed. */
-  isFailure?: boolean
-}
-/** The data of a hash ring. It needs tokens, keys, or both. */
-export interface RingData extends ViewData {
-  /** The number of positions on the ring. Defaults to 2^32. */
-  size?: number
-  /** The tokens (virtual nodes). A token owns the range from the previous token up to itself. */
-  tokens?: readonly RingToken[]
-  /** The placement of keys. A key has moved if its owner differs from its first owner. */
-  keys?: readonly RingKey[]
-  /** The fraction of keys that may move, from 0 to 1. More is displayed as a failure. */
-  maxMoved?: number
-}
-/** Adds a token to a hash ring, assigns it to another owner, or removes it. */
-export interface RingToken extends ViewRecord {
-  /** The position on the ring, which identifies the token. */
-  position: number
-  /** The node that owns the token. */
-  owner: string
-  /** If true, the token is removed. */
-  isRemoved?: boolean
-}
-/** Places a key on a node, or removes the key. */
-export interface RingKey extends ViewRecord {
-  /** The key. A later record for the same key replaces this one. */
-  key: string
-  /** The hash of the key. */
-  position: number
-  /** The node that stores the key. */
-  owner: string
-  /** If true, the key is removed, unless it has since been placed on another node. */
-  isRemoved?: boolean
-}
-/** Workflows that advance through steps and reverse them. The figure shows one at a time. */
-export interface StepsData extends ViewData {
-  /** The service that sends the commands. */
-  driver: string
-  /** The workflows, each at the event at which it starts. */
-  workflows: readonly Workflow[]
-  /** The commands, each at the event at which it was sent. */
-  attempts: readonly StepAttempt[]
-  /** What up to four services have stored. A later fact replaces that of the same owner. */
-  facts: readonly StepFact[]
-}
-/** One execution of a workflow, such as a purchase. */
-export interface Workflow extends ViewRecord {
-  /** The name by which attempts and facts refer to it. */
-  name: string
-  /** The last event that concerns it. */
-  endEvent: number
-  /** The first featured workflow is shown unless a link or a failure points to another one. */
-  isFeatured?: boolean
-  /**
-   * Up to eight steps. `undo` is the title of a step's compensation, and consecutive steps with the
-   * same `phase` share a bracket. A missing compensation is outlined when the workflow ends.
-   */
-  steps: readonly {
-    title: string
-    detail: string
-    phase?: string
-    undo?: string
-    isUndoMissing?: boolean
-  }[]
-}
-/** One attempt at a step or at its compensation. */
-export interface StepAttempt extends ViewRecord {
-  /** The name of the workflow. */
-  workflow: string
-  /** The index of the step. */
-  step: number
-  /** Whether it compensates the step. */
-  isUndo?: boolean
-  /** The event at which the driver learned the outcome. */
-  endEvent?: number
-  /** `failed` means an error or a timeout, after which the step might still have committed. */
-  outcome?: 'done' | 'rejected' | 'failed'
-  /** The reason for a rejection or a failure. */
-  reason?: string
-}
-/** What a service has stored for a workflow. */
-export interface StepFact extends ViewRecord {
-  /** The name of the workflow. */
-  workflow: string
-  /** The name of the service. */
-  owner: string
-  /** A short text beside that name. */
-  note?: string
-  /** The stored row. Without a row or segments, the figure draws an empty outline. */
-  row?: { key: string; value: string }
-  /** The parts of an amount, such as a balance, instead of a row. */
-  segments?: readonly { label: string; amount: number; isHeld?: boolean }[]
-  /** A short sentence that says what the state means. */
-  text: string
-  /** Whether the state is harmful. */
-  isFailure?: boolean
-}
-/** The logs of several replicas. */
-export interface LogsData extends ViewData {
-  /** The changes to the logs. */
-  entries: readonly LogEntryChange[]
-  /** The changes to the replicas' roles and positions. */
-  replicas?: readonly ReplicaChange[]
-  /** What the protocol calls a leader's period of office. Defaults to `term`. */
-  termName?: 'term' | 'epoch'
-  /** The number of replicas that form a majority. If it is set, the view counts the copies. */
-  majority?: number
-  /** The messages between replicas. */
-  messages?: readonly ReplicaMessage[]
-  /** The requests of clients, with their outcomes. */
-  requests?: readonly LogRequest[]
-}
-/** A message that one replica sends to another at `event`. */
-export interface ReplicaMessage extends ViewRecord {
-  /** The replica that sends the message. */
-  from: string
-  /** The replica to which it is addressed. */
-  to: string
-  /** The event at which it arrives. Omit it if the message never arrives. */
-  endEvent?: number
-  /** The content, in about ten characters. A message without text, like a heartbeat, is a dot. */
-  text?: string
-  /** The sender's term or epoch. */
-  term?: number
-}
-/** A request that a client sends at `event`. */
-export interface LogRequest extends ViewRecord {
-  /** The replica that receives the request. */
-  replica: string
-  /** For a write, the `value` of its entry. For a read, what it returned, or else its key. */
-  value: string
-  /** If true, the request is a read. Otherwise, it is a write. */
-  isRead?: boolean
-  /** The event at which the client learns the outcome. Omit it if the request is pending. */
-  endEvent?: number
-  /** What the client learns. A `stale` or `wrong` response is a success that violates a check. */
-  outcome?: 'ok' | 'rejected' | 'failed' | 'stale' | 'wrong'
-}
-/** Stores an entry in a replica's log, which replaces any entry at that index, or removes it. */
-export interface LogEntryChange extends ViewRecord {
-  /** The name of the replica. If it names an instance, the view shows when it is down. */
-  replica: string
-  /** The index or offset of the entry. */
-  index: number
-  /** The term or epoch in which the entry was created. */
-  term?: number
-  /** The content of the entry. Entries are equal if their terms and values are equal. */
-  value?: string
-  /** If true, the entry is removed. */
-  isRemoved?: boolean
-}
-/** Updates the status of a replica. Omitted properties keep their values. */
-export interface ReplicaChange extends ViewRecord {
-  /** The name of the replica. */
-  replica: string
-  /** The role to display, such as `candidate` or `out of sync`. */
-  role?: string
-  /** A short line below the role, such as `voted for node 2`. */
-  detail?: string
-  /** Whether the replica acts as a leader. Logs are compared with that of the latest leader. */
-  isLeader?: boolean
-  /** The replica's current term or epoch. */
-  term?: number
-  /** The index of the last entry that the replica knows to be committed. */
-  committed?: number
-  /** The index of the last entry that the replica has applied. */
-  applied?: number
-  /** The first index that the log retains. Earlier entries are compacted, not lost. */
-  firstIndex?: number
-}
-/** Events on a time axis, grouped into windows. */
-export interface WindowsData extends ViewData {
-  /** The events to display. */
-  events: readonly WindowEvent[]
-  /** The length of tumbling windows that start at time 0, in milliseconds. */
-  windowMs?: number
-  /**
-   * The number of events that a lane may accept within `windowMs`. The view marks the busiest
-   * interval of that length, whether or not it is aligned with the windows.
-   */
-  limit?: number
-  /** Windows that are not tumbling, such as sessions. */
-  windows?: readonly WindowRange[]
-  /** The advances of the watermark. */
-  watermarks?: readonly (ViewRecord & { atMs: number })[]
-  /** The start of the time axis, in milliseconds. Defaults to 0. */
-  fromMs?: number
-  /** The end of the time axis, in milliseconds. Defaults to the end of the run. */
-  toMs?: number
-}
-/** An event on the time axis. */
-export interface WindowEvent extends ViewRecord {
-  /** The row in which the event appears, such as a user or a key. */
-  lane: string
-  /** The position on the time axis, which can be an event time in the past. */
-  atMs: number
-  /** If true, the event was rejected or dropped, so it is not counted. */
-  isRejected?: boolean
-  /** If true, the event arrived late. */
-  isLate?: boolean
-}
-/** A window in one lane. A later record with the same lane and start replaces it. */
-export interface WindowRange extends ViewRecord {
-  /** The row in which the window appears. */
-  lane: string
-  /** The start of the window, in milliseconds. */
-  fromMs: number
-  /** The end of the window, in milliseconds. */
-  toMs: number
-  /** The count that the service computed for the window. */
-  count: number
-}
-/** Operations on a time axis, with the verdict of {@link checkLinearizability}. */
-export interface HistoryData extends ViewData {
-  /** The operations, in the order in which they were passed to the check. */
-  operations: readonly HistoryRecord[]
-  /** The `violation` that the check returned. The view marks it and shows only its key. */
-  violation?: LinearizabilityResult['violation']
-}
-/** An operation in a history. `event` is the trace event of its request. */
-export interface HistoryRecord extends ViewRecord {
-  /** The row in which the operation appears. */
-  client: string
-  /** A short description, such as `write 3` or `read → 2`. */
-  label: string
-  /** The key that the operation accesses. The view shows one key at a time. */
-  key?: string
-  /** The time of the request, in milliseconds. */
-  startMs: number
-  /** The time of the response. Omit it if the outcome is unknown. */
-  endMs?: number | undefined
-  /** The trace event of the response. It is required if there is an `endMs`. */
-  endEvent?: number | undefined
-}
+export type * from './views/boundaries.d.ts'
+export type * from './views/clocks.d.ts'
+export type * from './views/copies.d.ts'
+export type * from './views/gate.d.ts'
+export type * from './views/history.d.ts'
+export type * from './views/logs.d.ts'
+export type * from './views/messages.d.ts'
+export type * from './views/pages.d.ts'
+export type * from './views/queues.d.ts'
+export type * from './views/replicas.d.ts'
+export type * from './views/ring.d.ts'
+export type * from './views/run.d.ts'
+export type * from './views/spans.d.ts'
+export type * from './views/steps.d.ts'
+export type * from './views/tape.d.ts'
+export type * from './views/tiers.d.ts'
+export type * from './views/windows.d.ts'
 /** The conditions of a run: its load, its faults, and its duration. */
 export interface ScenarioSpec {
   /** The display name of the scenario. */

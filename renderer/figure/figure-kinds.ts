@@ -1,20 +1,39 @@
 import type { DrawnDataByKind } from '../../app/protocol/lab-views.ts'
 import type { FigureKind } from './frame.ts'
+import { boundaries } from './kinds/boundaries/boundaries.tsx'
+import { clocks } from './kinds/clocks/clocks.tsx'
 import { copies } from './kinds/copies/copies.tsx'
 import { gate } from './kinds/gate/gate.tsx'
+import { history } from './kinds/history/history.tsx'
 import { logs } from './kinds/logs/logs.tsx'
+import { messages } from './kinds/messages/messages.tsx'
 import { pages } from './kinds/pages/pages.tsx'
 import { queues } from './kinds/queues/queues.tsx'
+import { replicas } from './kinds/replicas/replicas.tsx'
+import { ring } from './kinds/ring/ring.tsx'
+import { spans } from './kinds/spans/spans.tsx'
 import { steps } from './kinds/steps/steps.tsx'
+import { tape } from './kinds/tape/tape.tsx'
+import { tiers } from './kinds/tiers/tiers.tsx'
+import { windows } from './kinds/windows/windows.tsx'
 
-/** The kinds that are drawn from a frame. `LabViewDrawing` draws the others. */
 export const figureKinds: {
-  readonly [Kind in keyof DrawnDataByKind]?: FigureKind<DrawnDataByKind[Kind]>
+  readonly [Kind in keyof DrawnDataByKind]: FigureKind<DrawnDataByKind[Kind]> | undefined
 } = {
+  boundaries,
+  clocks,
   copies,
   gate,
+  history,
   logs,
+  messages,
   pages,
   queues,
+  replicas,
+  ring,
+  spans,
   steps,
+  tape,
+  tiers,
+  windows,
 }

@@ -1,17 +1,20 @@
 /**
  * Lists the available languages and switches between them. Each language is a JSON file next to
- * `en.json`.
+ * each `en.json`.
  */
 import { createStore } from '../create-store.ts'
 import { type PartialUiMessages, setTranslationLanguage } from './translate.ts'
 
-const files = import.meta.glob<PartialUiMessages>(['./*.json', '!./en.json'], { import: 'default' })
-const parseLanguageTag = (file: string) => file.slice('./'.length, -'.json'.length)
+const files = import.meta.glob<PartialUiMessages>(
+  ['./*.json', '../figure/kinds/*/*.json', '!./en.json', '!../figure/kinds/*/en.json'],
+  { import: 'default' },
+)
+const parseLanguageTag = (file: string) => file.slice(file.lastIndexOf('/') + 1, -'.json'.length)
 
 /** The BCP 47 tags of the available languages, with English first. */
 export const availableLanguages: readonly string[] = [
   'en',
-  ...Object.keys(files).map(parseLanguageTag),
+  ...new Set(Object.keys(files).map(parseLanguageTag)),
 ]
 
 /** The current language. The UI renders again when it changes. */
@@ -55,7 +58,9 @@ export function switchLanguage(chosen: string | null): Promise<void> {
 }
 
 async function loadLanguage(language: string): Promise<void> {
-  const messages = (await files[`./${language}.json`]?.()) ?? {}
+  const own = Object.entries(files).filter(([file]) => parseLanguageTag(file) === language)
+  const parts = await Promise.all(own.map(([, load]) => load()))
+  const messages: PartialUiMessages = Object.assign({}, ...parts)
   // Another language was selected while this one was loading.
   if (wanted !== language) return
   setTranslationLanguage(language, messages)

@@ -1,8 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
-import german from './de.json' with { type: 'json' }
-import english from './en.json' with { type: 'json' }
+import { english } from './english.ts'
 import { availableLanguages, getLanguageName, selectLanguage } from './languages.ts'
-import { setTranslationLanguage, t, type UiMessages, withEnglishFallback } from './translate.ts'
+import { setTranslationLanguage, t, withEnglishFallback } from './translate.ts'
 
 afterEach(() => setTranslationLanguage('en', {}))
 
@@ -11,12 +10,6 @@ test('falls back to English for a missing translation', () => {
   expect(t('controls.close')).toBe('Schließen')
   expect(t('controls.tryAgain')).toBe('Try again')
   expect(withEnglishFallback({})).toEqual(english)
-})
-
-test('has a German translation for every string', () => {
-  // The annotation also makes a missing translation a type error.
-  const translation: UiMessages = german
-  expect(withEnglishFallback(translation)).toEqual(german)
 })
 
 test('prefers the chosen language, then the system languages, then English', () => {

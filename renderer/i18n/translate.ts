@@ -3,7 +3,7 @@
  * user's language.
  */
 import { createTranslator } from 'use-intl/core'
-import english from './en.json' with { type: 'json' }
+import { english } from './english.ts'
 
 /** All UI strings, grouped by the part of the UI that shows them. */
 export type UiMessages = typeof english

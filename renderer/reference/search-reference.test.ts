@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { sdkDeclarations } from '../../app/sdk/declarations.ts'
 import { buildSdkReference } from '../../scripts/sdk-reference.ts'
 import { searchReference } from './search-reference.ts'
 
@@ -7,7 +7,7 @@ const entries = buildSdkReference('.')
 const readEntry = (id: string) => entries.find((entry) => entry.id === id)?.markdown
 
 test('the reference has an entry for every export of the SDK, and no broken link', () => {
-  const source = readFileSync('app/sdk/orrery.d.ts', 'utf8')
+  const source = sdkDeclarations['orrery.d.ts']
   const names = new Set([...source.matchAll(/^export \w+ (\w+)/gm)].map(([, name]) => name))
   expect(entries.filter(({ kind }) => kind === 'api').map(({ id }) => id)).toEqual([...names])
   const ids = entries.map(({ id }) => id)

@@ -39,18 +39,26 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
 ]
 // ---- message files -------------------------------------------------------------------------
 
-/** Reads a message file into a map from `part.key` to the message. */
-function readMessages(file: string): ReadonlyMap<string, string> {
-  const parts: Record<string, Record<string, string>> = JSON.parse(readRepositoryFile(file))
+const messageFiles = listRepositoryFiles('.json').filter((file) =>
+  /^renderer\/(i18n|figure\/kinds)\//.test(file),
+)
+
+/** Reads the message files with a name into a map from `part.key` to the message. */
+function readMessages(name: string): ReadonlyMap<string, string> {
+  const files = messageFiles.filter((file) => file.endsWith(`/${name}`))
+  const parts: Record<string, Record<string, string>> = Object.assign(
+    {},
+    ...files.map((file) => JSON.parse(readRepositoryFile(file))),
+  )
   const texts = Object.entries(parts).map(([part, own]) =>
     Object.entries(own).map(([key, text]) => [`${part}.${key}`, text] as const),
   )
   return new Map(texts.flat())
 }
 
-const english = readMessages('renderer/i18n/en.json')
-const translations = listRepositoryFiles('.json').filter((file) =>
-  /^renderer\/i18n\/(?!en\.)/.test(file),
+const english = readMessages('en.json')
+const translations = messageFiles.flatMap(
+  (file) => /^renderer\/i18n\/(?!en\.)(.+)/.exec(file)?.[1] ?? [],
 )
 
 type Piece = ReturnType<IntlMessageFormat['getAst']>[number]
@@ -89,7 +97,7 @@ test.each(translations)('%s has the same keys and placeholders as English', (fil
 })
 
 test('the German translation is complete', () => {
-  const german = readMessages('renderer/i18n/de.json')
+  const german = readMessages('de.json')
   expect([...english.keys()].filter((key) => !german.has(key))).toEqual([])
 })
 

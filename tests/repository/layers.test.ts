@@ -77,8 +77,7 @@ const layers: readonly Layer[] = [
       'app/compare/',
       'app/formats/',
       'app/sdk/orrery.d.ts',
-      'app/sdk/globals.d.ts',
-      'app/sdk/node.d.ts',
+      'app/sdk/declarations.ts',
       'app/sdk/libraries.ts',
       'app/protocol/lab-description.ts',
       'app/protocol/lab-views.ts',
@@ -279,7 +278,8 @@ function findCycle(imports: ReadonlyMap<string, readonly string[]>): readonly st
 }
 
 test('files have no import cycles, except for type-only cycles in tests', () => {
-  const files = new Set(repositorySourceFiles)
+  // The declarations of the views are parts of `orrery.d.ts`.
+  const files = new Set(repositorySourceFiles.filter((file) => !file.startsWith('app/sdk/views/')))
   const imports = repositorySourceFiles.map((file) => {
     const targets = listImportedFiles(file, file.startsWith('tests/'))
     return [file, targets.filter((target) => files.has(target))] as const
@@ -295,6 +295,7 @@ test('the subfolders of app, workers, main, and renderer have no import cycles',
     const folder = folderOf(file)
     if (folder === undefined) continue
     const targets = listImportedFiles(file)
+      .filter((imported) => !imported.endsWith('.json'))
       .flatMap((imported) => folderOf(imported) ?? [])
       .filter((target) => target !== folder)
     imports.set(folder, [...new Set([...(imports.get(folder) ?? []), ...targets])])

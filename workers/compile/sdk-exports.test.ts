@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { sdkDeclarations } from '../../app/sdk/declarations.ts'
 import { labSdkExports, sdkTypeNames, serviceSdkExports } from './sdk-exports.ts'
 import {
   serviceOnlyGlobalAdvice,
@@ -7,7 +7,7 @@ import {
   unavailableModuleAdvice,
 } from './unavailable-globals.ts'
 
-const sdk = readFileSync(new URL('../../app/sdk/orrery.d.ts', import.meta.url), 'utf8')
+const sdk = sdkDeclarations['orrery.d.ts']
 const declared = (kinds: string) =>
   [...sdk.matchAll(new RegExp(`^export (?:${kinds}) (\\w+)`, 'gm'))].map(([, name]) => name).sort()
 const sorted = (names: Iterable<string>) => [...names].sort()

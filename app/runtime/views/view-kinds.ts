@@ -1,23 +1,37 @@
 import type { ViewSpec } from '../../sdk/orrery.d.ts'
+import { boundaries } from './kinds/boundaries.ts'
+import { clocks } from './kinds/clocks.ts'
 import { copies } from './kinds/copies.ts'
 import { gate } from './kinds/gate.ts'
 import { history } from './kinds/history.ts'
 import { logs } from './kinds/logs.ts'
+import { messages } from './kinds/messages.ts'
 import { pages } from './kinds/pages.ts'
 import { queues } from './kinds/queues.ts'
+import { replicas } from './kinds/replicas.ts'
 import { ring } from './kinds/ring.ts'
+import { spans } from './kinds/spans.ts'
 import { steps } from './kinds/steps.ts'
+import { tape } from './kinds/tape.ts'
+import { tiers } from './kinds/tiers.ts'
 import { windows } from './kinds/windows.ts'
 import type { ViewKind } from './view-parsers.ts'
 
 export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
+  boundaries,
+  clocks,
   copies,
   gate,
   history,
   logs,
+  messages,
   pages,
   queues,
+  replicas,
   ring,
+  spans,
   steps,
+  tape,
+  tiers,
   windows,
 }

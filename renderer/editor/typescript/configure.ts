@@ -1,9 +1,7 @@
 /** Sets up the editor's TypeScript support. */
 import * as monaco from 'monaco-editor/editor'
 import * as ts from 'monaco-editor/languages/features/typescript/register'
-import globals from '../../../app/sdk/globals.d.ts?raw'
-import node from '../../../app/sdk/node.d.ts?raw'
-import sdk from '../../../app/sdk/orrery.d.ts?raw'
+import { sdkDeclarations } from '../../../app/sdk/declarations.ts'
 import { compilerOptions } from './compiler-options.ts'
 import { startTypeChecking } from './diagnostics.ts'
 import { importCompletionProvider } from './import-completions.ts'
@@ -13,9 +11,8 @@ export function configureTypeScript(): void {
   defaults.setCompilerOptions(compilerOptions)
   defaults.setEagerModelSync(true)
   defaults.setModeConfiguration({ ...defaults.modeConfiguration, diagnostics: false })
-  defaults.addExtraLib(sdk, 'file:///node_modules/orrery/index.d.ts')
-  defaults.addExtraLib(globals, 'file:///node_modules/orrery/globals.d.ts')
-  defaults.addExtraLib(node, 'file:///node_modules/orrery/node.d.ts')
+  for (const [name, text] of Object.entries(sdkDeclarations))
+    defaults.addExtraLib(text, `file:///node_modules/orrery/${name.replace('orrery', 'index')}`)
   monaco.languages.registerCompletionItemProvider('typescript', importCompletionProvider)
   startTypeChecking()
 }

@@ -1,0 +1,16 @@
+/// <reference types="vite/types/importMeta.d.ts" />
+import { inlineViewDeclarations } from './inline-view-declarations.ts'
+
+/** The bundler embeds these files, because an installed package has no `app` folder. */
+const files = import.meta.glob<string>('./**/*.d.ts', {
+  query: '?raw',
+  import: 'default',
+  eager: true,
+})
+
+/** The text of the SDK's declaration files, for editors. */
+export const sdkDeclarations = {
+  'orrery.d.ts': inlineViewDeclarations((path) => files[path]!),
+  'globals.d.ts': files['./globals.d.ts']!,
+  'node.d.ts': files['./node.d.ts']!,
+}

@@ -1,0 +1,33 @@
+import type { ViewData, ViewRecord } from '../orrery.d.ts'
+
+/** The data of a hash ring. It needs tokens, keys, or both. */
+export interface RingData extends ViewData {
+  /** The number of positions on the ring. Defaults to 2^32. */
+  size?: number
+  /** The tokens (virtual nodes). A token owns the range from the previous token up to itself. */
+  tokens?: readonly RingToken[]
+  /** The placement of keys. A key has moved if its owner differs from its first owner. */
+  keys?: readonly RingKey[]
+  /** The fraction of keys that may move, from 0 to 1. More is displayed as a failure. */
+  maxMoved?: number
+}
+/** Adds a token to a hash ring, assigns it to another owner, or removes it. */
+export interface RingToken extends ViewRecord {
+  /** The position on the ring, which identifies the token. */
+  position: number
+  /** The node that owns the token. */
+  owner: string
+  /** If true, the token is removed. */
+  isRemoved?: boolean
+}
+/** Places a key on a node, or removes the key. */
+export interface RingKey extends ViewRecord {
+  /** The key. A later record for the same key replaces this one. */
+  key: string
+  /** The hash of the key. */
+  position: number
+  /** The node that stores the key. */
+  owner: string
+  /** If true, the key is removed, unless it has since been placed on another node. */
+  isRemoved?: boolean
+}

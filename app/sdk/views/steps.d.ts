@@ -1,0 +1,65 @@
+import type { ViewData, ViewRecord } from '../orrery.d.ts'
+
+/** Workflows that advance through steps and reverse them. The figure shows one at a time. */
+export interface StepsData extends ViewData {
+  /** The service that sends the commands. */
+  driver: string
+  /** The workflows, each at the event at which it starts. */
+  workflows: readonly Workflow[]
+  /** The commands, each at the event at which it was sent. */
+  attempts: readonly StepAttempt[]
+  /** What up to four services have stored. A later fact replaces that of the same owner. */
+  facts: readonly StepFact[]
+}
+/** One execution of a workflow, such as a purchase. */
+export interface Workflow extends ViewRecord {
+  /** The name by which attempts and facts refer to it. */
+  name: string
+  /** The last event that concerns it. */
+  endEvent: number
+  /** The first featured workflow is shown unless a link or a failure points to another one. */
+  isFeatured?: boolean
+  /**
+   * Up to eight steps. `undo` is the title of a step's compensation, and consecutive steps with the
+   * same `phase` share a bracket. A missing compensation is outlined when the workflow ends.
+   */
+  steps: readonly {
+    title: string
+    detail: string
+    phase?: string
+    undo?: string
+    isUndoMissing?: boolean
+  }[]
+}
+/** One attempt at a step or at its compensation. */
+export interface StepAttempt extends ViewRecord {
+  /** The name of the workflow. */
+  workflow: string
+  /** The index of the step. */
+  step: number
+  /** Whether it compensates the step. */
+  isUndo?: boolean
+  /** The event at which the driver learned the outcome. */
+  endEvent?: number
+  /** `failed` means an error or a timeout, after which the step might still have committed. */
+  outcome?: 'done' | 'rejected' | 'failed'
+  /** The reason for a rejection or a failure. */
+  reason?: string
+}
+/** What a service has stored for a workflow. */
+export interface StepFact extends ViewRecord {
+  /** The name of the workflow. */
+  workflow: string
+  /** The name of the service. */
+  owner: string
+  /** A short text beside that name. */
+  note?: string
+  /** The stored row. Without a row or segments, the figure draws an empty outline. */
+  row?: { key: string; value: string }
+  /** The parts of an amount, such as a balance, instead of a row. */
+  segments?: readonly { label: string; amount: number; isHeld?: boolean }[]
+  /** A short sentence that says what the state means. */
+  text: string
+  /** Whether the state is harmful. */
+  isFailure?: boolean
+}
