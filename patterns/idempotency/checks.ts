@@ -9,7 +9,7 @@ import {
 } from 'orrery'
 
 /** One operation, with all the requests that clients sent for it. */
-interface TopUp {
+export interface TopUp {
   /** The form ID or the partner's key. */
   id: string
   account: string
@@ -43,11 +43,11 @@ export const findConfirmation = ({ requests }: TopUp): CallView | undefined =>
   requests.find(isConfirmed)
 
 /** Returns the confirmed amount, or else the most that the top-up can have added. */
-const getAmount = (topUp: TopUp): number =>
+export const getAmount = (topUp: TopUp): number =>
   findConfirmation(topUp)?.payload.amount ??
   Math.max(...topUp.requests.map(({ payload }) => payload.amount))
 
-const getBalance = (run: Run, account: string): number =>
+export const getBalance = (run: Run, account: string): number =>
   Number(run.table('account', 'accounts').find(({ id }) => id === account)?.balance ?? 0)
 
 /**
@@ -109,6 +109,20 @@ function sumLateAttempts(run: Run, topUps: readonly TopUp[]): number {
 const sortByEvent = (witnesses: Witness[]): Witness[] =>
   witnesses.sort((a, b) => (a.event ?? 0) - (b.event ?? 0))
 
+/** Says how often a request's top-up reached the account service, and with how many keys. */
+function describeRepeats(run: Run, topUps: readonly TopUp[], request: CallView): string {
+  const topUp = topUps.find(({ requests }) => requests.includes(request))!
+  const ids = topUp.requests.map((other) => other.request)
+  const keys = run
+    .calls('account', 'topUp')
+    .filter((call) => ids.includes(call.request) && call.startedMs !== undefined)
+    .map(({ payload }) => payload?.key)
+  if (keys.length < 2) return ''
+  const count = new Set(keys).size
+  const keyText = count === 1 ? 'the same key' : `${count} different keys`
+  return `. The account service received ${topUp.id} ${keys.length} times, with ${keyText}`
+}
+
 /** Finds balances that exceed the submitted top-ups, at the first response that shows it. */
 export function findDuplicateCredits(run: Run): Witness[] {
   const witnesses = accounts.flatMap((account) => {
@@ -124,7 +138,9 @@ export function findDuplicateCredits(run: Run): Witness[] {
       .sort((a, b) => a.endEvent - b.endEvent)
     const first = requests.find(({ result, endEvent }) => result?.balance > sumSubmitted(endEvent))
     if (first) {
-      const because = describe(first.result.balance, sumSubmitted(first.endEvent))
+      const because =
+        describe(first.result.balance, sumSubmitted(first.endEvent)) +
+        describeRepeats(run, topUps, first)
       return { event: findResponseEvent(run, first), because }
     }
     const last = requests.at(-1)
@@ -323,7 +339,7 @@ export default [
     {
       id: 'app-asks-again',
       role: 'demonstration',
-      scenarios: ['lost-answer', 'crash-between', 'silence'],
+      scenarios: ['three-top-ups', 'lost-answer', 'crash-between', 'silence'],
     },
   ),
 
@@ -341,7 +357,10 @@ export default [
 
   compare('lost responses cause duplicate credits without keys, but not with them', {
     id: 'keys-prevent-duplicates',
-    runs: { naive: { variant: 'naive' }, pattern: {} },
+    runs: {
+      naive: { variant: 'naive', scenario: 'lost-answer' },
+      pattern: { scenario: 'lost-answer' },
+    },
     measure: measureExcessCredit,
     unit: 'excess credits',
     holds: ({ naive, pattern }) => naive > 0 && pattern === 0,

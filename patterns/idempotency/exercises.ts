@@ -1,6 +1,7 @@
 import {
   always,
   crash,
+  delay,
   drop,
   eventually,
   exercise,
@@ -16,11 +17,15 @@ import {
   findAcceptedConflicts,
   findAcceptedInvalidRequests,
   findChangedResponses,
+  findConfirmation,
   findDuplicateCredits,
   findFailedRequests,
   findMissingCredits,
+  getAmount,
+  getBalance,
   hasFaults,
   listTopUps,
+  type TopUp,
 } from './checks.ts'
 
 const limits = { expiryDelayMs: 1_500, statements: 130 }
@@ -83,7 +88,10 @@ function findLateExpiry(run: Run): Witness[] {
 function findCleanupProblems(run: Run): Witness[] {
   const problems = findDuplicateCredits(run)
   const [keys, statements] = [countKeys(run), countStatements(run)]
-  if (keys > 0) problems.push({ because: `the final number of keys is ${keys}; expected 0` })
+  if (keys > 0) {
+    const because = `the final number of keys is ${keys}; expected 0, because every key expired at least 2 s before the end. Nothing deleted these keys after they expired`
+    problems.push({ because })
+  }
   if (hasFaults(run)) return problems
   problems.push(...findLateExpiry(run))
   if (run.knobs.retentionMs === 2_000 && statements > limits.statements) {
@@ -93,11 +101,110 @@ function findCleanupProblems(run: Run): Witness[] {
   return problems
 }
 
+const findCancellation = ({ requests }: TopUp) =>
+  requests.find(({ error }) => error?.includes('The app canceled'))
+
+/** Finds canceled top-ups that took effect, and lost ones that were not canceled. */
+function findCancellationProblems(run: Run): Witness[] {
+  const topUps = listTopUps(run)
+  return topUps.flatMap((topUp) => {
+    const [cancellation, confirmation] = [findCancellation(topUp), findConfirmation(topUp)]
+    const ids = topUp.requests.map(({ request }) => request)
+    const arrivals = run
+      .calls('account', 'topUp')
+      .filter(({ request, startedMs }) => ids.includes(request) && startedMs !== undefined)
+    const name = describeTopUp(topUp)
+    if (cancellation === undefined) {
+      if (confirmation === undefined || arrivals.length > 0) return []
+      const because = `${name} was confirmed although its request never arrived; expected \`cancel\` to return null`
+      return { event: confirmation.endEvent, because }
+    }
+    if (confirmation !== undefined) {
+      const because = `${name} was reported as both canceled and confirmed; expected one outcome`
+      return { event: Math.max(cancellation.endEvent, confirmation.endEvent), because }
+    }
+    const limit = topUps
+      .filter((other) => other.account === topUp.account && !findCancellation(other))
+      .reduce((total, other) => total + getAmount(other), 0)
+    const balance = getBalance(run, topUp.account)
+    const arrival = arrivals.at(-1)
+    if (balance <= limit || arrival === undefined) return []
+    const order = arrival.startedMs! > cancellation.endMs! ? 'after' : 'before'
+    const reply = run.events('reply').findLast(({ value }) => value === arrival.event)
+    return {
+      event: Math.max(cancellation.endEvent, reply?.event ?? 0),
+      because: `${name} was reported as canceled, but the balance is ${balance}; expected at most ${limit}. Its request arrived ${order} the cancellation`,
+    }
+  })
+}
+
+const rejectionConstraint = {
+  text: 'Invalid requests and keys that are reused with another amount fail with `RejectedError`.',
+  checks: ['invalid-requests-are-rejected', 'rejections-are-permanent'],
+}
+
+const outageConstraint = {
+  text: 'A database outage remains an error that the app retries.',
+  checks: ['valid-requests-succeed'],
+}
+
 export default [
   exercise({
+    id: 'one-key-per-top-up',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Let the service recognize a retry',
+    task: 'The account service stores every key, but it still credits the second top-up twice. Fix the keys that `app.ts` sends.',
+    checklist: [
+      { text: 'A retry is not credited again.' },
+      { text: 'All three top-ups succeed.', checks: ['valid-requests-succeed'] },
+    ],
+    hint: 'Compare the keys of the second and third requests in the figure.',
+    success: 'The key now identifies the top-up instead of the attempt.',
+    question: 'Which duplicate does a random key that the app creates for each request still miss?',
+    answer:
+      'It misses a customer who submits the same form again, because the app then creates another key. The key must come from the place where the operation starts.',
+    scenario: 'three-top-ups',
+    variant: 'pattern',
+    editable: ['app.ts'],
+    check: always('a retry is not credited again', findDuplicateCredits, {
+      id: 'retry-is-recognized',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'tapped-twice',
+    alias: 'resubmitted-forms',
+    level: 'rebuild',
+    section: 'choose-the-key',
     title: 'Credit a resubmitted form once',
-    task: 'The app generates a key for each request, so a customer who submits a form twice is credited twice. Each request has a `form` ID, which is unique within its account. Change `app.ts` so that each form is credited once and every successful submission returns the original `{ balance }`. Different forms with the same amount must both be credited. A form that has an invalid amount or is resubmitted with another amount must fail. These rules must hold for as long as the account service retains a key, even if the app restarts or its clock changes between submissions. Keep the retries, and let a customer resubmit a form after they are exhausted. Why can the account service not detect these duplicates without help from the client?',
+    task: 'The app generates a key for each request, so a customer who submits a form twice is credited twice. Change `app.ts` so that each form is credited once. Each request has a `form` ID, which is unique within its account.',
+    checklist: [
+      {
+        text: 'Each form is credited once, even if another form has the same amount.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if the app restarts or its clock changes between submissions.',
+        trials: ['restarts'],
+      },
+      { text: 'The app still retries, and a customer can resubmit a form after the retries fail.' },
+    ],
+    constraints: [
+      {
+        text: 'Every successful submission returns the original `{ balance }`.',
+        checks: ['whoever-asks-again-answered'],
+      },
+      {
+        text: 'A form fails if its amount is invalid or if it is resubmitted with another amount.',
+        told: ['was confirmed'],
+      },
+      'These rules hold for as long as the account service retains a key.',
+    ],
+    success: 'The key now comes from the place where the operation starts.',
+    question:
+      'Why can the account service not detect these duplicates without help from the client?',
     hint: 'The account service already deduplicates by account and key, and it compares the amounts. Consider which value stays the same across submissions and restarts.',
     answer:
       'Two requests with the same account and amount can be one top-up that was sent twice or two intended top-ups. Only the client knows which is the case. It must therefore create an ID when the customer starts the operation and send that ID with every attempt.',
@@ -105,11 +212,11 @@ export default [
     variant: 'pattern',
     editable: ['app.ts'],
     trials: [
-      { faults: [crash('app').at(1_500), crash('app').at(2_600)], seeds: 2 },
+      { name: 'restarts', faults: [crash('app').at(1_500), crash('app').at(2_600)], seeds: 2 },
       // The year, the month, the day, and the hour change between submissions.
-      { faults: [skew('app', { stepMs: 400.5 * dayMs }).at(1_500)], seeds: 1 },
+      { name: 'restarts', faults: [skew('app', { stepMs: 400.5 * dayMs }).at(1_500)], seeds: 1 },
       // The changed form is the first request that the app receives after its restart.
-      { faults: [crash('app').at(3_340, { restartAfterMs: 30 })], seeds: 1 },
+      { name: 'restarts', faults: [crash('app').at(3_340, { restartAfterMs: 30 })], seeds: 1 },
       { faults: [crash('account').after('commit', 1), crash('account').at(1_950)], seeds: 2 },
       { faults: [pause('account').from(450).until(900)], seeds: 2 },
       // The first submission fails, once without and once with an effect.
@@ -136,8 +243,26 @@ export default [
 
   exercise({
     id: 'store-key-atomically',
+    level: 'rebuild',
+    section: 'a-crash-between-two-commits',
     title: 'Survive crashes and concurrent duplicates',
-    task: 'This version of `account.ts` credits a top-up twice if it crashes at the wrong moment or if two requests with the same key arrive together. Make it credit each top-up once, even if the service or its database crashes at any point. Every duplicate, including a concurrent one, must receive the original `{ balance }` instead of an error. Keep the `accounts` table, and keep keys separate for each account. Invalid requests and keys that are reused with another amount must still fail with `RejectedError`, but a database outage must remain an error that the app retries. What stops two overlapping transactions from both crediting the top-up?',
+    task: 'This version of `account.ts` credits a top-up twice if it crashes at the wrong moment or if two requests with the same key arrive together. Make it credit each top-up once.',
+    checklist: [
+      { text: 'A retry after a crash is not credited again.', trials: ['main'] },
+      {
+        text: 'Every duplicate, including a concurrent one, receives the original `{ balance }` instead of an error.',
+        checks: ['key-and-credit-are-atomic', 'valid-requests-succeed'],
+        trials: ['concurrent'],
+      },
+      { text: 'This holds if the service or its database crashes at any point.' },
+    ],
+    constraints: [
+      'Keep the `accounts` table, and keep keys separate for each account.',
+      rejectionConstraint,
+      outageConstraint,
+    ],
+    success: 'The key and the credit are now stored together or not at all.',
+    question: 'What stops two overlapping transactions from both crediting the top-up?',
     hint: 'Consider which writes must commit together, and what a request should do when it finds that another request has inserted its key. Look up `ON CONFLICT` and `DatabaseError.code`.',
     answer:
       'In the reference solution, the unique constraint does. An insert waits for an uncommitted row with the same key. If the other transaction commits, the insert conflicts, so the second request must skip or roll back its credit and return the stored response. A plain `SELECT` inside the transaction is not sufficient at the default isolation level, Read Committed, because it does not see the uncommitted key. At that level, a lookup is safe if every request first locks the account’s row with `SELECT … FOR UPDATE`.',
@@ -145,7 +270,7 @@ export default [
     variant: 'key-apart',
     editable: ['account.ts'],
     trials: [
-      { scenario: 'concurrent-duplicates', seeds: 2 },
+      { name: 'concurrent', scenario: 'concurrent-duplicates', seeds: 2 },
       { scenario: 'reused-key', seeds: 2 },
       { scenario: 'tapped-twice', faults: [crash('account').at(1_500)], seeds: 1 },
       ...[660, 700, 740].map(interruptTopUp),
@@ -162,8 +287,29 @@ export default [
 
   exercise({
     id: 'another-amount',
+    alias: 'reused-keys',
+    level: 'rebuild',
+    section: 'a-key-that-is-reused-by-mistake',
     title: 'Handle reused keys',
-    task: 'This version of `account.ts` replays the stored response for any known key, even if the request has another amount or account. Change it so that each account has its own keys: the same key for another account is a new top-up. If an account reuses a key with another amount, throw a `RejectedError` and credit nothing. A duplicate with the original amount must still receive the original `{ balance }`. These rules must hold for concurrent requests and after a crash. Keep the `accounts` table. Invalid requests must still fail with `RejectedError`, but a database outage must remain an error that the app retries. Why is an error better than a replay when the amount differs?',
+    task: 'This version of `account.ts` replays the stored response for any known key, even if the request has another amount or account. Change it so that it replays only true duplicates.',
+    checklist: [
+      { text: 'The same key for another account is a new top-up.' },
+      {
+        text: 'If an account reuses a key with another amount, the service throws `RejectedError` and credits nothing, even for concurrent requests and after a crash.',
+        told: ['was confirmed for both'],
+      },
+      {
+        text: 'A duplicate with the original amount receives the original `{ balance }`.',
+        checks: ['whoever-asks-again-answered'],
+      },
+    ],
+    constraints: [
+      'All rules hold for concurrent requests and after a crash. Keep the `accounts` table.',
+      rejectionConstraint,
+      outageConstraint,
+    ],
+    success: 'Each key now belongs to one account and one amount.',
+    question: 'Why is an error better than a replay when the amount differs?',
     hint: 'You can change the `idempotency_keys` table. Decide which values identify a top-up and which values you only compare. Compare them in the transaction that claims the key.',
     answer:
       'A key that arrives with another amount indicates a bug in the client. A replay would report success for an amount that was never credited, and processing the request could credit one operation twice. An error changes nothing and exposes the bug immediately.',
@@ -191,8 +337,33 @@ export default [
 
   exercise({
     id: 'forget-keys',
+    alias: 'expire-keys',
+    level: 'rebuild',
+    section: 'keys-expire',
     title: 'Delete expired keys',
-    task: "The `idempotency_keys` table grows forever. Change `account.ts` so that a key expires `knob('retentionMs')` after its first use. Until then, requests must behave as they do now. Keep both tables. `idempotency_keys` must be empty when the run ends, which is at least 2 s after the last key expires. These rules must hold even if the service crashes or the database is unavailable for about 1 s. In a run without faults, a request that arrives 1.5 s or more after its key expired must be credited as a new top-up, whatever its amount. A new top-up starts a new retention period. With the scenario’s retention period of 2 s, such a run may use at most 130 SQL statements, including `begin` and `commit`. How do you choose the retention period?",
+    task: "The `idempotency_keys` table grows forever. Change `account.ts` so that a key expires `knob('retentionMs')` after its first use.",
+    checklist: [
+      { text: 'Until a key expires, requests behave as they do now.', told: ['credited twice'] },
+      {
+        text: 'In a run without faults, a request that arrives 1.5 s or more after its key expired is a new top-up, whatever its amount.',
+        told: ['was replayed after'],
+      },
+      {
+        text: 'The table is empty at the end, even if the service crashes or the database is unavailable for about 1 s.',
+        told: ['the final number of keys'],
+      },
+      {
+        text: 'With a retention period of 2 s, a run without faults uses at most 130 SQL statements, including `begin` and `commit`.',
+        told: ['the number of SQL statements'],
+      },
+    ],
+    constraints: [
+      'A new top-up starts a new retention period.',
+      'Keys do not expire early, even after a crash or a database outage.',
+      'Keep both tables. A run ends at least 2 s after the last key expires.',
+    ],
+    success: 'The table now holds only the keys that a retry can still need.',
+    question: 'How do you choose the retention period?',
     hint: 'Each row has a `created_at` time, and `now()` in SQL follows the simulated clock. Look up `every`, and consider what happens if its task throws.',
     answer:
       'The period must exceed the longest time for which a duplicate can arrive. That includes all timeouts and backoff delays of every client, time spent in queues, and manual resubmissions. A public API cannot know these times, so it documents a generous period, such as 24 hours, and clients must stop retrying before it ends.',
@@ -222,5 +393,55 @@ export default [
       'account.ts remove-write waitMs = Math.max(waitMs, knob(retentionMs) - Nu':
         'The loop then runs every 500 ms, which still stays within the statement limit.',
     },
+  }),
+
+  exercise({
+    id: 'cancel-by-key',
+    level: 'extension',
+    section: 'how-it-works',
+    title: 'Cancel a top-up whose outcome is unknown',
+    task: 'After a timeout, this app calls `cancel` with the same key instead of retrying, so that the customer gets a definite answer. Implement `cancel` in `account.ts`.',
+    checklist: [
+      {
+        text: 'If the top-up was credited, `cancel` returns its original `{ balance }`. Otherwise, it returns `null`.',
+        trials: ['main'],
+      },
+      { text: 'A canceled top-up is not credited if its request arrives late.', trials: ['late'] },
+      { text: 'The outcome stays the same after a restart or a repeated `cancel`.' },
+    ],
+    constraints: [
+      'A `topUp` request with a canceled key fails with `RejectedError` for as long as keys are retained.',
+      'Other top-ups behave as before. Keep the `accounts` table.',
+      rejectionConstraint,
+    ],
+    hint: 'A lookup shows only that the request has not arrived yet. Consider what `cancel` must leave behind, and which rule of the table lets only one of two requests win.',
+    success: 'The top-up and its cancellation now compete for one key, so only one takes effect.',
+    question: 'Why can the app not simply ask whether the key exists and report the answer?',
+    answer:
+      'The original request may still be in the network or in a queue. It can arrive after the lookup and be credited, although the app has reported it as canceled. Only a stored cancellation makes that answer final.',
+    scenario: 'three-top-ups',
+    variant: 'pattern',
+    editable: ['account.ts'],
+    // A canceled top-up is a valid request that fails on purpose.
+    suspends: ['valid-requests-succeed'],
+    trials: [
+      { name: 'late', faults: [delay('app', 'account', 1, 900)], seeds: 1 },
+      // The customer resubmits a canceled form, before and after a restart.
+      {
+        scenario: 'tapped-twice',
+        faults: [drop('app', 'account', 1), crash('account').at(1_500)],
+        seeds: 1,
+      },
+      // The response to the first cancellation is lost, so the app repeats it.
+      {
+        scenario: 'crash-between',
+        faults: [drop('app', 'account', 1), drop('account', 'app', 1)],
+        seeds: 1,
+      },
+    ],
+    check: always('a canceled top-up is never credited', findCancellationProblems, {
+      id: 'cancellation-is-final',
+      role: 'invariant',
+    }),
   }),
 ]

@@ -97,6 +97,19 @@ export default lab({
     },
   },
   scenarios: {
+    'three-top-ups': scenario({
+      title: 'Three top-ups',
+      about:
+        'One customer submits three top-ups. The network drops the response to the second and the request for the third. Watch what each retry does to the balance.',
+      endMs: (knobs) => 1_000 + drainMs(knobs),
+      load: send('customers', [
+        [500, { form: 'form-1', account: 'ada', amount: 50 }],
+        [620, { form: 'form-2', account: 'ada', amount: 100 }],
+        [940, { form: 'form-3', account: 'ada', amount: 30 }],
+      ]),
+      faults: [drop('account', 'app', 2), drop('app', 'account', 4)],
+      variant: 'naive',
+    }),
     'lost-answer': scenario({
       title: 'Lost requests and responses',
       about:
