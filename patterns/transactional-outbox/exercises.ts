@@ -133,12 +133,114 @@ function findMishandledMessages(run: Run): Witness[] {
   })
 }
 
+function findRelayErrors(run: Run): Witness[] {
+  const rows = run.table('order', 'outbox')
+  return listOrders(run).flatMap(({ id }) => {
+    const events = run.published('order.created').filter(({ payload }) => payload?.id === id)
+    const isUnsent = rows.some(({ payload, sent_at }) => payload?.id === id && sent_at === null)
+    if (events.length === 0) {
+      const cause = isUnsent ? 'its row is still unsent' : 'the outbox has no unsent row for it'
+      return { because: `${id} was never published, and ${cause}; expected an event` }
+    }
+    if (events.length <= 2) return []
+    const cause = isUnsent ? ', because its row stayed unsent' : ''
+    const because = `${id} was published ${events.length} times${cause}; expected at most 2`
+    return { event: events[2]!.event, because }
+  })
+}
+
 export default [
   exercise({
+    id: 'repair-the-relay',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Repair the relay',
+    task: 'Every order has an outbox row, but a crash still loses an event. Fix `relay` in `order.ts`.',
+    checklist: [
+      { text: 'Every stored order is published, despite the crash.', told: ['never published'] },
+      { text: 'The relay does not keep repeating events.', told: ['its row stayed unsent'] },
+    ],
+    hint: 'Consider what the outbox says about an event if the crash comes between the two `await` lines of the loop.',
+    success:
+      'A row now counts as sent only when the broker has its event. This is at-least-once delivery.',
+    question: 'What happens now if the crash comes between those two lines?',
+    answer:
+      'The broker has the event, but the row is still unsent, so the restarted relay publishes the event again. Both copies have the same message ID, which lets the consumer ignore the second one.',
+    scenario: 'crash-between',
+    variant: 'pattern',
+    editable: ['order.ts'],
+    suspends: ['every-stored-order-announced', 'every-stored-order-shipped'],
+    check: eventually('the relay publishes every event and then stops', findRelayErrors, {
+      id: 'relay-publishes-every-event',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'give-up-on-poison',
+    level: 'rebuild',
+    section: 'messages-that-can-never-be-processed',
+    title: 'Dead-letter poison messages',
+    task: 'In this version of `shipping.ts`, an order for an item that is not in `stock` violates a foreign key. The broker redelivers that message forever, and later messages wait behind it. Make the broker move it to the dead-letter queue instead.',
+    checklist: [
+      {
+        text: 'Each order for an unknown item is dead-lettered and has no shipment.',
+        told: ['names an unknown item'],
+      },
+      {
+        text: 'No other order is dead-lettered, even if shipping crashes or its database slows down and then fails for 1 s.',
+        told: ['is valid, but'],
+      },
+      {
+        text: 'Every other order is shipped exactly once.',
+        checks: ['every-stored-order-shipped', 'no-order-shipped-twice'],
+      },
+    ],
+    constraints: [
+      'The last message arrives about 4 s or more before the run ends, and all messages must be handled by then.',
+    ],
+    hint: 'Some errors are permanent, and others are transient. Look up `Nack`, `DatabaseError.code`, and the options of `subscribe`.',
+    success: 'Shipping now distinguishes a permanent error from one that a redelivery can fix.',
+    question: 'What must happen to a message after it is dead-lettered?',
+    answer:
+      'An operator or another service must handle it, because the customer has an accepted order that will not be shipped. Alert on the size of the dead-letter queue. Then either fix the cause and replay the message, or cancel the order. A replay works because the rollback also removed the message ID from `processed`.',
+    scenario: 'unknown-item',
+    variant: 'pattern',
+    editable: ['shipping.ts'],
+    trials: [
+      { faults: [crash('database/shipping').at(700, { restartAfterMs: 1_000 })], seeds: 3 },
+      ...[620, 650, 680, 710, 740, 770].map(failStatement),
+      { faults: [2, 5, 8].map((nth) => crash('shipping').before('commit', nth)), seeds: 2 },
+      // If an answer commits the ID of the poison message, this crash precedes its rejection.
+      { faults: [crash('shipping').after('commit', 6)], seeds: 1 },
+    ],
+    check: eventually('only messages for unknown items are dead-lettered', findMishandledMessages, {
+      id: 'poison-messages-are-dead-lettered',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'tidy-outbox',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Keep the outbox small',
-    task: 'The `outbox` table keeps every event forever. Change `order.ts` so that published rows are deleted. The table must be empty when the run ends, which is about 3 s or more after the last event is published. Keep the table, the events, and the responses as they are. Every stored order must still be published, oldest first. These rules must hold even if the service crashes at any point, the broker is slow or unreachable, or orders arrive at 100 per second. What information do you lose by deleting the rows?',
+    task: 'The `outbox` table keeps every event forever. Change `order.ts` so that published rows are deleted.',
+    checklist: [
+      { text: 'The outbox is empty when the run ends.', told: ['number of outbox rows'] },
+      {
+        text: 'Every stored order is still published, even if the service crashes at any point or the broker is slow or unreachable.',
+        checks: ['every-stored-order-announced', 'every-stored-order-shipped'],
+      },
+      { text: 'Events are still published oldest first.', told: ['older order first'] },
+    ],
+    constraints: [
+      'Keep the table, the events, and the responses as they are.',
+      'Orders arrive at up to 100 per second. A run ends about 3 s or more after the last event is published.',
+    ],
     hint: 'A row is safe to delete only after the broker has confirmed its event. New rows can arrive while `relay` is working through a batch.',
+    success: 'The outbox now holds only the events that still have to be published.',
+    question: 'What information do you lose by deleting the rows?',
     answer:
       'You lose the record of which events were published and when, so you cannot audit or republish them from the table. Many teams therefore keep published rows for a few days. In either design, delete rows by their key or by `sent_at`. A condition such as `sequence <= $1` is unsafe on a server with concurrent transactions, because a row with a lower number can commit after the relay has read its batch.',
     scenario: 'crash-after-publish',
@@ -165,9 +267,35 @@ export default [
 
   exercise({
     id: 'announce-a-cancellation',
+    alias: 'publish-a-second-event',
+    level: 'extension',
+    section: 'keep-events-in-order',
     title: 'Publish a second event in order',
-    task: 'The order service publishes only `order.created`. A billing team also needs an `order.held` event, so that it can hold the payment of a large order for review. Publish `order.held` for every stored order with a `quantity` of 3 or more, and for no other order. Its payload must contain the `id`, `item`, and `quantity` of the order, and it must be published after that order’s `order.created`. It needs its own message ID, which stays the same if the event is repeated. These rules must hold if the service crashes at any point or the broker is slow or unreachable, and existing behavior must not change. In a run without faults, each event must be published only once. Can a consumer of both topics rely on receiving the two events in that order?',
+    task: 'A billing team wants to hold the payment of each large order for review. Change `order.ts` so that it also publishes `order.held` for every stored order with a `quantity` of 3 or more, and for no other order.',
+    checklist: [
+      {
+        text: 'The payload contains the `id`, `item`, and `quantity` of the order.',
+        told: [' contains '],
+      },
+      { text: 'The event is published after that order’s `order.created`.', told: ['came before'] },
+      {
+        text: 'It has its own message ID, which stays the same if the event is repeated.',
+        told: ['message ID'],
+      },
+      {
+        text: 'Exactly the large orders have the event, even if the service crashes at any point or the broker is slow or unreachable.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'In a run without faults, each event is published only once.',
+        told: ['number of duplicate'],
+      },
+      'Existing behavior does not change.',
+    ],
     hint: 'The relay reads the topic from each row and publishes the rows in sequence order. Consider which writes must commit together.',
+    success: 'One transaction now commits the order and both of its events.',
+    question: 'Can a consumer of both topics rely on receiving the two events in that order?',
     answer:
       'No. The relay controls the order in which the broker accepts the events, but each topic has its own queue, and a redelivery can delay one of them. A consumer that needs the order must either tolerate an early `order.held` or read both event types from one topic, with the order ID as the partition key.',
     scenario: 'crash-between',
@@ -192,9 +320,37 @@ export default [
 
   exercise({
     id: 'nudge-the-relay',
+    level: 'extension',
+    section: 'keep-events-in-order',
     title: 'Reduce the publication delay',
-    task: 'With `pollMs` at 1,000 ms, an event waits about 500 ms for the relay. Reduce the publication delay, which is the time from the request until the broker accepts the event. In a run without faults, at 10 or 100 orders per second, the median delay must be at most 30 ms and the maximum at most 200 ms. In such a run, no event may be published twice, and the order service may send at most 150 SQL statements, including `begin` and `commit`. Even if the service crashes or the broker is slow or down, every stored order must still be published, oldest first, and `placeOrder` must respond within 100 ms. The simulated database runs one transaction at a time, so an open transaction delays all other statements. Why does the relay still need a timer?',
+    task: 'With `pollMs` at 1,000 ms, an event waits about 500 ms for the relay. Change `order.ts` to reduce the publication delay, which is the time from the request until the broker accepts the event.',
+    checklist: [
+      {
+        text: 'Without faults, the median delay is at most 30 ms, and the maximum is at most 200 ms.',
+        told: ['publication delay'],
+      },
+      {
+        text: 'Without faults, no event is published twice, and the service sends at most 150 SQL statements, including `begin` and `commit`.',
+        told: ['duplicate events', 'SQL statements'],
+      },
+      {
+        text: 'Every stored order is published, even if the service crashes or the broker is slow or down.',
+        checks: ['every-stored-order-announced', 'every-stored-order-shipped'],
+      },
+      {
+        text: '`placeOrder` responds within 100 ms, even during those faults.',
+        told: ['the response for'],
+      },
+    ],
+    constraints: [
+      { text: 'Events are always published oldest first.', told: ['older order first'] },
+      'Orders arrive at 10 or 100 per second.',
+      'The simulated database runs one transaction at a time, so an open transaction delays all other statements.',
+    ],
     hint: '`placeOrder` knows when a new row has committed. Consider what happens if the relay is already running at that moment, and what retries an event after `publish` fails.',
+    success:
+      'The relay now publishes each event as soon as it commits, without polling more often.',
+    question: 'Why does the relay still need a timer?',
     answer:
       'A wake-up signal exists only in memory. The process can crash between the commit and the signal, or the broker can be down when the relay runs, and there might be no later order to wake the relay again. The signal reduces latency, whereas the timer guarantees that the relay eventually retries every unsent row.',
     scenario: 'bad-order',
@@ -232,28 +388,5 @@ export default [
         (hasFaults(run) ? undefined : findMissedLimit(run)),
       { id: 'events-are-published-promptly', role: 'performance' },
     ),
-  }),
-
-  exercise({
-    id: 'give-up-on-poison',
-    title: 'Dead-letter poison messages',
-    task: 'In this version of `shipping.ts`, an order for an item that is not in `stock` violates a foreign key. The broker redelivers that message forever, and later messages wait behind it. Make the broker move each such message to its dead-letter queue without creating a shipment. Every other order must be shipped exactly once and never dead-lettered. These rules must hold even if shipping crashes or its database slows down and then fails for 1 s. The last message arrives about 4 s or more before the run ends, and all messages must be handled by then. What must happen to a message after it is dead-lettered?',
-    hint: 'Some errors are permanent, and others are transient. Look up `Nack`, `DatabaseError.code`, and the options of `subscribe`.',
-    answer:
-      'An operator or another service must handle it, because the customer has an accepted order that will not be shipped. Alert on the size of the dead-letter queue. Then either fix the cause and replay the message, or cancel the order. A replay works because the rollback also removed the message ID from `processed`.',
-    scenario: 'unknown-item',
-    variant: 'pattern',
-    editable: ['shipping.ts'],
-    trials: [
-      { faults: [crash('database/shipping').at(700, { restartAfterMs: 1_000 })], seeds: 3 },
-      ...[620, 650, 680, 710, 740, 770].map(failStatement),
-      { faults: [2, 5, 8].map((nth) => crash('shipping').before('commit', nth)), seeds: 2 },
-      // If an answer commits the ID of the poison message, this crash precedes its rejection.
-      { faults: [crash('shipping').after('commit', 6)], seeds: 1 },
-    ],
-    check: eventually('only messages for unknown items are dead-lettered', findMishandledMessages, {
-      id: 'poison-messages-are-dead-lettered',
-      role: 'invariant',
-    }),
   }),
 ]

@@ -1,0 +1,51 @@
+/** Finds the line between two places. */
+import { clamp, interpolate } from '../../frame.ts'
+import { getCurvePoint } from '../../parts/geometry.ts'
+import type { Box, Point } from '../../parts/shapes.tsx'
+
+const getCenter = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
+
+/** A route runs to the right if it can. Otherwise, it is vertical, or it turns back. */
+export function layOutRoute(from: Box, to: Box): Point[] {
+  const [source, target] = [getCenter(from), getCenter(to)]
+  if (to.x >= from.x + from.width) {
+    const isLevel = Math.abs(source.y - target.y) <= Math.abs(from.height - to.height) / 2
+    const levelY = from.height < to.height ? source.y : target.y
+    const start = { x: from.x + from.width, y: isLevel ? levelY : source.y }
+    const end = { x: to.x - 7, y: isLevel ? levelY : target.y }
+    const curve = Array.from({ length: 17 }, (_, i) => getCurvePoint(start, end, i / 16))
+    return [...curve, { x: to.x, y: end.y }]
+  }
+  const isBelow = to.y >= from.y + from.height
+  if (to.x + to.width > from.x) {
+    const x = (Math.max(from.x, to.x) + Math.min(from.x + from.width, to.x + to.width)) / 2
+    const ends = isBelow ? [from.y + from.height, to.y] : [from.y, to.y + to.height]
+    return ends.map((y) => ({ x, y }))
+  }
+  const right = to.x + to.width
+  if (isBelow) {
+    const corner = { x: source.x, y: target.y }
+    return [{ x: source.x, y: from.y + from.height }, corner, { x: right, y: target.y }]
+  }
+  const top = Math.min(from.y, to.y) - 26
+  const [leaveX, enterX] = [from.x + 40, right - 24]
+  return [
+    { x: leaveX, y: from.y },
+    { x: leaveX, y: top },
+    { x: enterX, y: top },
+    { x: enterX, y: to.y },
+  ]
+}
+
+/** Returns the point at a share of a route's length. */
+export function getPointAlong(points: readonly Point[], share: number): Point {
+  const lengths = points
+    .slice(1)
+    .map(({ x, y }, i) => Math.hypot(x - points[i]!.x, y - points[i]!.y))
+  let rest = share * lengths.reduce((sum, length) => sum + length, 0)
+  let index = 0
+  while (index < lengths.length - 1 && rest > lengths[index]!) rest -= lengths[index++]!
+  const [from, to] = [points[index]!, points[index + 1]!]
+  const part = clamp(rest / (lengths[index]! || 1), 0, 1)
+  return { x: interpolate(from.x, to.x, part), y: interpolate(from.y, to.y, part) }
+}
