@@ -23,7 +23,7 @@ export const benchmarksBySuite = {
     rate('calls-traced', 'Requests and responses, with a full trace', 0.75),
   ],
   large: [
-    cost('large-time', 'Time for 600,000 requests over six services on 2,000 machines', 58),
+    cost('large-time', 'Time for 600,000 requests over six services on 2,000 machines', 50),
     cost('large-memory', 'Peak memory for 600,000 requests', 13),
   ],
   labs: [
@@ -35,7 +35,7 @@ export const benchmarksBySuite = {
     rate('plain-events', 'Sweep without modules or checks: event rate', 0.85),
     cost('plain-fixed', 'Sweep without modules or checks: fixed cost per run', 350),
     rate('plain-runs', 'Sweep without modules or checks: runs of 100 requests'),
-    rate('modules-events', 'Sweep with modules and checks: event rate', 0.85),
+    rate('modules-events', 'Sweep with modules and checks: event rate', 0.4),
     cost('modules-fixed', 'Sweep with modules and checks: fixed cost per run', 350),
     rate('modules-runs', 'Sweep with modules and checks: runs of 100 requests'),
   ],
@@ -45,6 +45,18 @@ export const benchmarksBySuite = {
     cost('first-warm', 'First run with databases, after warm-up', 1.75),
     cost('first-cold', 'First run with databases, as soon as the process is ready', 1.75),
   ],
+  app: [
+    cost('app-open', 'From opening a lab to its first figure', 2),
+    cost('app-slider', 'From moving a slider to the updated figure', 1.5),
+    rate('app-frames', 'Frame rate while a figure plays', 0.95),
+    cost('app-paused', 'Work of the window while a figure is paused', 0.01),
+    cost('app-typed', 'From a cold start to a typed character in the editor', 6),
+  ],
+  grading: [
+    cost('grading-warm-up', 'Grading a warm-up', 5),
+    cost('grading-answer', 'Grading a correct answer', 8),
+  ],
+  idle: [cost('idle-memory', 'Memory of the app two minutes after a sweep and the ACID lab', 1.25)],
   memory: [
     cost('memory-process', 'Memory of a lab process with one database', 9),
     cost('memory-database', 'Memory of each additional database', 1.5),

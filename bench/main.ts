@@ -1,8 +1,10 @@
 /** Runs one benchmark suite and prints its results as JSON. */
 
+import { benchmarkApp, benchmarkIdleMemory } from './app.ts'
 import type { SuiteName } from './benchmark-list.ts'
 import { benchmarkEngine } from './engine.ts'
 import { benchmarkFirstRun } from './first-run.ts'
+import { benchmarkGrading } from './grading.ts'
 import { benchmarkLabs } from './labs.ts'
 import { benchmarkLargeRun } from './large-run.ts'
 import { benchmarkLibrarySweep } from './libraries.ts'
@@ -20,6 +22,9 @@ const suites: Record<SuiteName, () => Promise<BenchmarkResult[]>> = {
   outbox: benchmarkOutboxSweep,
   libraries: benchmarkLibrarySweep,
   first: benchmarkFirstRun,
+  app: benchmarkApp,
+  grading: benchmarkGrading,
+  idle: benchmarkIdleMemory,
   memory: benchmarkMemory,
   trace: benchmarkTraceOpening,
   threads: benchmarkThreads,

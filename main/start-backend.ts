@@ -4,6 +4,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type ApiServer, createApiDispatcher } from '../app/contract/dispatcher.ts'
+import { idleReleaseMs } from '../app/protocol/lab-process-messages.ts'
 import type { LabProcess } from '../app/supervisor/lab-process-interface.ts'
 import { createSupervisor } from '../app/supervisor/supervisor.ts'
 import { systemClock } from '../workers/fork-lab-process.ts'
@@ -50,7 +51,11 @@ export interface OrreryBackend {
 export function startBackend(options: BackendOptions): OrreryBackend {
   const { dataFolder } = options
   const dispatcher = createApiDispatcher()
-  const unguarded = createSupervisor({ fork: options.fork, clock: systemClock })
+  const unguarded = createSupervisor({
+    fork: options.fork,
+    clock: systemClock,
+    idleMs: idleReleaseMs,
+  })
   const files = new UserFiles(dataFolder, dispatcher.broadcast)
   const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)
   const replays = new ReplayStore(dataFolder)

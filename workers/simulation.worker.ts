@@ -1,6 +1,10 @@
 /** The simulation thread of a lab process. It handles one command at a time. */
 import { parentPort, workerData } from 'node:worker_threads'
-import type { LabProcessCommand, LabProcessReport } from '../app/protocol/lab-process-messages.ts'
+import {
+  idleReleaseMs,
+  type LabProcessCommand,
+  type LabProcessReport,
+} from '../app/protocol/lab-process-messages.ts'
 import { runOnServers } from './servers/coordinator/run-on-servers.ts'
 import { describeLab } from './simulation/describe-lab.ts'
 import { gradeExerciseSubmission } from './simulation/grade-exercise.ts'
@@ -54,13 +58,23 @@ function enqueue(task: () => Promise<void>): Promise<void> {
   return queue
 }
 const warmUp = isWarm ? new WarmUpScheduler(runner, enqueue) : null
+// The timer can also expire during a job, which then restarts it.
+const idleTimer = setTimeout(() => {
+  if (pendingCommands === 0) runner.pool.closeServers()
+}, idleReleaseMs).unref()
+let pendingCommands = 0
 port.on('message', (command: LabProcessCommand) => {
   if (command.type === 'stop') {
     stoppedRun = command.run
     runner.stopping = true
     return
   }
-  void enqueue(() => handleCommand(command))
+  pendingCommands++
+  void enqueue(async () => {
+    await handleCommand(command)
+    pendingCommands--
+    idleTimer.refresh()
+  })
   void warmUp?.notifyActivity()
 })
 

@@ -241,6 +241,11 @@ export const apiMethods = {
     result: z.object({ run: z.int() }),
     says: 'Starts a run in a lab process. Its `trace`, `progress`, and `done` events go to the calling window. If `exercise` declares `editable`, the variant `mine` is its answer, and `starting-code` is its starting code.',
   },
+  prepareLab: {
+    params: z.strictObject({ lab: labIdSchema }),
+    result: z.object({}),
+    says: 'Prepares the code and the databases of a shipped lab that the user is likely to open next. It changes no progress, and it does nothing while a run is in progress.',
+  },
   stopRun: {
     params: z.strictObject({ run: z.int() }),
     result: emptyResult,

@@ -9,6 +9,9 @@ import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from 
 import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts'
 
+/** Servers, threads, and extra lab processes end after they have been idle for this long. */
+export const idleReleaseMs = 50_000
+
 /** A message to a lab process. */
 export type LabProcessCommand =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }

@@ -138,6 +138,56 @@ function simulateHang(
   }
 }
 
+describe('keeping processes ready', () => {
+  const listCommands = (process: FakeProcess) => process.sent.map(({ type }) => type)
+  const stopped = { error: { code: 'stopped', message: 'Stopped.' } } as const
+
+  test('gives a job the process that is stopping, and skips jobs that are stopped first', async () => {
+    const { processes, supervisor } = setUp()
+    processes[0]!.report({ type: 'ready' })
+    const first = supervisor.run(spec)
+    first.stop()
+    const second = supervisor.run(spec)
+    second.stop()
+    const third = supervisor.run(spec)
+    processes[0]!.report(done(first.id, stopped))
+    expect((await second.done).result.error?.code).toBe('stopped')
+    expect(processes).toHaveLength(1)
+    expect(processes[0]!.sent.map(({ run }) => run)).toEqual([first.id, first.id, third.id])
+  })
+
+  test('prepares a lab only while idle, and stops the preparation for a job', () => {
+    const { processes, supervisor } = setUp()
+    processes[0]!.report({ type: 'ready' })
+    supervisor.prepare(spec)
+    supervisor.run(spec)
+    supervisor.prepare(spec)
+    processes[0]!.report(done(1, stopped))
+    expect(listCommands(processes[0]!)).toEqual(['run', 'stop', 'run'])
+    expect(processes).toHaveLength(1)
+  })
+
+  test.each([
+    [200, [false, true]],
+    [600, [true, true, false]],
+  ])('keeps one small process when idle, after a run with %i MB', async (memoryMb, killed) => {
+    const { clock, processes, supervisor } = setUp({ idleMs: 10_000 })
+    const jobs = [supervisor.run(spec), supervisor.run(spec)]
+    for (const at of [1, 0]) {
+      processes[at]!.report({ type: 'ready' })
+      processes[at]!.report(alive(jobs[at]!.id, 1, memoryMb))
+      processes[at]!.report(done(jobs[at]!.id))
+    }
+    await jobs[0]!.done
+    clock.pass(9_999)
+    expect(processes.map((process) => process.killed)).toEqual([false, false])
+    clock.pass(1)
+    expect(processes.map((process) => process.killed)).toEqual(killed)
+    processes[2]?.report({ type: 'ready' })
+    expect(listCommands(processes.find((process) => !process.killed)!)).toEqual(['run'])
+  })
+})
+
 describe('assigning jobs', () => {
   test('sends the run once the process is ready and forwards its reports', async () => {
     const { clock, processes, supervisor } = setUp()
@@ -515,6 +565,7 @@ describe('stopping jobs', () => {
     const old = supervisor.run(spec)
     for (let times = 0; times < 50; times++) old.stop()
     const fresh = supervisor.run(spec)
+    clock.pass(400)
     processes[1]!.report({ type: 'ready' })
     expect(processes[0]!.sent.map(({ type }) => type)).toEqual(['run', 'stop'])
     expect(processes[1]!.sent).toEqual([{ type: 'run', run: fresh.id, spec }])

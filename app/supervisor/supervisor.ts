@@ -30,6 +30,12 @@ import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
 const spareDelayMs = 200
 /** The same delay for the first job of a process, which needs the most CPU time. */
 const firstDelayMs = 3_000
+/** A job waits this long for a process that is stopping, whose code and databases are ready. */
+const handOverMs = 400
+/** An idle process that uses more memory than this is replaced, because it cannot shrink. */
+const maxIdleMemoryMb = 400
+/** Its replacement repeats the last run that succeeded within this time. */
+const maxRepeatedMs = 3_000
 
 export interface SupervisorOptions {
   readonly fork: () => LabProcess
@@ -45,6 +51,8 @@ export interface SupervisorOptions {
   readonly keep?: number
   /** A process that uses more memory than this is not reused. Defaults to 900. */
   readonly reuseBelowMb?: number
+  /** After this long without a job, one small process remains. By default, all of them do. */
+  readonly idleMs?: number
 }
 
 /** A running job. `done` always resolves and never rejects. */
@@ -71,6 +79,11 @@ export interface Supervisor {
     listener?: (report: LabProcessReport) => void,
   ): LabProcessJobHandle<GradingDoneReport>
   describe(lab: LabFiles): Promise<LabDescribedReport>
+  /**
+   * Executes a run and discards it, so that the lab's code and databases are ready for later runs.
+   * It does nothing while there is a job, and any new job stops it.
+   */
+  prepare(spec: RunSpec): void
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
   query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult>
   /** Kills every process. Unfinished jobs resolve as stopped. */
@@ -110,9 +123,15 @@ class ProcessSupervisor implements Supervisor {
   #nextRun = 1
   #closed = false
   #cancelSpare: () => void = () => {}
+  #cancelIdleTimer: () => void = () => {}
+  /** The jobs that wait for a process that is stopping, in order. */
+  readonly #waiting = new Set<LabProcessJob>()
+  #preparation: LabProcessJob | null = null
+  #lastRunSpec: RunSpec | null = null
 
   constructor(options: SupervisorOptions) {
-    this.#options = { onReport: () => {}, spares: 1, keep: 2, reuseBelowMb: 900, ...options }
+    const defaults = { spares: 1, keep: 2, reuseBelowMb: 900, idleMs: Number.POSITIVE_INFINITY }
+    this.#options = { onReport: () => {}, ...defaults, ...options }
     this.#addSpares()
   }
 
@@ -120,10 +139,13 @@ class ProcessSupervisor implements Supervisor {
     spec: RunSpec,
     listener: (report: LabProcessReport) => void = () => {},
   ): LabProcessJobHandle<RunDoneReport> {
-    return this.#submit(
-      { type: 'run', run: this.#nextRun++, spec },
-      listener,
-    ) as LabProcessJobHandle<RunDoneReport>
+    const command = { type: 'run', run: this.#nextRun++, spec } as const
+    const job = this.#submit(command, listener) as LabProcessJobHandle<RunDoneReport>
+    void job.done.then(({ result: { host, error, wallMs } }) => {
+      if (host === 'simulation' && error === null && wallMs < maxRepeatedMs)
+        this.#lastRunSpec = spec
+    })
+    return job
   }
 
   sweep(
@@ -151,7 +173,14 @@ class ProcessSupervisor implements Supervisor {
     return this.#submit(command, () => {}).done as Promise<LabDescribedReport>
   }
 
+  prepare(spec: RunSpec): void {
+    if (this.#closed || this.#isBusy()) return
+    this.#preparation = new LabProcessJob({ type: 'run', run: this.#nextRun++, spec }, () => {})
+    this.#assign(this.#preparation)
+  }
+
   query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult> {
+    this.#restartIdleTimer()
     if (this.#closed) return Promise.resolve(createSqlErrorResult('Orrery is closing.'))
     return this.#queries.query(of, spec, question)
   }
@@ -159,6 +188,8 @@ class ProcessSupervisor implements Supervisor {
   close(): void {
     this.#closed = true
     this.#cancelSpare()
+    this.#cancelIdleTimer()
+    for (const job of this.#waiting) this.#stopJob(job)
     for (const slot of [...this.#slots]) {
       this.#remove(slot)
       const { job } = slot
@@ -176,13 +207,49 @@ class ProcessSupervisor implements Supervisor {
       job.abandon(createUserStoppedProblem(job.kind, null), this.#options.clock.now())
       return { id: job.run, stop: () => {}, done: job.done }
     }
-    this.#assign(job)
-    const stop = () => {
-      const slot = [...this.#slots].find((candidate) => candidate.job === job)
-      if (slot !== undefined)
-        this.#stop(slot, job, createUserStoppedProblem(job.kind, job.watch.at))
-    }
-    return { id: job.run, stop, done: job.done }
+    if (this.#preparation !== null) this.#stopJob(this.#preparation)
+    this.#preparation = null
+    const stopping = [...this.#slots].filter((slot) => slot.job?.stopping?.code === 'stopped')
+    if (stopping.length > this.#waiting.size) {
+      this.#waiting.add(job)
+      this.#options.clock.after(handOverMs, () => this.#assignWaiting(job))
+    } else this.#assign(job)
+    this.#cancelIdleTimer()
+    void job.done.then(() => this.#restartIdleTimer())
+    return { id: job.run, stop: () => this.#stopJob(job), done: job.done }
+  }
+
+  #stopJob(job: LabProcessJob): void {
+    const problem = createUserStoppedProblem(job.kind, job.watch.at)
+    const slot = [...this.#slots].find((candidate) => candidate.job === job)
+    if (slot !== undefined) this.#stop(slot, job, problem)
+    else if (this.#waiting.delete(job)) job.abandon(problem, 0)
+  }
+
+  #assignWaiting(job: LabProcessJob | undefined): void {
+    if (job !== undefined && this.#waiting.delete(job)) this.#assign(job)
+  }
+
+  #isBusy(): boolean {
+    return this.#waiting.size > 0 || [...this.#slots].some(({ job }) => job !== null)
+  }
+
+  #restartIdleTimer(): void {
+    const { clock, idleMs } = this.#options
+    this.#cancelIdleTimer()
+    if (this.#closed || idleMs === Number.POSITIVE_INFINITY) return
+    this.#cancelIdleTimer = clock.after(idleMs, () => this.#endIdleProcesses())
+  }
+
+  /** Keeps the process that was used last. If it has grown large, a new one takes its place. */
+  #endIdleProcesses(): void {
+    // The end of a job restarts the timer.
+    if (this.#isBusy()) return
+    const last = this.#findIdleSlot()
+    const kept = last !== undefined && last.memoryMb <= maxIdleMemoryMb ? last : null
+    for (const slot of [...this.#slots]) if (slot !== kept) this.#remove(slot)
+    this.#addSpares()
+    if (kept === null && this.#lastRunSpec !== null) this.prepare(this.#lastRunSpec)
   }
 
   #assign(job: LabProcessJob): void {
@@ -243,6 +310,7 @@ class ProcessSupervisor implements Supervisor {
       if (report.type === 'done') slot.runIds.add(report.run)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
+      this.#assignWaiting([...this.#waiting][0])
       return
     }
     if (report.type === 'alive' && report.at !== null && report.at.run !== job.run) return

@@ -13,7 +13,10 @@ export function decodeLatin1(bytes: Uint8Array, at: number, length: number): str
   const end = at + length
   let text = ''
   if (length <= maxLoopLength) {
-    for (let i = at; i < end; i++) text += String.fromCharCode(bytes[i]!)
+    let i = at
+    for (; i + 4 <= end; i += 4)
+      text += String.fromCharCode(bytes[i]!, bytes[i + 1]!, bytes[i + 2]!, bytes[i + 3]!)
+    for (; i < end; i++) text += String.fromCharCode(bytes[i]!)
     return text
   }
   for (let from = at; from < end; from += chunkLength) {

@@ -54,6 +54,10 @@ export function guardSupervisorWithConsent(
       const { message } = createConsentError(pending)
       return { type: 'described', run: 0, lab: null, error: { code: 'lab', message } }
     },
+    prepare: (spec) => {
+      check(spec)
+      supervisor.prepare(spec)
+    },
     close: () => supervisor.close(),
   }
 }

@@ -96,6 +96,21 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
         caller,
       )
     },
+    prepareLab: ({ lab: id }) => {
+      const lab = options.catalogue.shipped(id)
+      const [first] = (lab && options.catalogue.getCachedDescription(lab))?.scenarios ?? []
+      if (lab === null || first === undefined) return {}
+      const { id: scenario, variant, seed } = first
+      options.supervisor.prepare({
+        lab: lab.files,
+        scenario,
+        variant,
+        seed,
+        knobs: {},
+        history: true,
+      })
+      return {}
+    },
     stopRun: ({ run }) => {
       runs.stop(run)
       return {}

@@ -29,6 +29,9 @@ export interface LoadedLab {
 /** The chapter that lists labs whose errors prevent them from being ordered. */
 export const invalidLabsChapterName = 'Labs with errors'
 
+/** The first listing within this time uses the preloaded labs without reading them again. */
+const startupMs = 5_000
+
 /**
  * Reads a lab's files on every request and parses them only if they have changed. The reads are
  * synchronous because the files are small enough that the thread pool would be slower.
@@ -38,6 +41,7 @@ export class LabFolderReader {
   readonly #customLabs: CustomLabStore | null
   /** The most recently parsed version of each lab, by ID. */
   readonly #cache = new Map<string, LoadedLab>()
+  #preloadedUntilMs = 0
 
   /** `customLabs` is set if the folder holds custom labs. */
   constructor(folder: string, customLabs: CustomLabStore | null) {
@@ -47,11 +51,14 @@ export class LabFolderReader {
 
   /** Returns every lab, or throws if the folder cannot be read. */
   readAll(): LoadedLab[] {
-    return this.#listIds().flatMap((id) => this.read(id) ?? [])
+    const isFresh = performance.now() < this.#preloadedUntilMs
+    this.#preloadedUntilMs = 0
+    return this.#listIds().flatMap((id) => (isFresh && this.#cache.get(id)) || this.read(id) || [])
   }
 
   /** Parses the labs in advance, yielding to the event loop between them. */
   async preload(): Promise<void> {
+    this.#preloadedUntilMs = performance.now() + startupMs
     for (const id of this.#listIds()) {
       await setImmediate()
       this.read(id)

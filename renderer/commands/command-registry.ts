@@ -82,8 +82,10 @@ export function formatShortcut(id: CommandId): string | undefined {
 const textInputSelector =
   'input:not([type=range]), textarea, select, [contenteditable], .monaco-editor'
 /** Matches controls that handle the arrow keys, Home, and End themselves. */
-const navigableControlSelector =
-  '[role=slider], [role=tab], [role=menu], [role=listbox], [role=separator], [role=grid]'
+const navigableControlSelector = ['slider', 'tab', 'menu', 'listbox', 'separator', 'grid']
+  .map((role) => `[role=${role}]`)
+  .concat('input[type=range]')
+  .join()
 
 /** Handles keyboard shortcuts until the returned function is called. */
 export function listenForShortcuts(): () => void {

@@ -134,11 +134,15 @@ test('keeps the latest metrics while the run is in progress', async () => {
 test('stops the first run when a second one starts, even if its ID arrives late', async () => {
   const first = fixture.store.start(spec)
   const second = fixture.store.start({ ...spec })
-  fixture.starts[1]!(2)
-  await second
+  const third = fixture.store.start({ ...spec })
+  expect(fixture.starts).toHaveLength(1)
   fixture.starts[0]!(1)
-  await first
+  await Promise.all([first, second])
   expect(fixture.stopped).toEqual([1])
+  // The second run was superseded before it was requested.
+  expect(fixture.starts).toHaveLength(2)
+  fixture.starts[1]!(2)
+  await third
   expect(fixture.store.state).toMatchObject({ run: 2, phase: 'running' })
 })
 

@@ -51,6 +51,7 @@ export class RunStore extends RunCursorNavigator {
   #pendingMessages: RunUpdateMessage[] = []
   #subscribedClient: ApiClient | null = null
   #isFrameRequested = false
+  #pendingStart: Promise<void> | null = null
   /** True if Stop was pressed before the main process assigned a run ID. */
   #isStopRequested = false
   /**
@@ -86,6 +87,16 @@ export class RunStore extends RunCursorNavigator {
     this.#listen()
     this.#targetRow = 'end'
     this.store.set(reduceRunRequested(this.state, spec))
+    // An earlier run can be stopped only once it has an ID, and this one can then use its process.
+    while (this.#pendingStart !== null) await this.#pendingStart
+    if (this.state.spec !== spec) return
+    this.#pendingStart = this.#requestRun(spec).finally(() => {
+      this.#pendingStart = null
+    })
+    await this.#pendingStart
+  }
+
+  async #requestRun(spec: ApiParams<'startRun'>): Promise<void> {
     try {
       const { run } = await this.#ports.client().startRun(spec)
       // If a later start has superseded this one, this run is stopped.

@@ -7,6 +7,7 @@ import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { t } from '../i18n/translate.ts'
 import { labStore } from '../store/lab.ts'
 import { labLayoutStore } from '../store/lab-layout.ts'
+import { getRunCacheKey } from '../store/run-settings.ts'
 import { FigureContent } from './FigureContent.tsx'
 import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
 import { type Figure, useFigure } from './use-figure.ts'
@@ -19,7 +20,12 @@ export function FigurePane() {
   // A lesson computes its runs in the background.
   const isLessonLeading = useStore(lessonFollowModeStore, ({ isLeading }) => isLeading)
   return (
-    <figure className="figure-pane" data-pictured="lab-view" aria-busy={!isIdle}>
+    <figure
+      className="figure-pane"
+      data-pictured="lab-view"
+      data-run={figure?.state.runRequest ? getRunCacheKey(figure.state.runRequest) : undefined}
+      aria-busy={!isIdle}
+    >
       {figure === null ? (
         <div className="figure-body">
           <EmptyState>

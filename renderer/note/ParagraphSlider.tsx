@@ -3,12 +3,10 @@ import type { LabContents } from '../../app/contract/api.ts'
 import type { LiveNumber } from '../../app/note/markdown-inline-types.ts'
 import { IconButton } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
+import { sliderRestMs } from '../run-history/background-runs.ts'
 import { useLessonKnob } from './InlineRunMeasurement.tsx'
 import { setSliderValue } from './lesson-sliders.ts'
 import { showSliderRun } from './reading-position.ts'
-
-/** The run starts when the slider has rested for this long. */
-const debounceMs = 120
 
 /**
  * Renders the control of a link such as `[1 s](=ttlMs "slider")`. It follows the paragraph's text,
@@ -27,7 +25,7 @@ export function ParagraphSlider({ part, contents }: { part: LiveNumber; contents
   const change = (next: number | undefined) => {
     setSliderValue(sliderParagraph, knob.id, next)
     clearTimeout(timer.current)
-    timer.current = setTimeout(() => showSliderRun(run), debounceMs)
+    timer.current = setTimeout(() => showSliderRun(run), sliderRestMs)
   }
   const min = knob.min ?? 0
   const max = knob.max ?? Math.max(100, Number(lessonValue))

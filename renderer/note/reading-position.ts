@@ -300,7 +300,7 @@ export function useLessonScrollSync(
     isFirstRender.current = false
     pendingResume = null
     let timer: ReturnType<typeof setTimeout> | undefined
-    const scheduleUpdate = () => {
+    const updateAfter = (delayMs: number) => {
       clearTimeout(timer)
       timer = setTimeout(() => {
         // The lesson is hidden behind another tab.
@@ -314,9 +314,10 @@ export function useLessonScrollSync(
         if (at >= 0) setCurrentMoment(at)
         if (mayNeedRun && isUnchanged && runStore.state.phase === 'idle') syncViewToLesson()
         mayNeedRun = false
-      }, debounceMs)
+      }, delayMs)
     }
-    scheduleUpdate()
+    const scheduleUpdate = () => updateAfter(debounceMs)
+    updateAfter(0)
     element.addEventListener('scroll', scheduleUpdate, { passive: true })
     return () => {
       scrollArea = null

@@ -10,6 +10,7 @@ import { useStore } from '../create-store.ts'
 import { useRun } from '../current-run/use-run.ts'
 import { useDisplayedView } from '../figure/use-displayed-view.ts'
 import { t } from '../i18n/translate.ts'
+import { sliderRestMs } from '../run-history/background-runs.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { findOpenLabScenario, labStore } from '../store/lab.ts'
 import { labLayoutStore } from '../store/lab-layout.ts'
@@ -78,9 +79,6 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
   )
 }
 
-/** The run starts when the slider has rested for this long. */
-const debounceMs = 200
-
 function Parameter({ knob }: { knob: KnobDescription }) {
   const value = useStore(runSettingsStore, ({ scenario, knobs }) =>
     resolveKnobValue(knob, findOpenLabScenario(scenario), knobs),
@@ -90,7 +88,7 @@ function Parameter({ knob }: { knob: KnobDescription }) {
   const change = (next: number | string) => {
     setKnob(knob.id, next)
     clearTimeout(timer.current)
-    timer.current = setTimeout(() => void showRunOfControls(), debounceMs)
+    timer.current = setTimeout(() => void showRunOfControls(), sliderRestMs)
   }
   const text = `${value.toLocaleString('en')} ${knob.unit}`.trim()
   return (

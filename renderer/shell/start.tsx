@@ -68,16 +68,17 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   const address = parseLabUrlHash(location.hash)
   const { lab } = address
   if (lab !== null) {
-    // The run's panes are large, so they start loading before the lab does. The editor waits,
-    // because evaluating it blocks the page and would delay the lesson.
+    // The run's panes are large, so they start loading before the lab does. Except in Solve, the
+    // editor waits, because evaluating it blocks the page and would delay the lesson.
+    const loadEditor = () => void import('../editor/CodeEditor.tsx').catch(() => {})
     showLayoutOf(address)
     void preferences.then(() => {
       showLayoutOf(address)
       preloadLabLayout()
+      if (labLayoutStore.get().layout === 'solve') loadEditor()
     })
     whenLabIsOpen(() => {
-      if (labLayoutStore.get().layout === 'read') return
-      void import('../editor/CodeEditor.tsx').catch(() => {})
+      if (labLayoutStore.get().layout !== 'read') loadEditor()
     })
   }
   const appearanceReady = preferences.then(applyAppearance)

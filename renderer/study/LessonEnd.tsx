@@ -1,3 +1,4 @@
+import { useEffect } from 'react'
 import { findNextStep } from '../../app/study/study-progress.ts'
 import { useStore } from '../create-store.ts'
 import { languageStore } from '../i18n/languages.ts'
@@ -5,6 +6,7 @@ import { t } from '../i18n/translate.ts'
 import { NextExercise } from '../note/NextExercise.tsx'
 import { labStore } from '../store/lab.ts'
 import { usePreference } from '../store/preferences.ts'
+import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { windowViewStore } from '../store/window-view.ts'
 import { formatReviewUrlHash } from './review-url.ts'
@@ -12,6 +14,22 @@ import { useStudyPaths } from './study-path-list.ts'
 import { WorkedThroughSwitch } from './WorkedThroughSwitch.tsx'
 import { markLabWorkedThrough, useWorkedThroughLabs } from './worked-through.ts'
 import './study-paths.css'
+
+/** The open lab's own first runs have finished by then. */
+const prepareAfterMs = 3_000
+
+/** Lets the first figure of the next lab appear quickly. */
+function usePreparedLab(lab: string | undefined): void {
+  useEffect(() => {
+    if (lab === undefined) return
+    const prepare = () =>
+      getRpcClient()
+        .prepareLab({ lab })
+        .catch(() => {})
+    const timer = setTimeout(prepare, prepareAfterMs)
+    return () => clearTimeout(timer)
+  }, [lab])
+}
 
 /** Ends a lesson with an exercise, the failure search, and the next lab of the study path. */
 export function LessonEnd({ lab }: { lab: string }) {
@@ -22,6 +40,7 @@ export function LessonEnd({ lab }: { lab: string }) {
   const path = useStudyPaths()?.find(({ id }) => id === chosenId && !isCustom)
   const workedThrough = useWorkedThroughLabs()
   const next = path && findNextStep(path.steps, workedThrough, lab)
+  usePreparedLab(next?.lab?.id)
   const done = path?.labs.filter(({ id }) => workedThrough.has(id)).length ?? 0
   const isDone = workedThrough.has(lab)
   return (

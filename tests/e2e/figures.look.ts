@@ -5,31 +5,10 @@
 import type { Page } from '@playwright/test'
 import { browserTest as test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
-import { StartupBrowserProfile, type StartupTimes } from './startup-timing.ts'
 import { awaitWithinSeconds } from './waits.ts'
 
 const lab = 'transactional-outbox'
-const starts = 5
 const warmRuns = 10
-
-test('measures startup time', async ({ launchOptions, viewport, watch }) => {
-  const cold: StartupTimes[] = []
-  const warm: StartupTimes[] = []
-  for (let round = 1; round <= starts; round++) {
-    const profile = await StartupBrowserProfile.open({ ...launchOptions, viewport }, watch)
-    try {
-      cold.push(await profile.start(lab))
-      if (round < starts) continue
-      printStartupTimes('Orrery just started, nothing in the browser’s cache', cold)
-      // A browser might cache compiled code only from the second visit onward.
-      await profile.start(lab)
-      while (warm.length < starts) warm.push(await profile.start(lab))
-      printStartupTimes('opened again, from the cache', warm)
-    } finally {
-      await profile.remove()
-    }
-  }
-})
 
 test('measures UI response times', async ({ page, orrery }) => {
   orrery.preferExplore()
@@ -103,19 +82,6 @@ function quantile(values: readonly number[], share: number): number {
 function formatPercentiles(values: readonly number[]): string {
   const at = (share: number) => quantile(values, share).toFixed(1)
   return `median ${at(0.5)} ms, 95 % ${at(0.95)} ms`
-}
-
-function printStartupTimes(how: string, all: readonly StartupTimes[]): void {
-  const print = (what: string, key: keyof StartupTimes) => {
-    const times = all.map((start) => start[key])
-    const at = (share: number) => ms(quantile(times, share))
-    console.log(`  ${what}: median ${at(0.5)}, from ${at(0)} to ${at(1)}`)
-  }
-  console.log(`${all.length} starts, ${how}`)
-  print('first paint', 'paintMs')
-  print('the text', 'textMs')
-  print('the code', 'codeMs')
-  print('editable: a click and a key, and the letter is there', 'typedMs')
 }
 
 /**

@@ -81,6 +81,8 @@ test('reads a lesson with a core', async ({ orrery }) => {
     const slider = note.getByRole('slider', { name: 'Open duration before a probe' })
     const own = note.locator('p', { hasText: 'the breaker stays open' })
     const other = note.locator('p', { hasText: 'With the lab' })
+    await slider.press('End')
+    await expect(own).not.toContainText('open for 1 s')
     await slider.fill('200')
     await expect(own).toContainText(/open for 0\.2 s, and checkout makes (?!27 )\d+ calls/, {
       timeout: 60_000,

@@ -52,8 +52,11 @@ export abstract class OrreryTestApp {
    * `overrides`. Call this before `open`.
    */
   preferExplore(overrides: object = {}): void {
+    this.writePreferences({ opensInExplore: true, lessonInExplore: true, ...overrides })
+  }
+
+  writePreferences(preferences: object): void {
     mkdirSync(this.dataFolder, { recursive: true })
-    const preferences = { opensInExplore: true, lessonInExplore: true, ...overrides }
     writeFileSync(path.join(this.dataFolder, 'preferences.json'), JSON.stringify(preferences))
   }
 

@@ -84,7 +84,9 @@ const interviewTerms: readonly (readonly [query: string, entry: string, lab?: st
   ['SQL vs NoSQL', 'NoSQL', 'polyglot-persistence'],
   ['sharding vs. replication', 'Sharding', 'sharding'],
   ['websockets', 'WebSocket', 'async-api'],
-  ['geohash', 'Geohash'],
+  ['geohash', 'Geohash', 'indexing'],
+  ['sql vs nosql', 'SQL or NoSQL', 'polyglot-persistence'],
+  ['SSE', 'Server-sent events', 'async-api'],
 ]
 
 test.for(interviewTerms)('"%s" finds "%s" first', ([query, entry, lab]) => {

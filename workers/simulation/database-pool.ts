@@ -84,6 +84,11 @@ export class DatabasePool {
     else database.close()
   }
 
+  /** Stops the PostgreSQL servers. The next run starts the ones that it needs. */
+  closeServers(): void {
+    this.#servers.close()
+  }
+
   /** Releases all databases. The next run starts the ones that it needs. */
   close(): void {
     this.discardPrepared()

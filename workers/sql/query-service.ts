@@ -3,6 +3,7 @@
  * a separate thread, which is terminated if a query exceeds its time or memory limit.
  */
 import { Worker } from 'node:worker_threads'
+import { idleReleaseMs } from '../../app/protocol/lab-process-messages.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../../app/protocol/sql-query.ts'
 import type { SqlWorkerCommand, SqlWorkerMessage } from '../sql.worker.ts'
 import { type ArchivedRun, estimateArchivedRunBytes } from './archived-run.ts'
@@ -36,6 +37,7 @@ export class SqlQueryService {
   /** The runs that have been sent to the thread. */
   readonly #sentRuns = new Set<number>()
   #worker: Worker | null = null
+  #respondedMs = 0
   readonly #queue: PendingQuery[] = []
   /**
    * `startedMs` is the time at which PostgreSQL started the query, or null while the database is
@@ -75,12 +77,15 @@ export class SqlQueryService {
     })
   }
 
-  /** Terminates the thread if the current query has exceeded a limit. */
+  /** Terminates the thread if it has been idle or if the current query has exceeded a limit. */
   enforceLimits(memoryMb: number): void {
     const current = this.#current
-    if (current === null) return
-    const { startedMs, sinceMs } = current
     const now = performance.now()
+    if (current === null) {
+      if (now - this.#respondedMs > idleReleaseMs) this.#endThread()
+      return
+    }
+    const { startedMs, sinceMs } = current
     if (startedMs === null && now - sinceMs > setupTimeoutMs) {
       this.#terminate(
         `The database was not ready after ${setupTimeoutMs / 1_000} s. Select an earlier event.`,
@@ -150,11 +155,14 @@ export class SqlQueryService {
     this.#worker?.postMessage(command)
   }
 
-  #terminate(message: string): void {
-    const worker = this.#worker
+  #endThread(): void {
+    void this.#worker?.terminate()
     this.#worker = null
     this.#sentRuns.clear()
-    void worker?.terminate()
+  }
+
+  #terminate(message: string): void {
+    this.#endThread()
     const current = this.#current
     this.#current = null
     if (current !== null) {
@@ -171,6 +179,7 @@ export class SqlQueryService {
     { onResult: resolve, requestedMs }: PendingQuery,
     answer: Omit<SqlQueryResult, 'tookMs'>,
   ): void {
+    this.#respondedMs = performance.now()
     resolve({ ...answer, tookMs: Math.round((performance.now() - requestedMs) * 10) / 10 })
   }
 }

@@ -10,6 +10,7 @@ import { receiveRequest } from '../rpc/handle-request.ts'
 import { type RpcContext, scheduleCallTimeout, sendRpcRequest } from '../rpc/send-request.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
+import { formatHex32 } from './format-hex.ts'
 
 /** The parts of a simulation that load generators use. */
 interface LoadContext extends RpcContext {
@@ -192,9 +193,6 @@ export function createRandomChoiceApi(random: SeededRandom): Chance {
     pick: (from) => from[random.below(from.length)]!,
     exponential: (mean) => random.exponential() * mean,
     chance: (probability) => random.chance(probability),
-    id: (prefix) => {
-      const digits = [random.bits(), random.bits()].map((n) => n.toString(16).padStart(8, '0'))
-      return `${prefix}-${digits.join('')}`
-    },
+    id: (prefix) => `${prefix}-${formatHex32(random.bits())}${formatHex32(random.bits())}`,
   }
 }
