@@ -52,9 +52,7 @@ export async function benchmarkGrading(): Promise<BenchmarkResult[]> {
   const unit = await measureBaselineJob('wall')
   const folder = path.join(benchmarkRepoRoot, 'patterns')
   const times: GradingTime[] = []
-  for (const id of listLabIds(folder).filter(
-    (_, index) => index % labStep === 0,
-  ))
+  for (const id of listLabIds(folder).filter((_, index) => index % labStep === 0))
     times.push(
       ...(await timeSolutions(supervisor, readLabFiles(folder, id), maxUnits * unit.amount)),
     )

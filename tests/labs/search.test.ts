@@ -81,11 +81,10 @@ const interviewTerms: readonly (readonly [query: string, entry: string, lab?: st
   ['WAL', 'Write-ahead log'],
   ['N + 1', 'N+1'],
   ['p99', 'P99'],
-  ['SQL vs NoSQL', 'NoSQL', 'polyglot-persistence'],
+  ['SQL vs NoSQL', 'SQL or NoSQL', 'polyglot-persistence'],
   ['sharding vs. replication', 'Sharding', 'sharding'],
   ['websockets', 'WebSocket', 'async-api'],
   ['geohash', 'Geohash', 'indexing'],
-  ['sql vs nosql', 'SQL or NoSQL', 'polyglot-persistence'],
   ['SSE', 'Server-sent events', 'async-api'],
 ]
 
