@@ -51,7 +51,7 @@ const lateResultTrials: Trial[] = [
     faults: [drop('checkout', 'payments', 170), drop('checkout', 'payments', 200)],
     seeds: 1,
   },
-]
+].map((trial) => ({ ...trial, name: 'late-results' }))
 
 /** Finds a call that checkout was still waiting for after its timeout should have expired. */
 function findMissingTimeout(run: Run): Witness | undefined {
@@ -95,6 +95,25 @@ function findBreakerError(run: Run, rules: Partial<BreakerRules>): Witness | und
     findDiscardedResult(run) ??
     findSlowRejections(run, 5, trace)
   )
+}
+
+/** Adds the late result that may have caused a violation of the breaker's rules. */
+function findLateResultError(run: Run): Witness | undefined {
+  const witness = findBreakerError(run, {})
+  const { periods, violations } = traceBreaker(run)
+  const event = violations[0]?.event
+  if (witness === undefined || event === undefined || witness.event !== event) return witness
+  const late = listAttempts(run)
+    .filter(({ endEvent }) => endEvent > 0 && endEvent < event)
+    .filter(({ call, endEvent }) =>
+      periods.some((it) => it.event > call.event && it.event < endEvent),
+    )
+    .sort((a, b) => a.endEvent - b.endEvent)
+    .at(-1)
+  if (late === undefined) return witness
+  const result = late.succeeded ? 'succeeded' : 'failed'
+  const cause = `A call that began in an earlier state had ${result} at ${formatMs(late.endMs)}.`
+  return { event, because: `${witness.because} ${cause}` }
 }
 
 function findFallbackError(run: Run): Witness | undefined {
@@ -145,65 +164,91 @@ function listFailuresWhileHealthy(run: Run) {
     })
 }
 
+const breakerConstraints = [
+  { text: 'The breaker still fails fast while it is open.', told: ['P95 latency'] },
+  { text: 'Calls keep their timeout.', told: ['Expected a timeout'] },
+  { text: 'Retries keep their backoff.', checks: ['retries-back-off'] },
+  'Grading uses several parameter values.',
+]
+
+const ignoresLateResults = {
+  text: 'The breaker still ignores late results, which are the successes and failures of calls that started before its last state change.',
+  trials: ['late-results'],
+}
+
 export default [
   exercise({
-    id: 'accept-and-charge-later',
-    title: 'Accept orders during an outage',
-    task: `Checkout returns an error when it cannot reach payments. Add a fallback that meets these requirements:
-
-- Try to charge each order immediately, and return the result as before. If the breaker rejects the call or all attempts fail, respond with \`{ order: order.id, paid: false, later: true }\`.
-- Charge every deferred order, with its original ID and amount, before the run ends, no matter how often its charge fails. An outage lasts up to 9 s, and the run continues for at least 4 s after payments recovers.
-- Do not lose an accepted order if checkout or the message broker crashes. A request may fail only because of such a crash.
-- Send all calls to payments through the existing breaker and with the existing timeout, and keep the backoff between retries. P95 latency must be at most 50 ms while the breaker is open.
-
-Grading uses several parameter values.
-
-Why is it safe to defer an order whose call timed out, and what new risk does the shop accept?`,
-    hint: 'Checkout has no database, but `enqueue` resolves when the broker has stored a message. The broker redelivers a message if its `consume` handler throws.',
+    id: 'send-a-probe',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Find out that payments has recovered',
+    task: 'This breaker opens and never closes, so checkout still rejects every order after the outage. Complete `admit`.',
+    checklist: [
+      { text: 'After the open duration, the next call becomes a probe.' },
+      { text: 'Other calls are rejected until the probe ends.', told: ['in flight'] },
+    ],
+    hint: 'The methods that record a result recognize a probe by the state `half-open`. A breaker that is already in that state has its probe.',
+    success: 'The breaker now tests payments with one call at a time and closes by itself.',
+    question: 'Why does the breaker not simply close when the open duration ends?',
     answer:
-      'A call that timed out may have charged the card. The deferred call uses the same order ID as its idempotency key, so the provider returns the first result instead of charging again. The new risk is that a card is declined after the shop has accepted the order. A production consumer must therefore record the result, release the order for shipping only if it is paid, and otherwise notify the customer.',
+      'If payments is still down, every request would wait again until enough calls had timed out. A probe obtains the same information while only one request waits.',
     scenario: 'outage',
     knobs: { rate: 30 },
-    editable: ['checkout.ts'],
-    trials: [
-      { faults: [crash('checkout').at(4_500)], seeds: 2 },
-      { faults: [crash('broker').at(3_500, { restartAfterMs: 400 })], seeds: 2 },
-      // Payments fails again while checkout charges the deferred orders.
-      { faults: [crash('payments').at(7_200, { restartAfterMs: 200 })], seeds: 1 },
-      // The breaker opens so late that all attempts for a deferred order fail before it does.
-      { scenario: 'crash', knobs: { failures: 20, rate: 20 }, seeds: 2 },
-      // A long outage exhausts a limit on deliveries. The light load keeps the backlog short.
+    editable: ['lib/circuit-breaker.ts'],
+    check: always('One probe follows each open duration', (run) => findBreakerError(run, {}), {
+      id: 'probe-follows',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'ignore-late-results',
+    level: 'rebuild',
+    section: 'ignore-late-results',
+    title: 'Ignore the results of earlier calls',
+    task: 'Calls that were in flight when this breaker opened fail later and restart its open duration. Make the breaker ignore the result of every call that started before its last state change.',
+    checklist: [
+      { text: 'A late failure neither postpones the probe nor overrules it.', trials: ['main'] },
+      { text: 'No late success or failure affects the breaker, even if it has closed again.' },
       {
-        scenario: 'brown-out',
-        knobs: { rate: 20, chargeMs: 2 },
-        faults: [crash('payments').at(200, { restartAfterMs: 8_800 })],
-        seeds: 1,
+        text: 'The caller still receives the result of its call.',
+        told: ['the result that payments returned'],
       },
     ],
-    suspends: ['correct-results', 'fail-fast-while-open', 'outage-latency'],
-    check: eventually(
-      'Every order is charged immediately or is accepted and charged later',
-      (run) =>
-        findMissingTimeout(run) ??
-        traceBreaker(run).violations[0] ??
-        findDiscardedResult(run) ??
-        findFallbackError(run),
-      { id: 'deferred-orders-charged', role: 'invariant' },
-    ),
-    equivalentMutants: {
-      'checkout.ts swallow-error consume(unpaid-orders)':
-        'This consumer catches every error and retries until it succeeds, so it never throws.',
-    },
+    constraints: breakerConstraints,
+    hint: 'In `execute`, other calls can change the state during the `await`. The state can even change and then return to the same value.',
+    success: 'Each state of the breaker now depends only on the calls that it admitted.',
+    question: 'Why is it not enough to compare the state before and after the call?',
+    answer:
+      'The breaker can open and close again while one slow call is in flight. The state is then `closed` both times, although the failure belongs to the outage that has ended.',
+    scenario: 'outage',
+    knobs: { openMs: 200 },
+    editable: ['lib/circuit-breaker.ts'],
+    trials: lateResultTrials,
+    skip: { failedRequests: 'The check verifies each rejection against the required states.' },
+    suspends: [...stateMachineChecks, 'outage-latency', 'checkout-recovers'],
+    check: always('Late results do not affect the breaker', findLateResultError, {
+      id: 'late-results-ignored',
+      role: 'invariant',
+    }),
   }),
 
   exercise({
     id: 'ask-less-often',
     title: 'Reduce the probes in a long outage',
-    task: `The breaker stays open for \`openMs\`, no matter how long the outage has lasted. Double the open duration after each failed probe, up to 8 times \`openMs\`, and do not add jitter. When a closed breaker opens, the duration must be \`openMs\` again. The first call after the open duration must still become the probe.
-
-The breaker must still fail fast and ignore late results, which are the successes and failures of calls that started before its last state change. Calls must keep their timeout, and retries must keep their backoff. Grading uses several parameter values.
-
-What does this backoff cost when payments recovers?`,
+    alias: 'back-off-between-probes',
+    level: 'extension',
+    section: 'the-three-states',
+    task: 'The breaker stays open for `openMs`, no matter how long the outage has lasted. Make it probe less often the longer payments is down.',
+    checklist: [
+      { text: 'Each failed probe doubles the open duration, without jitter.', trials: ['main'] },
+      { text: 'The duration grows to at most 8 times `openMs`.', trials: ['limit'] },
+      { text: 'When a closed breaker opens, the duration is `openMs` again.', trials: ['reset'] },
+      { text: 'The first call after the open duration still becomes the probe.' },
+    ],
+    constraints: [ignoresLateResults, ...breakerConstraints],
+    success: 'This is exponential backoff between probes.',
+    question: 'What does this backoff cost when payments recovers?',
     hint: '`admit` compares the elapsed time with a fixed duration. In `recordFailure`, the current state shows whether the failed call was a probe.',
     answer:
       'Payments can recover just after a probe has failed, so checkout can reject requests for up to 8 times `openMs` while payments is healthy. The limit bounds that delay. Backoff is worthwhile if many instances probe the same dependency, or if each probe makes a customer wait for a timeout. In production, add jitter so that the instances do not all probe at the same time.',
@@ -212,15 +257,21 @@ What does this backoff cost when payments recovers?`,
     editable: ['lib/circuit-breaker.ts', 'checkout.ts'],
     trials: [
       // The outage lasts long enough for the duration to reach its limit.
-      { faults: [partition('checkout', 'payments').from(5_000).until(9_000)], seeds: 2 },
+      {
+        name: 'limit',
+        faults: [partition('checkout', 'payments').from(5_000).until(9_000)],
+        seeds: 2,
+      },
       // A second outage must start with the initial duration.
       {
+        name: 'reset',
         knobs: { openMs: 300 },
         faults: [partition('checkout', 'payments').from(9_500).until(10_500)],
         seeds: 2,
       },
       // Another initial duration has another limit.
       {
+        name: 'limit',
         scenario: 'crash',
         knobs: { openMs: 300 },
         faults: [partition('checkout', 'payments').from(5_000).until(11_000)],
@@ -243,11 +294,25 @@ What does this backoff cost when payments recovers?`,
   exercise({
     id: 'three-good-trials',
     title: 'Require three successful probes',
-    task: `One successful probe closes the breaker, even if payments still fails intermittently. Close the breaker only after three consecutive probes have succeeded. Admit one probe at a time, and reject other calls while it is in flight. After the first or second success, the next call must become a probe without a further delay. A failed probe reopens the breaker for \`openMs\` and resets the count.
-
-The breaker must still fail fast and ignore late results, which are the successes and failures of calls that started before its last state change. Calls must keep their timeout, and retries must keep their backoff. Grading uses several parameter values.
-
-Why does the breaker still open and close repeatedly in the scenario *Payments is slow*?`,
+    alias: 'three-probes',
+    level: 'extension',
+    section: 'the-three-states',
+    task: 'One successful probe closes the breaker, even if payments still fails intermittently. Close it only after three consecutive probes have succeeded.',
+    checklist: [
+      {
+        text: 'The breaker admits one probe at a time and rejects other calls while it is in flight.',
+        told: ['while a probe was in flight'],
+      },
+      {
+        text: 'After the first or second success, the next call becomes a probe without a further delay.',
+        told: ['to become the next probe'],
+      },
+      { text: 'A failed probe reopens the breaker for `openMs` and resets the count.' },
+    ],
+    constraints: [ignoresLateResults, ...breakerConstraints],
+    success: 'One lucky call no longer restores the full load.',
+    question:
+      'Why does the breaker still open and close repeatedly in the scenario *Payments is slow*?',
     hint: 'The half-open state currently implies that a probe is in flight. It now also includes the time between two probes, so `admit` must distinguish those cases.',
     answer:
       'Payments is slow but not broken, so it responds to sequential probes in time. It fails only under the full load, which returns as soon as the breaker closes. A concurrency limit or a gradual increase in traffic addresses that problem. Several probes help against intermittent failures: if half of all calls fail independently, one probe closes the breaker with a probability of 1/2, and three probes with a probability of 1/8.',
@@ -281,20 +346,46 @@ Why does the breaker still open and close repeatedly in the scenario *Payments i
   exercise({
     id: 'notice-sooner',
     title: 'Reduce the waiting time in an outage',
-    task: `When payments becomes unreachable, about 30 requests wait for a timeout before the breaker opens. Change the code so that the latencies of all requests that arrive during the outage add up to at most ${maxWaitSeconds} s. No request may fail while payments is healthy, except in the first 2 s after the outage. Both targets also apply if \`chargeMs\` is 10 ms, and if the network delays a series of calls by 80 ms each at 30 requests per second. Payments counts as healthy during that delay.
-
-Checkout must still return only results from payments, wait before any retry, fail fast for the rest of an outage (P90 latency of at most 5 ms), and recover within 3.3 s of the fault's end in the other scenarios.
-
-Why does a failure threshold of 1 help so little?`,
+    level: 'extension',
+    section: 'limit-the-waiting-with-a-bulkhead',
+    task: 'When payments becomes unreachable, about 30 requests wait for a timeout before the breaker opens. Reduce that waiting without failing requests that payments could serve.',
+    checklist: [
+      {
+        text: `The latencies of all requests that arrive during the outage add up to at most ${maxWaitSeconds} s.`,
+        told: ['The total latency'],
+      },
+      {
+        text: 'No request fails while payments is healthy, except in the first 2 s after the outage.',
+      },
+      {
+        text: 'Both also hold if `chargeMs` is 10 ms, and if the network delays a series of calls by 80 ms each at 30 requests per second. Payments counts as healthy during that delay.',
+        trials: ['slow-calls'],
+      },
+    ],
+    constraints: [
+      { text: 'Checkout returns only results from payments.', checks: ['correct-results'] },
+      { text: 'It waits before any retry.', checks: ['retries-back-off'] },
+      {
+        text: 'It fails fast for the rest of an outage, with a P90 latency of at most 5 ms.',
+        checks: ['outage-latency'],
+      },
+      {
+        text: "In the other scenarios, it recovers within 3.3 s of the fault's end.",
+        checks: ['checkout-recovers'],
+      },
+    ],
+    success: 'Checkout is now also protected before the breaker has counted any failure.',
+    question: 'Why does a failure threshold of 1 help so little?',
     hint: 'Count the requests that arrive before the first call has failed. Then compare the timeout with the latency of the slowest calls while payments is healthy.',
     answer:
       'The breaker learns nothing until the first call times out. At 60 requests per second, about 24 requests arrive during those 400 ms, and waiting for four more failures adds only about four. A shorter timeout reduces both the number of waiting requests and the wait of each, but it must stay above the normal tail latency, or the breaker opens while payments is healthy. A bulkhead also works, because it limits the number of waiting requests without detecting a failure.',
     scenario: 'outage',
     editable: ['checkout.ts', 'lib/circuit-breaker.ts'],
     trials: [
-      { knobs: { chargeMs: 10 }, seeds: 7 },
+      { name: 'slow-calls', knobs: { chargeMs: 10 }, seeds: 7 },
       // Queueing causes slow calls only on some seeds, whereas these delays occur on every seed.
       {
+        name: 'slow-calls',
         knobs: { rate: 30 },
         faults: Array.from({ length: 15 }, (_, n) => delay('checkout', 'payments', 10 + n, 80)),
         seeds: 1,
@@ -328,11 +419,99 @@ Why does a failure threshold of 1 help so little?`,
         }
         const seconds = measureWaitSeconds(run)
         if (seconds <= maxWaitSeconds) return undefined
+        const { startMs, endMs } = findOutage(run)
+        const waited = run.requests().filter((request) => {
+          const { sentMs } = request
+          return sentMs >= startMs && sentMs < endMs && getLatencyMs(run, request) > 5
+        })
         return {
-          because: `The total latency was ${seconds} s. Expected at most ${maxWaitSeconds} s.`,
+          event: waited[0]?.lastEvent,
+          because:
+            `The total latency was ${seconds} s, because ${waited.length} requests waited for ` +
+            `payments. Expected at most ${maxWaitSeconds} s.`,
         }
       },
       { id: 'short-waits', role: 'performance', scenarios: ['outage'] },
     ),
+  }),
+
+  exercise({
+    id: 'accept-and-charge-later',
+    title: 'Accept orders during an outage',
+    level: 'extension',
+    section: 'respond-with-a-fallback',
+    task: 'Checkout returns an error when it cannot reach payments. Add a fallback that accepts the order and charges it later.',
+    checklist: [
+      {
+        text: 'If the breaker rejects the call or all attempts fail, checkout responds with `{ order: order.id, paid: false, later: true }`.',
+        told: ['requests failed', 'Checkout returned'],
+      },
+      {
+        text: 'Every deferred order is charged before the run ends, no matter how often its charge fails.',
+        trials: ['main', 'failures'],
+      },
+      {
+        text: 'No accepted order is lost if checkout or the message broker crashes.',
+        trials: ['crash'],
+      },
+      { text: 'All calls to payments pass through the existing breaker.' },
+    ],
+    constraints: [
+      {
+        text: 'Checkout tries to charge each order immediately, and it returns that result as before.',
+        told: ['the result that payments returned'],
+      },
+      { text: 'A deferred order keeps its ID and amount.', checks: ['stable-idempotency-key'] },
+      {
+        text: 'A request may fail only because checkout or the broker crashes.',
+        checks: ['failed-requests'],
+      },
+      { text: 'P95 latency is at most 50 ms while the breaker is open.', told: ['P95 latency'] },
+      ...breakerConstraints.slice(1),
+      'An outage lasts up to 9 s, and the run continues for at least 4 s after payments recovers.',
+    ],
+    success: 'This is a durable fallback. Shoppers can order throughout the outage.',
+    question:
+      'Why is it safe to defer an order whose call timed out, and what new risk does the shop accept?',
+    hint: 'Checkout has no database, but `enqueue` resolves when the broker has stored a message. The broker redelivers a message if its `consume` handler throws.',
+    answer:
+      'A call that timed out may have charged the card. The deferred call uses the same order ID as its idempotency key, so the provider returns the first result instead of charging again. The new risk is that a card is declined after the shop has accepted the order. A production consumer must therefore record the result, release the order for shipping only if it is paid, and otherwise notify the customer.',
+    scenario: 'outage',
+    knobs: { rate: 30 },
+    editable: ['checkout.ts'],
+    trials: [
+      { name: 'crash', faults: [crash('checkout').at(4_500)], seeds: 2 },
+      { name: 'crash', faults: [crash('broker').at(3_500, { restartAfterMs: 400 })], seeds: 2 },
+      // Payments fails again while checkout charges the deferred orders.
+      {
+        name: 'failures',
+        faults: [crash('payments').at(7_200, { restartAfterMs: 200 })],
+        seeds: 1,
+      },
+      // The breaker opens so late that all attempts for a deferred order fail before it does.
+      { name: 'failures', scenario: 'crash', knobs: { failures: 20, rate: 20 }, seeds: 2 },
+      // A long outage exhausts a limit on deliveries. The light load keeps the backlog short.
+      {
+        name: 'failures',
+        scenario: 'brown-out',
+        knobs: { rate: 20, chargeMs: 2 },
+        faults: [crash('payments').at(200, { restartAfterMs: 8_800 })],
+        seeds: 1,
+      },
+    ],
+    suspends: ['correct-results', 'fail-fast-while-open', 'outage-latency'],
+    check: eventually(
+      'Every order is charged immediately or is accepted and charged later',
+      (run) =>
+        findMissingTimeout(run) ??
+        traceBreaker(run).violations[0] ??
+        findDiscardedResult(run) ??
+        findFallbackError(run),
+      { id: 'deferred-orders-charged', role: 'invariant' },
+    ),
+    equivalentMutants: {
+      'checkout.ts swallow-error consume(unpaid-orders)':
+        'This consumer catches every error and retries until it succeeds, so it never throws.',
+    },
   }),
 ]

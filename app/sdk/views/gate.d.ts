@@ -9,7 +9,7 @@ export interface GateData extends ViewData {
   /** The service behind the limiter, and its capacity in words, such as `100/s`. */
   server: { name: string; capacity: string }
   /** The client whose requests are counted, and the name for all other clients. */
-  clients: { subject: string; others: string }
+  clients: { subject: string; others?: string }
   /** The limit in words, and the number of admissions in `windowMs` above which it is exceeded. */
   limit?: { text: string; count: number; windowMs: number }
   /** The requests of all clients, each at the event at which the limiter received it. */
@@ -20,6 +20,40 @@ export interface GateData extends ViewData {
   levels?: readonly GateLevel[]
   /** The smallest top of the latency scale, which keeps variants comparable. Defaults to 1,000. */
   latencyScaleMs?: number
+  /** Draws the gate as a caller with a circuit breaker. All requests are then the subject's. */
+  breaker?: GateBreaker
+}
+
+/** A switch between a caller and its dependency. */
+export interface GateBreaker {
+  /** The states that the code recorded. Without any, the caller has no switch. */
+  modes: readonly (ViewRecord & { mode: 'closed' | 'open' | 'half-open' })[]
+  /** The calls to the dependency, each at the event at which it was sent. */
+  calls: readonly GateCall[]
+  /** The configured number of consecutive failures that opens the breaker. */
+  threshold: number
+  /** The configured open duration. */
+  openMs: number
+  /** The number of waiting requests above which they are drawn as harm. */
+  usualWaiting: number
+  /** Whether the history shows the requests that wait in the caller or the dependency's queue. */
+  backlog: 'gate' | 'server'
+  /** The smallest top of the backlog's scale, which keeps variants comparable. */
+  scale: number
+}
+
+/** One attempt to call the dependency. */
+export interface GateCall extends ViewRecord {
+  /** The event at which the caller stopped waiting. */
+  endEvent?: number
+  /** The event at which the call reached the dependency. */
+  arrivedEvent?: number
+  /** The event at which the dependency finished it. */
+  finishedEvent?: number
+  /** Whether it was sent while the breaker was half-open. */
+  isProbe?: boolean
+  /** Whether it timed out or ended with an error. */
+  isFailure?: boolean
 }
 /** A request at a limiter. */
 export interface GateRequest extends ViewRecord {

@@ -19,7 +19,7 @@ export const gate: ViewKind = {
     gate: label,
     algorithm: label,
     server: object({ name: label, capacity: label }),
-    clients: object({ subject: label, others: label }),
+    clients: object({ subject: label, others: optional(label) }),
     limit: optional(object({ text: label, count: nonNegative, windowMs: positive })),
     requests: records({
       isSubject: flag,
@@ -40,6 +40,23 @@ export const gate: ViewKind = {
     ),
     latencyScaleMs: optional(positive),
     levels: optional(records({ value: number, window: optional(period) })),
+    breaker: optional(
+      object({
+        modes: records({ mode: oneOf('closed', 'open', 'half-open') }),
+        calls: records({
+          endEvent: optional(eventNumber),
+          arrivedEvent: optional(eventNumber),
+          finishedEvent: optional(eventNumber),
+          isProbe: flag,
+          isFailure: flag,
+        }),
+        threshold: positive,
+        openMs: positive,
+        usualWaiting: nonNegative,
+        backlog: oneOf('gate', 'server'),
+        scale: positive,
+      }),
+    ),
   }),
   parts: ['limiter', 'queue', 'latency'],
 }

@@ -189,7 +189,7 @@ function Latencies(props: TrackProps) {
       <TrackLabel
         y={(top + bottom) / 2}
         title={t('gateFigure.latency')}
-        detail={t('gateFigure.latencyOf', { others: data.clients.others })}
+        detail={t('gateFigure.latencyOf', { others: data.clients.others ?? '' })}
       />
       {bars.map(({ event, x, ms, isFailure }) => (
         <rect

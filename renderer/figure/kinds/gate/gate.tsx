@@ -23,13 +23,29 @@ import {
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
+import { BreakerDrawing } from './BreakerDrawing.tsx'
+import { listRejected } from './breaker-state.ts'
 import { GateHistory } from './GateHistory.tsx'
 import { GateStore } from './GateStore.tsx'
 import { chooseHops, countDecisions, exceedsLimit, getTone } from './gate-state.ts'
 
 export const gate: FigureKind<GateData> = {
-  Drawing: GateDrawing,
+  Drawing: ({ data, frame }) =>
+    data.breaker ? (
+      <BreakerDrawing data={data} breaker={data.breaker} frame={frame} />
+    ) : (
+      <GateDrawing data={data} frame={frame} />
+    ),
   describe(data, frame) {
+    if (data.breaker) {
+      const ended = data.breaker.calls.filter(({ endEvent }) => frame.has(endEvent))
+      return t('gateFigure.breakerSummary', {
+        server: data.server.name,
+        calls: ended.length,
+        failed: ended.filter(({ isFailure }) => isFailure).length,
+        rejected: listRejected(data, frame).length,
+      })
+    }
     const { admitted, sent } = countDecisions(data, frame)
     const { subject } = data.clients
     if (sent === 0) return t('gateFigure.idle', { subject })
@@ -93,7 +109,7 @@ function GateDrawing({ data, frame }: DrawingProps<GateData>) {
         y={othersY - 17}
         width={108}
         height={34}
-        name={data.clients.others}
+        name={data.clients.others ?? ''}
         tone="other"
       />
       <GateStore
@@ -289,7 +305,7 @@ function Queue({ data, frame, layout }: DrawingProps<GateData> & { layout: Layou
           isBold
           maxWidth={queue.width}
         >
-          {t('gateFigure.othersWait', { count: others, others: data.clients.others })}
+          {t('gateFigure.othersWait', { count: others, others: data.clients.others ?? '' })}
         </Label>
       )}
       <InstanceBox {...server} frame={frame} name={data.server.name}>

@@ -1,0 +1,157 @@
+import type { GateBreaker, GateData, ViewRun, ViewSpec } from 'orrery'
+import { findOutage, listAttempts } from './checks.ts'
+
+const listModes = (run: ViewRun): GateBreaker['modes'] =>
+  run
+    .events('state')
+    .filter(({ name }) => name === 'breaker')
+    .filter(({ payload }) => ['closed', 'open', 'half-open'].includes(payload))
+    .map(({ event, payload }) => ({ event, mode: payload }))
+
+const orUndefined = (event: number) => (event > 0 ? event : undefined)
+
+function describeBreaker(run: ViewRun, backlog: GateBreaker['backlog']): GateData {
+  const { failures, openMs, timeoutMs, rate } = run.knobs
+  const modes = listModes(run)
+  const attempts = listAttempts(run)
+  const visits = new Map(run.visits('payments').map((visit) => [visit.call.event, visit]))
+  const calls = attempts.map(({ call: { event, sentMs }, endEvent, succeeded }) => {
+    const change = modes.findLast((it) => it.event < event)
+    const isProbe = change?.mode === 'half-open'
+    return {
+      // A probe appears together with the state change that it causes.
+      event: isProbe && run.timeOf(change.event) === sentMs ? change.event : event,
+      endEvent: orUndefined(endEvent),
+      arrivedEvent: visits.get(event)?.event,
+      finishedEvent: visits.get(event)?.endEvent,
+      isProbe,
+      isFailure: !succeeded,
+    }
+  })
+  const firstCalls = new Map(attempts.toReversed().map(({ call }) => [call.request, call.event]))
+  const requests = run.requests().map(({ event, endEvent, request, outcome, result }) => {
+    const hasCalled = (firstCalls.get(request) ?? Number.POSITIVE_INFINITY) < endEvent
+    const isAnswered = outcome === 'ok' || outcome === 'failed'
+    return {
+      event,
+      endEvent: orUndefined(endEvent),
+      isSubject: true,
+      rejectedWith: isAnswered && !hasCalled ? outcome : undefined,
+      isFailure: outcome !== 'ok' || result?.later === true,
+    }
+  })
+  const { startMs, endMs } = findOutage(run)
+  const tailMs = backlog === 'server' ? 3_500 : Math.max(1_700, openMs + 500)
+  const isUnrecorded = modes.length === 0 && requests.some(({ rejectedWith }) => rejectedWith)
+  return {
+    gate: 'checkout',
+    algorithm: modes.length > 0 ? 'circuit breaker' : isUnrecorded ? '' : 'no circuit breaker',
+    server: { name: 'payments', capacity: `${run.knobs.chargeMs} ms per call` },
+    clients: { subject: 'shoppers' },
+    requests,
+    breaker: {
+      modes,
+      calls,
+      threshold: failures,
+      openMs,
+      usualWaiting: rate / 4,
+      backlog,
+      scale: backlog === 'server' ? 300 : (rate * timeoutMs) / 270,
+    },
+    period: { fromMs: startMs - 700, toMs: endMs + tailMs },
+    omissions: isUnrecorded ? ['This code does not set state.breaker, so no switch is drawn.'] : [],
+  }
+}
+
+const whenever = (run: ViewRun, mode: string, text: string) =>
+  listModes(run)
+    .slice(1)
+    .filter((change) => change.mode === mode)
+    .map(({ event }) => ({ event, text }))
+const at = (run: ViewRun, kind: string, text: string) => ({
+  event: run.events(kind)[0]!.event,
+  text,
+})
+
+const healthy = { event: 0, text: 'Payments responds in milliseconds, so few requests wait.' }
+const variants = { naive: 'No breaker', pattern: 'Circuit breaker' }
+
+export default [
+  {
+    kind: 'gate',
+    title: 'Circuit breaker',
+    scenarios: ['outage', 'crash'],
+    variants,
+    knob: 'openMs',
+    data: (run) => describeBreaker(run, 'gate'),
+    captions: {
+      'outage/naive': (run) => [
+        healthy,
+        at(run, 'partition', 'Payments does not respond, so requests pile up inside checkout.'),
+        at(run, 'heal', 'Payments is reachable again, and the waiting requests finish.'),
+      ],
+      'outage/pattern': (run) => {
+        const [opened, ...reopened] = whenever(
+          run,
+          'open',
+          'The probe timed out, so the breaker opens again.',
+        )
+        const probes = whenever(
+          run,
+          'half-open',
+          'The open duration has passed, so one call tests payments.',
+        )
+        const healed = at(run, 'heal', 'Payments is reachable again.')
+        const late = run.requests().filter(({ event, failed }) => failed && event > healed.event)
+        return [
+          healthy,
+          at(
+            run,
+            'partition',
+            'The breaker stays closed until five calls in a row have timed out.',
+          ),
+          {
+            ...opened!,
+            text: 'Five calls in a row have failed, so the breaker rejects new requests.',
+          },
+          ...probes.slice(0, -1),
+          ...reopened,
+          healed,
+          {
+            ...probes.at(-1)!,
+            text: `The breaker rejected ${late.length} more requests before it sent this probe.`,
+          },
+          ...whenever(
+            run,
+            'closed',
+            'The probe succeeded, so the breaker closes and all calls pass again.',
+          ),
+        ].sort((a, b) => a.event - b.event)
+      },
+    },
+  },
+  {
+    kind: 'gate',
+    title: 'Slowdown',
+    scenarios: ['brown-out'],
+    variants,
+    knob: 'timeoutMs',
+    data: (run) => describeBreaker(run, 'server'),
+    captions: {
+      'brown-out/naive': (run) => [
+        healthy,
+        at(run, 'slow', 'Payments is slow. The red calls in its queue have already timed out.'),
+        at(run, 'unslow', 'Payments has returned to its normal speed.'),
+        {
+          event: run.eventAt(findOutage(run).endMs + 800),
+          text: 'Payments is fast again, but retries arrive faster than it can work.',
+        },
+      ],
+      'brown-out/pattern': (run) => [
+        healthy,
+        at(run, 'slow', 'Each time the breaker opens, the queue at payments drains.'),
+        at(run, 'unslow', 'The queue has stayed short, so checkout recovers with payments.'),
+      ],
+    },
+  },
+] satisfies ViewSpec[]
