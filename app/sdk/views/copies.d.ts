@@ -4,9 +4,10 @@ import type { ViewData, ViewRecord } from '../orrery.d.ts'
 export interface CopiesData extends ViewData {
   /**
    * `entries`, the default, shows all entries and the source's queue. `versions` shows the history
-   * of the first key. `eviction` shows the entries in the order of `orders`.
+   * of the first key. `eviction` shows the entries in the order of `orders`. `edges` shows several
+   * distant caches, and `stores` shows the source's rows next to their documents in a second store.
    */
-  layout?: 'entries' | 'versions' | 'eviction'
+  layout?: 'entries' | 'versions' | 'eviction' | 'edges' | 'stores'
   /** The service that reads the cache and the source. */
   client: string
   /** The service that has the original values, and its capacity in words. */
@@ -23,11 +24,11 @@ export interface CopiesData extends ViewData {
   reads: readonly CopyRead[]
   /** The queries, each at the event at which it reached the source. */
   queries: readonly SourceQuery[]
-  /** For `entries`: the smallest top of the latency scale. Defaults to 1,000. */
+  /** For `entries` and `edges`: the smallest top of the latency scale. Defaults to 1,000. */
   latencyScaleMs?: number
   /** For `entries`: the latency above which a read counts as slow. */
   latencyLimitMs?: number
-  /** For `versions`: the fills and invalidations, each at its arrival at the cache. */
+  /** For `versions` and `stores`: the fills and invalidations, each at its arrival at the cache. */
   updates?: readonly CopyUpdate[]
   /** For `versions`: numbered explanations, with at most one in each place. */
   steps?: readonly CopyStep[]
@@ -35,6 +36,38 @@ export interface CopiesData extends ViewData {
   orders?: readonly EvictionOrder[]
   /** For `eviction`: the number of recent lookups in the hit ratio. Defaults to all of them. */
   hitRatioLookups?: number
+  /** For `edges`: up to three caches. Each copy, read, and query names one as its `edge`. */
+  edges?: readonly CopyEdge[]
+  /** For `stores`: how the two stores are used. The second one keeps its data in a crash. */
+  stores?: CopyStores
+}
+
+/** A cache that is near its readers and far from the source. */
+export interface CopyEdge {
+  /** The instance. */
+  name: string
+  /** The place of its readers. */
+  place: string
+  /** The one-way latency from its readers. */
+  nearMs: number
+  /** The one-way latency to the source. */
+  farMs: number
+}
+
+/** Two stores that hold the same field of each key. */
+export interface CopyStores {
+  /** The name of the field, such as `price`. */
+  field: string
+  /** Whether the source also stores documents instead of rows. */
+  hasSourceDocuments?: boolean
+  /** The words above a read's `sourceValue`, such as `Checkout charges`. */
+  sourceUse: string
+  /** The words above a read's `value`. */
+  copyUse: string
+  /** The rows of the source's outbox, each until `endEvent`. Omit them if it has none. */
+  outbox?: readonly (ViewRecord & { key: string; endEvent?: number })[]
+  /** The blocks that each query accessed. If there are any, they replace the history. */
+  costs?: readonly (ViewRecord & { query: string; store: string; blocks: number })[]
 }
 
 /** A value that the source holds from this event on. */
@@ -61,6 +94,8 @@ export interface CopyChange extends ViewRecord {
   ttlMs?: number
   /** The reason that the entry is gone. */
   removal?: 'deleted' | 'evicted' | 'lost'
+  /** For `edges`: the name of the cache. */
+  edge?: string
 }
 
 /** A read of one key. */
@@ -81,6 +116,10 @@ export interface CopyRead extends ViewRecord {
   isStale?: boolean
   /** Whether it timed out or ended with an error. */
   isFailure?: boolean
+  /** For `edges`: the name of the cache. */
+  edge?: string
+  /** For `stores`: the value that the same request read from the source. */
+  sourceValue?: string
 }
 
 /** A query that waits for the source's CPU core. */
@@ -89,6 +128,12 @@ export interface SourceQuery extends ViewRecord {
   servedMs?: number
   /** The event at which the source finished it. */
   finishedEvent?: number
+  /** For `edges`: the name of the cache. */
+  edge?: string
+  /** For `edges`: the event at which the cache sent it. */
+  sentEvent?: number
+  /** For `edges`: the event at which the cache received the outcome. */
+  endEvent?: number
 }
 
 /** A fill or an invalidation that reaches the cache. */

@@ -15,10 +15,11 @@ import {
 } from '../view-parsers.ts'
 
 const version = optional(nonNegative)
+const edge = optional(label)
 
 export const copies: ViewKind = {
   parse: figure({
-    layout: optional(oneOf('entries', 'versions', 'eviction')),
+    layout: optional(oneOf('entries', 'versions', 'eviction', 'edges', 'stores')),
     client: label,
     source: object({ name: label, capacity: optional(label) }),
     cache: optional(
@@ -39,6 +40,7 @@ export const copies: ViewKind = {
         expiresMs: optional(number),
         ttlMs: optional(nonNegative),
         removal: optional(oneOf('deleted', 'evicted', 'lost')),
+        edge,
       }),
     ),
     reads: records({
@@ -50,8 +52,16 @@ export const copies: ViewKind = {
       latencyMs: optional(nonNegative),
       isStale: flag,
       isFailure: flag,
+      edge,
+      sourceValue: optional(label),
     }),
-    queries: records({ servedMs: optional(number), finishedEvent: optional(eventNumber) }),
+    queries: records({
+      servedMs: optional(number),
+      finishedEvent: optional(eventNumber),
+      edge,
+      sentEvent: optional(eventNumber),
+      endEvent: optional(eventNumber),
+    }),
     latencyScaleMs: optional(positive),
     latencyLimitMs: optional(positive),
     updates: optional(
@@ -68,6 +78,19 @@ export const copies: ViewKind = {
     ),
     orders: optional(records({ keys: list(label) })),
     hitRatioLookups: optional(positive),
+    edges: optional(
+      list(object({ name: label, place: label, nearMs: nonNegative, farMs: nonNegative }), 3),
+    ),
+    stores: optional(
+      object({
+        field: label,
+        hasSourceDocuments: flag,
+        sourceUse: label,
+        copyUse: label,
+        outbox: optional(records({ key: label, endEvent: optional(eventNumber) })),
+        costs: optional(records({ query: label, store: label, blocks: nonNegative })),
+      }),
+    ),
   }),
   parts: ['hit', 'miss', 'ttl', 'stale', 'lease', 'queue', 'eviction'],
 }

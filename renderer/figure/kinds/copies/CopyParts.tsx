@@ -1,10 +1,12 @@
 /** The parts that the layouts of copies share. */
 import type { CopiesData, CopyChange, CopyRead } from '../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { getTone, type Histories, hasValue, type Span } from './copies-state.ts'
+import { Label, measureText } from '../../parts/text.tsx'
+import { getTone, type Histories, hasBegun, hasValue, type Span } from './copies-state.ts'
 
 export interface LayoutProps extends DrawingProps<CopiesData> {
   readonly histories: Histories
@@ -30,12 +32,45 @@ export function TtlBar({ copy, frame, ...box }: Box & { copy: CopyChange; frame:
   )
 }
 
-export function EntryCell({ span, ...box }: Box & { span: Span | undefined }) {
+export function EntryCell({ span, ...box }: Box & { span: Span | undefined; radius?: number }) {
   if (span?.status === 'reserved') return <Cell {...box} tone="cost" state="missing" />
   if (!span || !hasValue(span))
     return <Cell {...box} tone={span?.isLostWrite ? 'failure' : 'context'} state="missing" />
   const state = span.status === 'stale' ? 'violation' : 'normal'
   return <Cell {...box} tone={getTone(span.copy.version)} state={state} />
+}
+
+/** The values that a copy has had, as a band along the time axis. */
+export function CopyBand(props: {
+  spans: readonly Span[]
+  frame: Frame
+  y: number
+  height: number
+}) {
+  const { spans, frame, y, height } = props
+  // A copy that stays stale through several writes is one bar.
+  const isSame = (a: Span | undefined, b: Span) => a?.copy === b.copy && a.status === b.status
+  return spans.map((span, i) => {
+    if (!hasBegun(span, frame) || !hasValue(span) || isSame(spans[i - 1], span)) return null
+    let last = i
+    while (isSame(spans[last + 1], span)) last++
+    const extent = getExtent(span.fromMs, spans[last]!.toMs, frame)
+    if (extent.width <= 0) return null
+    const { value = '' } = span.copy
+    const texts =
+      span.status === 'stale' ? [`${value} ${t('copiesFigure.staleValue')}`, value] : [value]
+    const text = texts.find((it) => measureText(it, { isMono: true }) + 10 < extent.width)
+    return (
+      <g key={`${span.event} ${span.fromMs}`}>
+        <EntryCell span={span} {...extent} y={y} height={height} />
+        {text && (
+          <Label x={extent.x + 6} y={y + height / 2 + 4.5} isMono ink="strong">
+            {text}
+          </Label>
+        )}
+      </g>
+    )
+  })
 }
 
 /** An equals sign between a copy and its original, which is crossed out if they differ. */

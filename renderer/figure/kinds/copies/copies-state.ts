@@ -69,9 +69,10 @@ export function groupByKey<Item extends { key: string }>(items: readonly Item[] 
   return groups
 }
 
-/** Groups the records by key. A crash of the cache removes all of its entries. */
+/** Groups the records by key. A crash removes all entries of a cache, but none of a store. */
 export function collectHistories(data: CopiesData, run: Clock): Histories {
-  const crashes = run.listOutages(data.cache?.name ?? '').filter(({ kind }) => kind === 'crash')
+  const outages = data.layout === 'stores' ? [] : run.listOutages(data.cache?.name ?? '')
+  const crashes = outages.filter(({ kind }) => kind === 'crash')
   const originals = groupByKey(data.originals)
   const copies = groupByKey(data.copies)
   const reads = groupByKey(data.reads)

@@ -4,11 +4,19 @@ import type { CopiesData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import type { DrawingProps, FigureKind } from '../../frame.ts'
 import { collectHistories, countReads } from './copies-state.ts'
+import { EdgesLayout } from './EdgesLayout.tsx'
 import { EntriesLayout } from './EntriesLayout.tsx'
 import { EvictionLayout } from './EvictionLayout.tsx'
+import { StoresLayout } from './StoresLayout.tsx'
 import { VersionsLayout } from './VersionsLayout.tsx'
 
-const layouts = { entries: EntriesLayout, versions: VersionsLayout, eviction: EvictionLayout }
+const layouts = {
+  entries: EntriesLayout,
+  versions: VersionsLayout,
+  eviction: EvictionLayout,
+  edges: EdgesLayout,
+  stores: StoresLayout,
+}
 
 /** The eviction layout plays only this many lookups, so that the eye can follow each one. */
 const playedLookups = 12
@@ -24,6 +32,7 @@ export const copies: FigureKind<CopiesData> = {
   describe(data, frame) {
     const { reads, hits, queries, stale } = countReads(data, frame)
     if (reads === 0) return t('copiesFigure.idle')
+    if (data.layout === 'stores') return t('copiesFigure.storesSummary', { reads, stale })
     return t('copiesFigure.summary', { reads, hits, queries, stale, source: data.source.name })
   },
   choosePeriod({ layout, reads }, run, focusEvent) {
