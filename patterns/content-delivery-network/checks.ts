@@ -121,7 +121,7 @@ export function findStampede(run: Run): Witness[] {
   const reply = run
     .events('reply')
     .find(({ instance, atMs }) => instance === 'origin' && atMs >= untilMs + run.knobs.distanceMs)
-  const because = `The origin received ${count} file requests within one second; expected at most ${maxPeak}.`
+  const because = `The origin received ${count} file requests within one second, because that many copies were expired or missing; expected at most ${maxPeak}.`
   return [{ event: reply?.event, because }]
 }
 
@@ -169,6 +169,20 @@ export function listOldResponses(run: Run, upload: Call): Call[] {
     .filter(({ http }) => http!.status === 200 && oldBodies.includes(http!.response!.body))
 }
 
+function explainOldCopy(run: Run, upload: Call, edge: string): string {
+  const isPurged = listCalls(run, 'edge', 'DELETE /static/:name').some(
+    (purge) =>
+      purge.to === edge &&
+      isValid(purge) &&
+      fileName(purge) === fileName(upload) &&
+      purge.sentMs >= upload.sentMs &&
+      purge.startedMs! <= upload.endMs!,
+  )
+  return isPurged
+    ? 'A purge had reached it, but it still had the old version or stored it again.'
+    : 'No purge had reached it by the time of the confirmation.'
+}
+
 export function findOldVersions(run: Run): Witness[] {
   const confirmed = listUploads(run).filter(({ http }) => http!.status === 204)
   return byEvent(
@@ -177,14 +191,14 @@ export function findOldVersions(run: Run): Witness[] {
         .filter(({ sentMs }) => sentMs > upload.endMs!)
         .map(({ to, sentMs, endEvent }) => ({
           event: endEvent,
-          because: `${to} served the old ${fileName(upload)} ${Math.ceil(sentMs - upload.endMs!)} ms after the upload was confirmed; expected the new version.`,
+          because: `${to} served the old ${fileName(upload)} ${Math.ceil(sentMs - upload.endMs!)} ms after the upload was confirmed; expected the new version. ${explainOldCopy(run, upload, to)}`,
         })),
     ),
   )
 }
 
 /** Lists the responses that an edge server sent after the TTL of its latest copy had ended. */
-function listExpiredResponses(run: Run) {
+export function listExpiredResponses(run: Run) {
   return listHistories(run).flatMap((history) => {
     const copies = [
       ...history.fetches.map(({ endMs, http }) => ({ atMs: endMs, message: http!.response })),
@@ -202,7 +216,7 @@ function listExpiredResponses(run: Run) {
       const isPermitted =
         fetchFailedDuring(history, request) && overdueMs <= run.knobs.staleSeconds * 1_000
       const summary = `${history.edge} served ${history.name} ${Math.ceil(overdueMs)} ms after it expired`
-      return { event: request.endEvent, summary, isPermitted }
+      return { event: request.endEvent, summary, isPermitted, overdueMs, request, history }
     })
   })
 }
@@ -305,7 +319,7 @@ export default [
   always('No edge server serves an old version after an upload is confirmed', findOldVersions, {
     id: 'no-old-version',
     role: 'invariant',
-    scenarios: ['new-logo'],
+    scenarios: ['two-regions', 'new-logo'],
   }),
   always('Each visitor receives the requested file or their own cart', findWrongResponses, {
     id: 'correct-responses',
@@ -341,7 +355,10 @@ export default [
   ),
   compare('TTL jitter divides the peak load on the origin by at least three', {
     id: 'jitter-cuts-peak',
-    runs: { equal: { variant: 'naive' }, jittered: { variant: 'pattern' } },
+    runs: {
+      equal: { scenario: 'release', variant: 'naive' },
+      jittered: { scenario: 'release', variant: 'pattern' },
+    },
     measure: (run) => measurePeak(run).count,
     unit: 'requests per second',
     seeds: 6,
@@ -349,7 +366,10 @@ export default [
   }),
   compare('TTL jitter at least halves the highest cart latency', {
     id: 'jitter-protects-carts',
-    runs: { equal: { variant: 'naive' }, jittered: { variant: 'pattern' } },
+    runs: {
+      equal: { scenario: 'release', variant: 'naive' },
+      jittered: { scenario: 'release', variant: 'pattern' },
+    },
     measure: measureCartLatencyMs,
     unit: 'ms',
     holds: ({ equal, jittered }) => jittered * 2 <= equal,

@@ -20,6 +20,7 @@ import {
   findWrongResponses,
   hasFaults,
   listCalls,
+  listExpiredResponses,
   listHistories,
   listInvalidRequests,
   listOldResponses,
@@ -331,6 +332,67 @@ function findWrongHeaders(run: Run): Witness[] {
   )
 }
 
+/** Finds a response of the origin that does not let the edge servers reuse it for one TTL. */
+function findUncachedFiles(run: Run): Witness[] {
+  const expected = run.knobs.ttlMs / 1_000
+  return originFetches(run).flatMap(({ from, http, endEvent: event }) => {
+    if (http!.response === undefined) return []
+    const header = http!.response.headers['cache-control'] ?? ''
+    const report = (problem: string) => ({
+      event,
+      because: `The origin sent \`${header}\`${problem}`,
+    })
+    if (!/\bpublic\b/.test(header) || /private|no-store|no-cache/.test(header))
+      return report(
+        `, so ${from} kept no copy. Expected a header that lets all visitors share one.`,
+      )
+    if (readTtl(header) === expected) return []
+    return report(`. Expected a TTL of ${expected} s in \`max-age\`, which counts seconds.`)
+  })
+}
+
+const graceMs = 500
+
+/** Finds an expired copy that was too old to serve, or that was served without a fetch. */
+function findUnrefreshedCopies(run: Run): Witness[] {
+  return listExpiredResponses(run).flatMap((response) => {
+    const { event, summary, overdueMs, isPermitted, request, history } = response
+    if (isPermitted) return []
+    if (overdueMs > graceMs)
+      return {
+        event,
+        because: `${summary}; expected it to wait for the origin after ${graceMs} ms.`,
+      }
+    const isRefreshing = history.fetches.some(
+      ({ sentMs, endMs = run.endMs }) =>
+        sentMs <= request.endMs! + limits.slackMs && endMs >= request.sentMs,
+    )
+    return isRefreshing ? [] : { event, because: `${summary} and started no fetch; expected one.` }
+  })
+}
+
+/** Finds a visitor who waited although the edge server had a copy that had only just expired. */
+function findBlockedVisitors(run: Run): Witness[] {
+  return listHistories(run).flatMap((history) =>
+    history.requests.flatMap((request) => {
+      const { sentMs, latencyMs = run.endMs - sentMs } = request
+      const copy = history.fetches.findLast(
+        ({ outcome, endMs }) => outcome === 'ok' && endMs! < sentMs,
+      )
+      if (!copy || latencyMs <= limits.slackMs) return []
+      if (wasCleared(run, history, copy.sentMs, sentMs + latencyMs)) return []
+      const ttlMs = readTtl(copy.http!.response!.headers['cache-control']) * 1_000
+      const overdueMs = Math.round(sentMs - copy.sentMs - ttlMs)
+      // The margin covers the time that the request takes to reach the edge server.
+      if (!(overdueMs < graceMs - 20)) return []
+      return {
+        event: Math.max(request.event, request.endEvent),
+        because: `A visitor waited ${Math.round(latencyMs)} ms for ${history.name}, although the copy at ${history.edge} had expired only ${Math.max(0, overdueMs)} ms earlier; expected an immediate response.`,
+      }
+    }),
+  )
+}
+
 /** The first response for the logo arrives after the purge that makes it obsolete. */
 const lateResponse = delay('origin', 'edge#1', 1, 1_500)
 
@@ -339,15 +401,58 @@ const backoffReason =
 
 export default [
   exercise({
+    id: 'allow-caching',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Let the edge servers keep the logo',
+    task: 'The origin forbids caching, so every visitor waits for a round trip to California. Change the header that `cacheControl` returns.',
+    checklist: [
+      { text: 'All visitors of an edge server share one copy.', told: ['kept no copy'] },
+      { text: 'The copy expires after `ttlMs` milliseconds.' },
+    ],
+    hint: 'The header needs two directives. One permits a shared copy, and the other gives the TTL in seconds.',
+    success:
+      'One header has turned most requests into hits, without any change to the edge servers.',
+    question: 'Why must a shopping cart not have this header?',
+    answer:
+      'The edge server finds a copy by its URL, so it would show the first cart that it fetched to every visitor until the TTL ended. A personal response needs `private` or `no-store`.',
+    scenario: 'two-regions',
+    variant: 'no-cache',
+    editable: ['lib/cache-policy.ts'],
+    trials: [{ knobs: { ttlMs: 2_000 } }],
+    check: always('The edge servers may reuse each file for one TTL', findUncachedFiles, {
+      id: 'files-are-cacheable',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'not-all-at-once',
     title: 'Prevent a stampede after a release',
-    task: `The origin gives every file the same TTL, so all pushed files expire together. Change the \`Cache-Control\` header to meet these requirements:
-
-- In the release scenario, the origin receives at most 20 file requests in any second if the parameter \`ttlMs\` is at least 9 s.
-- Every TTL is a whole number of seconds, at least half of \`ttlMs\` and at most \`ttlMs\`. This applies to every \`ttlMs\` from 2 to 14 s.
-- The header keeps \`public\`, and its \`stale-if-error\` value still follows the parameter \`staleSeconds\`.
-
-Why does the peak fall although the total number of requests to the origin does not?`,
+    alias: 'add-ttl-jitter',
+    level: 'rebuild',
+    section: 'when-many-copies-expire-together',
+    task: 'The origin gives every file the same TTL, so all pushed files expire together. Change the `Cache-Control` header so that they do not.',
+    checklist: [
+      {
+        text: 'After a release, the origin receives at most 20 file requests in any second if `ttlMs` is at least 9 s.',
+        checks: ['spread-expiry', 'origin-peak'],
+      },
+      {
+        text: 'Every TTL is a whole number of seconds, at least half of `ttlMs` and at most `ttlMs`.',
+        told: ['expected a TTL'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The header keeps `public`, and its `stale-if-error` value still follows the parameter `staleSeconds`.',
+        told: ['expected it to include'],
+      },
+      '`ttlMs` can be from 2 to 14 s.',
+    ],
+    success: 'This is TTL jitter.',
+    question:
+      'Why does the peak fall although the total number of requests to the origin does not?',
     hint: 'The origin calls `cacheControl` in `lib/cache-policy.ts` once for each copy that it pushes or returns. Consider how many different expiry times the permitted range offers.',
     answer:
       'Every copy still expires and is revalidated by the next request, so the work is not removed. It is spread over several seconds, in which the origin can keep up. The total even rises in the long run, because the average TTL is shorter.',
@@ -360,6 +465,7 @@ Why does the peak fall although the total number of requests to the origin does 
     ],
     skip: {
       scenarios: {
+        'two-regions': 'This scenario needs the purge, which the next exercise adds.',
         page: 'The page loads before any file expires.',
         'popular-file': 'This scenario tests the edge server, which is not editable.',
         'new-logo': 'The next exercise adds the purge.',
@@ -389,15 +495,43 @@ Why does the peak fall although the total number of requests to the origin does 
   exercise({
     id: 'a-new-logo',
     title: 'Invalidate a changed file',
-    task: `After an upload, the edge servers keep serving the old file until its TTL ends. Change the origin to meet these requirements for every file:
-
-- An upload returns 204 only when the file is stored and no later request to any edge server can receive an older version. This also applies if a client repeats an upload.
-- An unknown file still returns 404, and a failed database write still causes a 5xx status. The number of edge servers varies.
-- An edge server can be down or unresponsive, and a message can be lost. The upload still returns 204 if the problem ends within 1 s. If an edge server never confirms, return 503, but no sooner than 2 s after the upload began. Always respond within 4 s. The database responds within 400 ms.
-- A healthy edge server stops serving the old version within 500 ms of the upload, even if another one is unavailable.
-- Without faults, each upload takes at most 500 ms, and the origin receives at most 20 file requests in the whole scenario.
-
-What does a versioned URL such as \`logo.3f9a.svg\` achieve that this solution cannot?`,
+    alias: 'purge-after-upload',
+    level: 'rebuild',
+    section: 'purge-a-changed-file',
+    task: 'After an upload, the edge servers keep serving the old file until its TTL ends. Change the origin so that an upload of any file also removes the old copies.',
+    checklist: [
+      {
+        text: 'An upload returns 204 only when the file is stored and no later request to any edge server can receive an older version.',
+        checks: ['upload-invalidates', 'no-old-version'],
+      },
+      {
+        text: 'If an edge server is down or unresponsive or a message is lost, the upload still returns 204 if the problem ends within 1 s.',
+        told: ['204 after a retry'],
+      },
+      {
+        text: 'If an edge server never confirms, the upload returns 503, no sooner than 2 s after it began. It always responds within 4 s.',
+        told: ['expected 503', 'a response within'],
+      },
+      {
+        text: 'A healthy edge server stops serving the old version within 500 ms of the upload, even if another one is unavailable.',
+        told: ['had not reached the healthy'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Without faults, each upload takes at most 500 ms, and the origin receives at most 20 file requests in the whole scenario.',
+        told: ['An upload took', 'file requests; expected'],
+      },
+      {
+        text: 'An unknown file still returns 404, and a failed database write still causes a 5xx status.',
+        told: ['the invalid request', 'a server error'],
+      },
+      'A client can repeat an upload, and the number of edge servers varies.',
+      'The database responds within 400 ms.',
+    ],
+    success: 'This is invalidation by purge. A confirmed upload is now visible in every region.',
+    question:
+      'What does a versioned URL such as `logo.3f9a.svg` achieve that this solution cannot?',
     hint: "`instances('edge')` lists the edge servers, and `sendToEdge(edge, 'DELETE', name)` from `lib/admin.ts` makes one attempt to purge a file. A push does not replace a fresh copy. Consider what an edge server fetches if the purge arrives before the database has the new version.",
     answer:
       'A purge reaches only the CDN, so a browser can keep the old file until its own copy expires. No cache has an old copy of a new URL, so a versioned file needs no purge and can have a very long TTL. The page that refers to the file must still be purged or have a short TTL.',
@@ -437,6 +571,7 @@ What does a versioned URL such as \`logo.3f9a.svg\` achieve that this solution c
     ],
     skip: {
       scenarios: {
+        'two-regions': 'The main scenario already replaces the logo.',
         release: 'This scenario has no uploads.',
         page: 'This scenario has no uploads.',
         'popular-file': 'This scenario has no uploads.',
@@ -476,14 +611,39 @@ What does a versioned URL such as \`logo.3f9a.svg\` achieve that this solution c
   exercise({
     id: 'one-fetch-for-all',
     title: 'Collapse concurrent cache misses',
-    task: `The edge server sends every cache miss to the origin, even if it is already fetching the same URL. Change it to meet these requirements, and keep its other behavior, including TTLs, revalidation, \`stale-if-error\`, response headers, pushes, purges, and the rejection of invalid requests:
-
-- Concurrent misses with the same cache key share one fetch if its response is shareable. All of them receive its outcome within 50 ms, and none waits for another key.
-- If that fetch fails, each waiting request receives the stale copy, or the same 502 or 504 status as it does now. The next request starts a new fetch.
-- A response that is not shareable, such as a cart or a 404 response, goes to the request that started the fetch and to no other. The other waiting requests then start their own fetches in parallel, within 50 ms.
-- A request that arrives after a purge does not share a fetch that started before the purge.
-
-Why does request collapsing not prevent the stampede in the release scenario?`,
+    alias: 'collapse-requests',
+    level: 'rebuild',
+    section: 'when-a-popular-file-is-missing',
+    task: 'The edge server sends every cache miss to the origin, even if it is already fetching the same URL. Make concurrent misses share one fetch.',
+    checklist: [
+      {
+        text: 'Concurrent misses with the same cache key share one fetch if its response is shareable.',
+        checks: ['collapse-misses', 'one-fetch-per-miss'],
+      },
+      {
+        text: 'If that fetch fails, each waiting request receives the stale copy, or the same 502 or 504 status as it does now. The next request starts a new fetch.',
+        checks: ['collapse-misses', 'no-avoidable-errors'],
+        trials: ['failed-fetches'],
+      },
+      {
+        text: 'A response that is not shareable, such as a cart or a 404 response, goes only to the request that started the fetch. The others then start their own fetches in parallel, within 50 ms.',
+        checks: ['collapse-misses', 'correct-responses'],
+        told: ['the cart of', 'A cart request', 'A missing.svg request', 'not shareable'],
+      },
+      {
+        text: 'A request that arrives after a purge does not share a fetch that started before the purge.',
+        checks: ['no-old-version'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'All requests that share a fetch receive its outcome within 50 ms, and none waits for another key.',
+        told: ['delayed a request'],
+      },
+      'The edge server keeps its other behavior, including TTLs, revalidation, `stale-if-error`, response headers, pushes, purges, and the rejection of invalid requests.',
+    ],
+    success: 'This is request collapsing.',
+    question: 'Why does request collapsing not prevent the stampede in the release scenario?',
     hint: 'Many requests can await one promise. Decide where `load` can keep the promise of `refresh` so that a purge discards it, and when to remove it. You know `entry.isShareable` only after the response has arrived.',
     answer:
       'Request collapsing merges only requests for the same cache key at the same edge server. If 20 files expire together at two edge servers, the origin still receives 40 requests. TTL jitter spreads those requests over time, and an origin shield merges the requests of different edge servers.',
@@ -492,14 +652,16 @@ Why does request collapsing not prevent the stampede in the release scenario?`,
     editable: ['edge.ts'],
     trials: [
       {
+        name: 'failed-fetches',
         faults: [
           crash('origin').at(250, { restartAfterMs: 200 }),
           crash('origin').at(1_300, { restartAfterMs: 900 }),
         ],
         seeds: 2,
       },
-      { faults: [pause('origin').from(150).until(2_250)], seeds: 1 },
+      { name: 'failed-fetches', faults: [pause('origin').from(150).until(2_250)], seeds: 1 },
       {
+        name: 'failed-fetches',
         scenario: 'hit-ratio',
         knobs: { ttlMs: 2_000, staleSeconds: 0 },
         faults: [crash('origin').at(1_000)],
@@ -507,6 +669,7 @@ Why does request collapsing not prevent the stampede in the release scenario?`,
       },
       // Revalidations time out while the edge server has stale copies.
       {
+        name: 'failed-fetches',
         scenario: 'hit-ratio',
         knobs: { ttlMs: 2_000 },
         faults: [pause('origin').from(900).until(4_400)],
@@ -533,6 +696,7 @@ Why does request collapsing not prevent the stampede in the release scenario?`,
     ],
     skip: {
       scenarios: {
+        'two-regions': 'The main scenario already tests hits and misses.',
         release: 'The origin crash scenario also tests pushes and expiry.',
         page: 'The page requests each file only once.',
         'hit-ratio': 'The main scenario already tests hits and misses.',
@@ -554,6 +718,68 @@ Why does request collapsing not prevent the stampede in the release scenario?`,
         ...findWrongHeaders(run),
       ],
       { id: 'collapse-misses', role: 'performance' },
+    ),
+  }),
+
+  exercise({
+    id: 'refresh-in-background',
+    level: 'extension',
+    section: 'how-it-works',
+    title: 'Hide the round trip after a copy expires',
+    task: 'Whenever a copy expires, the next visitor waits for the origin, although the file has rarely changed. Let the edge server answer that visitor immediately and refresh the copy in the background.',
+    checklist: [
+      {
+        text: `For ${graceMs} ms after a copy expires, requests receive it without waiting.`,
+        told: ['an immediate response'],
+      },
+      {
+        text: 'Such a request starts a fetch, unless one for that file is already in flight.',
+        told: ['started no fetch', 'expected once', 'expected a cache hit'],
+      },
+      { text: 'A request for an older copy waits for the origin, as it does now.' },
+      { text: 'A background fetch can fail without crashing the edge server.', trials: ['outage'] },
+    ],
+    constraints: [
+      { text: 'A purged copy is never served.', checks: ['no-old-version'] },
+      {
+        text: '`stale-if-error` still applies after a failed fetch.',
+        checks: ['no-avoidable-errors'],
+      },
+      {
+        text: 'Each visitor receives the requested file or their own cart.',
+        checks: ['correct-responses'],
+      },
+      `The ${graceMs} ms apply to every file, so you need not read them from a header.`,
+    ],
+    hint: '`get` can call `load` without awaiting it. An unhandled rejection ends a Node.js process.',
+    success: 'This is `stale-while-revalidate`. Popular files no longer make any visitor wait.',
+    question: 'Which files does this not help, and what does it cost?',
+    answer:
+      'It does not help a file that has no requests shortly after its expiry, or one that the edge server has never fetched. The cost is that a visitor can receive an old version for up to 500 ms longer than the TTL.',
+    scenario: 'hit-ratio',
+    knobs: { ttlMs: 2_000 },
+    editable: ['edge.ts'],
+    trials: [
+      { name: 'outage', faults: [crash('origin').at(1_000)], seeds: 1 },
+      { name: 'outage', faults: [pause('origin').from(1_000).until(1_900)], seeds: 1 },
+    ],
+    skip: {
+      scenarios: {
+        release: 'The main scenario already tests expiry.',
+        page: 'The page loads before any file expires.',
+        'origin-dies': 'The trials already crash the origin.',
+      },
+      duplicate: 'A duplicated request is one more request for the same file.',
+    },
+    suspends: ['ttl-respected'],
+    check: always(
+      'A copy that has just expired is served immediately and refreshed',
+      (run) => [
+        ...findBlockedVisitors(run),
+        ...findUnrefreshedCopies(run),
+        ...findRedundantFetches(run),
+      ],
+      { id: 'stale-while-revalidate', role: 'performance' },
     ),
   }),
 ]

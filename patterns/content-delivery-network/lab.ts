@@ -8,8 +8,6 @@ import {
   lab,
   poisson,
   scenario,
-  type ViewRun,
-  type WindowsData,
 } from 'orrery'
 
 const imageNames = Array.from({ length: 20 }, (_, index) => `image-${index + 1}.svg`)
@@ -88,13 +86,6 @@ function listInvalidRequests(chance: Chance) {
     send('edge#1', 'DELETE', { path: '/static/%E0', headers: admin }),
     send('edge#1', 'PUT', { params, headers: { ...admin, 'cache-control': 'private' } }),
   ]
-}
-
-function describeOriginRequests(run: ViewRun): WindowsData {
-  const events = run
-    .calls('origin', 'GET /static/:name')
-    .map(({ event, sentMs }) => ({ event, lane: 'origin', atMs: sentMs }))
-  return { events, windowMs: 1_000, limit: 20 }
 }
 
 export default lab({
@@ -208,6 +199,34 @@ export default lab({
     },
   },
   scenarios: {
+    'two-regions': scenario({
+      title: 'One logo in two regions',
+      about:
+        'Visitors in Europe and later in Brazil request a logo from an origin that is 50 ms away. A designer then replaces it. Watch the latency and the version in each region.',
+      variant: 'ttl-only',
+      knobs: { filled: 'pull', ttlMs: 3_000, distanceMs: 50, workMs: 0 },
+      endMs: ({ ttlMs }) => ttlMs + 3_300,
+      load: (knobs, chance) => [
+        ...release(knobs, chance),
+        ...listRegions(knobs).map((region, index) =>
+          constant({
+            ...region,
+            ...getFile(() => 'logo.svg'),
+            rate: knobs.rate / 10,
+            startMs: 1_600 * index + chance.integer(0, 20),
+            untilMs: knobs.ttlMs + 2_900,
+          }),
+        ),
+        burst({
+          from: 'designer',
+          to: 'origin',
+          method: 'PUT /static/:name',
+          size: 1,
+          startMs: 2_400,
+          http: { params: { name: 'logo.svg' }, headers: admin, body: '<svg id="new"/>' },
+        }),
+      ],
+    }),
     release: scenario({
       title: 'Simultaneous expiry after a release',
       about:
@@ -346,14 +365,6 @@ export default lab({
       ],
     }),
   },
-  views: [
-    {
-      kind: 'windows',
-      title: 'File requests that reach the origin',
-      scenarios: ['release'],
-      data: describeOriginRequests,
-    },
-  ],
   charts: [
     { title: 'File requests at the origin', unit: '1/s', series: ['origin.GET /static/:name'] },
     { title: 'Cache results', unit: '1/s', series: ['edge.HIT', 'edge.MISS', 'edge.STALE'] },
@@ -378,7 +389,7 @@ export default lab({
     {
       kind: 'crash',
       target: 'origin',
-      scenarios: ['release', 'popular-file', 'hit-ratio'],
+      scenarios: ['two-regions', 'release', 'popular-file', 'hit-ratio'],
       checks: ['lost-requests'],
       reason:
         'If the origin is down while the cache is still cold, every request for an uncached file fails, including those that would otherwise have shared a fetch or been hits.',
