@@ -49,13 +49,15 @@ function listValidAverages(run: Run, read: CallView): number[] {
   return sums.map((sum) => sum / 300)
 }
 
-function findIncorrectPrices(run: Run): Witness[] {
+export function findIncorrectPrices(run: Run): Witness[] {
   const checkouts = listResponses(run, 'checkout').flatMap((read) => {
     const { product } = read.payload
     const valid = listValidPrices(run, product, read)
     if (valid.includes(read.result.price)) return []
     const actual = `product ${product} costs ${JSON.stringify(read.result.price)} at checkout`
-    return { event: read.endEvent, because: `${actual}; expected ${valid.join(' or ')}` }
+    const isCopied = read.result.price === read.result.page?.price
+    const cause = isCopied ? ', which is the price of its page' : ''
+    return { event: read.endEvent, because: `${actual}${cause}; expected ${valid.join(' or ')}` }
   })
   const averages = listResponses(run, 'average').flatMap((read) => {
     const valid = listValidAverages(run, read)
@@ -64,6 +66,16 @@ function findIncorrectPrices(run: Run): Witness[] {
     return { event: read.endEvent, because: `${actual}; expected ${valid[0]!.toFixed(3)}` }
   })
   return [...checkouts, ...averages]
+}
+
+function explainStalePage(run: Run, product: number, price: number): string {
+  const writes = run
+    .calls('documents', 'put')
+    .filter(({ payload }) => payload?.id === product && payload.price === price)
+  if (writes.length === 0) return 'because the catalogue never sent its latest price'
+  return writes.some(({ outcome }) => outcome === 'ok')
+    ? 'although the document store had confirmed a write of its latest price'
+    : 'because no write of its latest price succeeded'
 }
 
 export function findStalePages(run: Run): Witness[] {
@@ -80,7 +92,11 @@ export function findStalePages(run: Run): Witness[] {
         }
       if (result.page?.price === result.price) return []
       const actual = `the page of product ${product} still shows ${result.page?.price}`
-      return { event: endEvent, because: `${actual}; expected the checkout price, ${result.price}` }
+      const cause = explainStalePage(run, product, result.price)
+      return {
+        event: endEvent,
+        because: `${actual}, ${cause}; expected the checkout price, ${result.price}`,
+      }
     })
 }
 

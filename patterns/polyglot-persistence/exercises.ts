@@ -15,6 +15,7 @@ import {
 import {
   blockLimits,
   countBlocks,
+  findIncorrectPrices,
   findLatePages,
   findRevertedPages,
   findStalePages,
@@ -84,9 +85,67 @@ function findDivergedAverage(run: Run): Witness[] {
 
 export default [
   exercise({
+    id: 'charge-the-real-price',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Charge the current price',
+    task: 'This checkout takes its price from the product page, so it charges an old price while the document is out of date. Fix `checkout`.',
+    checklist: [{ text: 'Every checkout includes all confirmed price changes.' }],
+    hint: 'Only one of the two stores has every price change as soon as it is confirmed.',
+    success: 'The copy now serves only the read that can tolerate an old value.',
+    question: 'Why does a shorter polling interval not make the old code correct?',
+    answer:
+      'The relay always runs after the commit, so some delay remains. If a write is delayed or the document store is unreachable, the copy can be out of date for any length of time.',
+    scenario: 'late-write',
+    editable: ['shop.ts'],
+    check: always('checkout charges the price in the catalogue', findIncorrectPrices, {
+      id: 'charges-current-price',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'synchronize-stores',
     title: 'Keep the two stores in sync',
-    task: `The catalogue commits a price and then writes to the document store, so an outage leaves product pages stale. Change \`catalogue.ts\` so that every page shows the checkout price within 1 s after the changes and the faults have ended. This must hold if either service or its database crashes, if either database is slow, if the document store stops responding, if a \`put\` is delayed or lost, and with two catalogue instances. \`reprice\` must succeed while the document store is down. Your writes must not overload a slow database so that checkouts time out. Checkouts and averages must include a change as soon as it is confirmed. Pages must remain complete. Call \`put\` at most 20 times in a run without faults and at most ${maxWrites} times in any other run. Your code should also be correct when transactions overlap and commit in any order. Why is it not enough to retry for longer?`,
+    level: 'rebuild',
+    section: 'how-the-relay-works',
+    task: 'The catalogue commits a price and then writes to the document store, so an outage leaves product pages stale. Change `catalogue.ts` so that the two stores always end up with the same prices.',
+    checklist: [
+      {
+        text: 'Every page shows the checkout price within 1 s after the changes and the faults have ended.',
+        trials: ['main'],
+      },
+      {
+        text: '`reprice` succeeds while the document store is down.',
+        checks: ['requests-succeed'],
+      },
+      { text: 'The pages catch up if either service or its database crashes.' },
+      {
+        text: 'They catch up if either database is slow, if the document store stops responding, or if a `put` is delayed or lost.',
+        trials: ['delays'],
+      },
+      {
+        text: 'They catch up with two catalogue instances, and if transactions overlap and commit in any order.',
+        trials: ['two-instances', 'races'],
+      },
+    ],
+    constraints: [
+      {
+        text: `The catalogue calls \`put\` at most 20 times in a run without faults and at most ${maxWrites} times in any other run.`,
+        told: ['the catalogue called'],
+      },
+      {
+        text: 'Its writes do not overload a slow database so that checkouts time out.',
+        checks: ['failed-requests'],
+      },
+      {
+        text: 'Checkouts and averages include a change as soon as it is confirmed.',
+        checks: ['new-price-page-average'],
+      },
+      { text: 'Pages remain complete.', checks: ['pages-complete'] },
+    ],
+    success: 'The catalogue now remembers every change until the document store has confirmed it.',
+    question: 'Why is it not enough to retry for longer?',
     hint: 'After a restart, the catalogue knows only what is in its database. `products.updatePrice` accepts a transaction. A product can change again while its document is being sent.',
     answer:
       'A pending retry exists only in memory, so a crash loses it. The catalogue must record the pending update in the same transaction as the price and remove that record only after the document store confirms the write. Each call needs a timeout, or one lost write blocks the relay. A timeout is not a confirmation, because the write may have been lost. The catalogue must remove only the record that it has read. A flag per product is unsafe, because clearing it also discards a change that committed during the write. A cursor over outbox IDs is unsafe, because concurrent transactions can commit in a different order than their IDs.',
@@ -102,6 +161,7 @@ export default [
       { faults: [crash('catalogue').at(1_300, { restartAfterMs: 400 })], seeds: 1 },
       { faults: [crash('database/documents').at(1_200, { restartAfterMs: 1_700 })], seeds: 1 },
       {
+        name: 'delays',
         scenario: 'late-write',
         faults: [slow('database/documents', 25).from(600).until(1_500)],
         seeds: 2,
@@ -109,6 +169,7 @@ export default [
       // The relay falls behind, so changes commit after it has read a document and before it
       // records the write. No write is delayed, so the result does not depend on the timeout.
       {
+        name: 'delays',
         scenario: 'late-write',
         faults: [
           deliver('catalogue', 'documents', 1),
@@ -118,12 +179,18 @@ export default [
       },
       // A short pause moves the writes of a relay that polls rarely to the time of the last change.
       {
+        name: 'delays',
         scenario: 'late-write',
         faults: [deliver('catalogue', 'documents', 1), pause('documents').from(950).until(1_130)],
         seeds: 1,
       },
       // The second write never receives a response, so only a timeout lets the relay continue.
-      { scenario: 'late-write', faults: [drop('catalogue', 'documents', 2)], seeds: 1 },
+      {
+        name: 'delays',
+        scenario: 'late-write',
+        faults: [drop('catalogue', 'documents', 2)],
+        seeds: 1,
+      },
       {
         faults: [
           slow('database/catalogue', 100).from(900).until(1_300),
@@ -133,6 +200,7 @@ export default [
       },
       // The writes time out, and the crash then discards them.
       {
+        name: 'delays',
         scenario: 'late-write',
         faults: [
           pause('documents').from(600).until(2_200),
@@ -141,14 +209,38 @@ export default [
         seeds: 1,
       },
       { scenario: 'tables', crashPoints: true },
-      { knobs: { replicas: 2 }, seeds: 1 },
+      { name: 'two-instances', knobs: { replicas: 2 }, seeds: 1 },
     ],
   }),
 
   exercise({
     id: 'reject-late-writes',
     title: 'Prevent a page from returning to an old price',
-    task: 'A delayed `put` overwrites a newer document. Change `documents.ts` so that a page never returns to an older version and ends with the checkout price. After `put` succeeds, the page must show that version or a newer one. Each page must be a complete document with the price of its version, and reading one must access at most 6 blocks. These rules must also hold if the service or its database restarts and if writes are repeated or overlap. Your code should also be correct when transactions overlap. Why does the delayed write take effect although its caller has timed out?',
+    level: 'rebuild',
+    section: 'late-writes',
+    task: 'A delayed `put` overwrites a newer document. Change `documents.ts` so that a page never returns to an older version.',
+    checklist: [
+      {
+        text: 'Every page keeps its newest version and ends with the checkout price.',
+        trials: ['main'],
+      },
+      {
+        text: 'After `put` succeeds, the page shows that version or a newer one.',
+        told: ['has confirmed'],
+      },
+      { text: 'This holds if the service or its database restarts, and if writes are repeated.' },
+      {
+        text: 'This holds if two writes or their transactions overlap.',
+        trials: ['overlap', 'races'],
+      },
+    ],
+    constraints: [
+      { text: 'Each page has the price of its version.', told: ['the price of that version'] },
+      { text: 'Each page is a complete document.', checks: ['pages-complete'] },
+      { text: 'Reading a page accesses at most 6 blocks.', checks: ['no-question-touches-far'] },
+    ],
+    success: 'The document store now reaches the same state in whatever order the writes arrive.',
+    question: 'Why does the delayed write take effect although its caller has timed out?',
     hint: 'Each document has a `version`, which the catalogue increases with every change. The relay can skip versions, and it repeats a write until `put` succeeds.',
     answer:
       'A timeout only stops the caller from waiting. It does not cancel the request, so the store must reject old versions itself. The comparison and the write must be one atomic step. With a `SELECT` followed by an unconditional `UPDATE`, two overlapping writes can both pass the comparison at READ COMMITTED, and the older one can commit last.',
@@ -167,14 +259,42 @@ export default [
       { faults: [delay('catalogue', 'documents', 5, writeDelayMs)], seeds: 2 },
       // Write 6 arrives just before the delayed write 1, so their handlers overlap. The other
       // writes are dropped, so none stores a newer version first or repairs the page too soon.
-      { faults: [2, 3, 4, 5, 7, 8].map((nth) => drop('catalogue', 'documents', nth)), seeds: 1 },
+      {
+        name: 'overlap',
+        faults: [2, 3, 4, 5, 7, 8].map((nth) => drop('catalogue', 'documents', nth)),
+        seeds: 1,
+      },
     ],
   }),
 
   exercise({
     id: 'two-questions',
     title: 'Make the average cheap without another store',
-    task: `The catalogue stores products as documents, so the average price reads all of them. Change \`lib/products.ts\` so that each \`average\` request accesses at most ${blockLimits.average} blocks. Averages and checkouts must include a price change as soon as it is confirmed, and they must agree with each other, also after a crash, after a repeated change, and with two catalogue instances. Your code should also be correct when two changes overlap. Product pages must remain complete and end with the checkout price. Why does this change need no outbox?`,
+    alias: 'cheap-average',
+    level: 'extension',
+    section: 'why-not-store-everything-as-documents',
+    task: 'The catalogue stores products as documents, so the average price reads all of them. Change `lib/products.ts` so that it reads much less.',
+    checklist: [
+      {
+        text: `Each \`average\` request accesses at most ${blockLimits.average} blocks.`,
+        told: ['the average accesses'],
+      },
+      {
+        text: 'Averages and checkouts include a price change as soon as it is confirmed.',
+        checks: ['new-price-page-average'],
+      },
+      {
+        text: 'They agree with each other, also after a crash or a repeated change, with two catalogue instances, and if two changes overlap.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'Product pages remain complete and end with the checkout price.',
+        checks: ['pages-complete', 'stores-converge'],
+      },
+    ],
+    success: 'One database now serves both access patterns.',
+    question: 'Why does this change need no outbox?',
     hint: 'PostgreSQL reads whole 8 kB blocks, and one block holds about five of these documents. Consider how many prices would fit in a block. `updatePrice` runs in a transaction.',
     answer:
       'A narrow table or an index stores the prices together, so the average reads only a few blocks. That copy is in the same database as the documents, so one transaction updates both. This is denormalization and not polyglot persistence. A stored total also works if each change locks the product before it reads the old price and then adds the difference. Recomputing a stored average is unsafe at READ COMMITTED, because two overlapping changes do not see each other. An index-only scan also needs a recent `VACUUM`. A column without an index does not help here, because PostgreSQL keeps documents of less than about 2 kB in the row. It would help with larger documents, which PostgreSQL compresses or moves out of the row.',
