@@ -50,7 +50,7 @@ export function listOutages(run: Run) {
 }
 
 /** Describes what was wrong with the credentials when the client sent the request. */
-function findDefect({ payload, sentMs }: CallView): string | undefined {
+export function findDefect({ payload, sentMs }: CallView): string | undefined {
   return sentMs >= payload.expiresMs ? 'a token that had just expired' : payload.defect
 }
 
@@ -72,7 +72,7 @@ function supersedes({ payload: other }: CallView, { payload: edit }: CallView): 
  * Returns a function that lists the correct statuses for a user who is within the rate limit. There
  * are two if an edit overlaps with a conflicting write, because either one can be applied first.
  */
-function createStatusModel(run: Run): (request: CallView) => number[] {
+export function createStatusModel(run: Run): (request: CallView) => number[] {
   const writes = browserRequests(run).filter(({ payload }) => payload.method !== 'GET')
   const rows = writes.length > 0 ? readComments(run) : undefined
   return (request) => {
@@ -143,7 +143,8 @@ export function findAcceptedInvalidTokens(run: Run): Witness[] {
 export function findBypasses(run: Run): Witness[] {
   return run.requests().flatMap(({ http, from, service, endEvent }) => {
     if (http?.status === undefined || http.status === 401 || http.status === 403) return []
-    const because = `${from} bypassed the gateway, and ${service} returned ${http.status}; expected 401 or 403.`
+    const sent = http.request.headers['x-gateway-secret'] ? 'a wrong' : 'no'
+    const because = `${from} bypassed the gateway, and ${service} returned ${http.status}; expected 401 or 403. The request had ${sent} gateway secret.`
     return { event: endEvent, because }
   })
 }
@@ -520,7 +521,7 @@ export default [
 
   compare('The gateway rejects invalid tokens that one service accepts on its own', {
     id: 'central-authentication',
-    runs: { direct: { variant: 'naive' }, gateway: {} },
+    runs: { direct: { scenario: 'expired', variant: 'naive' }, gateway: { scenario: 'expired' } },
     measure: (run) => browserRequests(run).filter((it) => findDefect(it) && isServed(it)).length,
     unit: 'invalid requests served',
     holds: ({ direct, gateway }) => direct > 0 && gateway === 0,

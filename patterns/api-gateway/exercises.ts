@@ -101,16 +101,61 @@ function findSlowOrIncompletePages(run: Run): Witness[] {
 
 export default [
   exercise({
+    id: 'close-the-bypass',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Accept requests only from the gateway',
+    task: 'The services believe any `x-user-id` header, so a script deletes comments without a token. Fix the middleware in `createService`.',
+    checklist: [
+      { text: 'A request that did not come from the gateway gets 403.' },
+      { text: 'Requests from the gateway still work.', checks: ['correct-status'] },
+    ],
+    hint: 'The script can send any header, so the value of the header matters and not only its presence.',
+    success: 'Every request that a service accepts has now passed the token check at the gateway.',
+    question: 'Why does the middleware not verify the token instead?',
+    answer:
+      'It could, but every service would then need the keys and the rules for tokens again, and a caller with a valid token could still avoid the other policies of the gateway, such as its rate limit.',
+    scenario: 'forged-token',
+    variant: 'trusting',
+    editable: ['lib/service.ts'],
+    check: always('The services reject every direct request', findBypasses, {
+      id: 'gateway-only',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'to-the-door',
     title: 'Authenticate every request',
-    task: `The gateway accepts forged credentials, and the services trust any caller that sends an \`x-user-id\` header. Change the code to meet these requirements:
-
-- The user's identity comes only from a valid bearer token. A valid token is signed with \`tokenKey\` from \`lib/secrets.ts\` using HS256. It has the issuer \`https://id.example.com\`, the audience \`video-api\`, a subject, and an expiry in the future. Allow no clock tolerance.
-- The gateway responds to any other request with 401 and \`WWW-Authenticate: Bearer\`, and it does not forward the request.
-- All three services respond with 401 or 403 to any caller other than the gateway, even if the caller has a valid user token. Callers can send any header, but they do not know the values in \`lib/secrets.ts\`.
-- Requests with a valid token keep working as they do now.
-
-Why is verifying tokens at the gateway not sufficient?`,
+    alias: 'authenticate-requests',
+    level: 'rebuild',
+    section: 'what-a-token-check-must-cover',
+    task: 'The gateway accepts forged credentials, and the services trust any caller that sends an `x-user-id` header. Change the code so that the identity of a user comes only from a valid bearer token.',
+    checklist: [
+      {
+        text: 'A valid token is signed with `tokenKey` from `lib/secrets.ts` using HS256. It has the issuer `https://id.example.com`, the audience `video-api`, a subject, and an expiry in the future, with no clock tolerance.',
+        checks: ['authenticated-only', 'invalid-tokens-rejected'],
+      },
+      {
+        text: 'The gateway responds to any other request with 401 and `WWW-Authenticate: Bearer`, and it does not forward the request.',
+        checks: ['authenticated-only', 'invalid-tokens-rejected'],
+        told: ['expected 401.', 'WWW-Authenticate'],
+      },
+      {
+        text: 'All three services respond with 401 or 403 to any caller other than the gateway, even if it has a valid user token.',
+        checks: ['authenticated-only', 'no-bypass'],
+        told: ['bypassed the gateway'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Requests with a valid token keep working as they do now.',
+        checks: ['correct-status', 'correct-content', 'failed-requests'],
+      },
+      'Callers can send any header, but they do not know the values in `lib/secrets.ts`.',
+    ],
+    success: 'The gateway now authenticates users, and the services authenticate the gateway.',
+    question: 'Why is verifying tokens at the gateway not sufficient?',
     hint: '`decodeJwt` in `lib/auth.ts` only parses a token, whereas `jwtVerify` verifies it and takes options for the algorithm and the claims. Then look at where `gateway.ts` gets `userId`, and at what `callService` could send that `createService` could verify.',
     answer:
       'A caller that can reach a service directly never passes through the gateway, and it can send any `x-user-id` header. Each service must therefore authenticate the gateway, for example with a secret, a signed internal token, or mutual TLS. A list of blocked callers does not work, because it admits every caller that you did not anticipate.',
@@ -132,14 +177,40 @@ Why is verifying tokens at the gateway not sufficient?`,
   exercise({
     id: 'authorize-changes',
     title: 'Let only the author change a comment',
-    task: `The gateway authenticates every request, but any signed-in user can edit or delete any comment. Change the comments service to meet these requirements, and keep the table's columns:
-
-- A \`PUT\` or \`DELETE\` for another user's comment returns 403 and changes nothing, even if that comment has been deleted. If two users create the same ID at the same time, one becomes the author, and the other gets 403.
-- A \`PUT\` that creates a comment or edits the user's own comment keeps its current behavior. It stores the comment and returns 204, also for a repetition of the latest write. It returns 409 and changes nothing if the comment is deleted, belongs to another video, or already has a higher revision or the same revision with other text. An invalid body returns 400.
-- A \`DELETE\` for the user's own comment deletes it and returns 204, even if the request is repeated. A \`DELETE\` for an ID that never existed returns 404.
-- The service responds only after its statements have finished. If the database is unavailable, the request fails with a 5xx status.
-
-Why does this rule belong in the service instead of the gateway?`,
+    level: 'rebuild',
+    section: 'authorization-stays-in-the-service',
+    task: 'The gateway authenticates every request, but any signed-in user can edit or delete any comment. Change the comments service so that only the author can.',
+    checklist: [
+      {
+        text: "A `PUT` or `DELETE` for another user's comment returns 403 and changes nothing, even if that comment has been deleted.",
+        checks: ['own-comments-only', 'author-only', 'correct-status'],
+      },
+      {
+        text: 'If two users create the same ID at the same time, one becomes the author, and the other gets 403.',
+        trials: ['same-id', 'races'],
+      },
+      {
+        text: "A `DELETE` for the user's own comment deletes it and returns 204, even if it is repeated. For an ID that never existed, it returns 404.",
+        told: ['expected 404'],
+      },
+    ],
+    constraints: [
+      {
+        text: "A `PUT` that creates a comment or edits the user's own comment stores it and returns 204, also for a repetition of the latest write.",
+        told: ['was acknowledged'],
+      },
+      {
+        text: 'It returns 409 and changes nothing if the comment is deleted, belongs to another video, or already has a higher revision or the same revision with other text. An invalid body returns 400.',
+        told: ['expected 409', 'expected 400'],
+      },
+      {
+        text: 'The service responds only after its statements have finished. If the database is unavailable, the request fails with a 5xx status.',
+        told: ['A statement ran after'],
+      },
+      'The table keeps its columns.',
+    ],
+    success: 'This is authorization by the service that owns the data.',
+    question: 'Why does this rule belong in the service instead of the gateway?',
     hint: '`c.var.userId` is the authenticated user, and the `author` column identifies the owner. Two handlers write to the table. Another request can run between two statements, so consider what a `select` proves about a row that does not exist yet. The `where` clause of `on conflict … do update` is evaluated atomically with the write.',
     answer:
       'The decision depends on the author of the comment, which only the comments service stores. The gateway would need an additional call or a copy of that data, and it would have to change whenever the rule does. The gateway can enforce permissions that follow from the token and the route alone, such as a required scope.',
@@ -148,7 +219,7 @@ Why does this rule belong in the service instead of the gateway?`,
     trials: [
       { faults: [crash('database/comments').at(600, { restartAfterMs: 400 })], seeds: 2 },
       // The pause makes both requests for the same new ID wait for their first statement.
-      { faults: [pause('database/comments').from(350).until(470)], seeds: 3 },
+      { name: 'same-id', faults: [pause('database/comments').from(350).until(470)], seeds: 3 },
     ],
     check: always(
       'Users can change their own comments and no others',
@@ -165,13 +236,27 @@ Why does this rule belong in the service instead of the gateway?`,
   exercise({
     id: 'keep-mine',
     title: 'Cache personalized responses',
-    task: `The gateway caches videos, but it calls the suggestions service for every request. Make each gateway instance cache suggestions too, for both \`/v1/pages/:id\` and \`/v1/suggestions/:id\`:
-
-- Each response contains the service's unchanged suggestions for the requesting user and the requested video.
-- An instance reuses a successful response for \`keepMs\` milliseconds and no longer, even if the service is unavailable. A value of 0 disables caching. Concurrent misses may each call the service.
-- Failures and comments are never cached, and all users still share the cached videos.
-
-Why would a shorter TTL not make one shared entry safe?`,
+    alias: 'cache-per-user',
+    level: 'extension',
+    section: 'cache-responses',
+    task: 'The gateway caches videos, but it calls the suggestions service for every request. Make each gateway instance cache suggestions too, for both `/v1/pages/:id` and `/v1/suggestions/:id`.',
+    checklist: [
+      {
+        text: "Each response contains the service's unchanged suggestions for the requesting user and the requested video.",
+        checks: ['personal-cache', 'correct-content'],
+      },
+      {
+        text: 'An instance reuses a successful response for `keepMs` milliseconds and no longer, even if the service is unavailable. A value of 0 disables caching.',
+        told: ['expected a cache hit', 'ms old'],
+      },
+    ],
+    constraints: [
+      { text: 'Failures and comments are never cached.', told: ['cached comments'] },
+      { text: 'All users still share the cached videos.', checks: ['cache-hits'] },
+      'Concurrent misses may each call the service.',
+    ],
+    success: 'The gateway now caches personal data without showing it to another user.',
+    question: 'Why would a shorter TTL not make one shared entry safe?',
     hint: '`forward` in `gateway.ts` decides whether a response is cacheable and uses the URL as its key. List everything that the response in `suggestions.ts` depends on.',
     answer:
       "A cache key must contain every input that changes the response, which here means the user and the video. With a shared entry, any other user who arrives within the TTL receives the first user's data, so a shorter TTL only makes the leak less frequent. In HTTP, `Cache-Control: private` tells a shared cache not to store a response, and `Vary` adds request headers to the key.",
@@ -216,14 +301,38 @@ Why would a shorter TTL not make one shared entry safe?`,
   exercise({
     id: 'a-quick-door',
     title: 'Remove the bottleneck from the gateway',
-    task: `The gateway ranks suggestions on its own CPU, so every request queues behind that work. Change it to meet these requirements:
-
-- All suggestions that the API returns are the unchanged response of the suggestions service for that user and video, at most \`keepMs\` milliseconds old.
-- While all services are healthy, every page is complete, and P95 latency is at most 200 ms for both pages and comments. These times include the client's 120 ms round trip.
-- If the suggestions service crashes or stops responding, the client still gets each page within 350 ms, with status 200 and \`suggestions: null\`. Pages are complete again within 500 ms after the service restarts or resumes.
-- If the video or the comments cannot be loaded, the page still fails as it does now.
-
-What does the gateway gain by moving the ranking, and what new risk must it handle?`,
+    alias: 'move-the-ranking',
+    level: 'extension',
+    section: 'keep-business-logic-out',
+    task: 'The gateway ranks suggestions on its own CPU, so every request queues behind that work. Let the suggestions service do it, without making pages depend on that service.',
+    checklist: [
+      {
+        text: 'While all services are healthy, every page is complete, and P95 latency is at most 200 ms for both pages and comments.',
+        checks: ['fast-pages', 'comments-latency'],
+      },
+      {
+        text: 'If the suggestions service crashes or stops responding, the client still gets each page within 350 ms, with status 200 and `suggestions: null`.',
+        told: ['a page with', 'at most 350 ms'],
+      },
+      {
+        text: 'Pages are complete again within 500 ms after the service restarts or resumes.',
+        told: ['after the service recovered'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'All suggestions that the API returns are the unchanged response of the suggestions service for that user and video, at most `keepMs` milliseconds old.',
+        told: ['never sent', 'ms old'],
+      },
+      {
+        text: 'If the video or the comments cannot be loaded, the page still fails as it does now.',
+        checks: ['correct-content', 'gateway-errors'],
+      },
+      "The times include the client's round trip of 120 ms.",
+    ],
+    success:
+      'The gateway only routes and combines again, and a page survives without its suggestions.',
+    question: 'What does the gateway gain by moving the ranking, and what new risk must it handle?',
     hint: '`forward` in `gateway.ts` treats one route specially, although the route table has an upstream for it. Then consider what `Promise.all` does if one part fails, and how long `callService` waits by default.',
     answer:
       'Requests that need no suggestions no longer queue behind the ranking, and the ranking can be scaled and released independently of the gateway. In exchange, the page depends on a network call that can fail or hang. A short timeout and a fallback limit that risk, but a timeout that is too short drops suggestions from healthy pages.',

@@ -245,6 +245,33 @@ function directClients(rate: number, chance: Chance) {
   )
 }
 
+/** Sends a few requests one at a time: valid ones, forged ones, and two that avoid the gateway. */
+function fewRequests(chance: Chance) {
+  const once = (from: string, startMs: number, payload: object) =>
+    burst({ from, to: 'browser', method: 'send', size: 1, startMs, payload: () => payload })
+  const defect = 'a token that was signed with another key'
+  const forge = (action: object) => ({ ...action, headers: invalidCredentials[defect]!(), defect })
+  const bypass = (startMs: number, id: string, headers: object) =>
+    burst({
+      from: 'script',
+      to: 'comments',
+      method: 'DELETE /comments/:id',
+      size: 1,
+      startMs,
+      timeoutMs: 1_000,
+      http: { params: { id }, headers: { 'x-user-id': userId(0), ...headers } },
+    })
+  return [
+    once('visitors', 400, getVideo(0, chance)),
+    once('visitors', 900, deleteOwnComment(0, chance)),
+    once('impostors', 1_400, forge(getVideo(0, chance))),
+    once('impostors', 1_900, forge(getSuggestions(0, chance))),
+    once('impostors', 2_400, forge(deleteComment(0, 'comment-64'))),
+    bypass(3_000, 'comment-80', {}),
+    bypass(3_500, 'comment-96', guessGatewayHeaders(chance)),
+  ]
+}
+
 export default lab({
   services: {
     browser: {},
@@ -288,6 +315,15 @@ export default lab({
     rate: { about: 'Base request rate', unit: '1/s', min: 20, max: 110, default: 30 },
   },
   scenarios: {
+    'forged-token': scenario({
+      title: 'A forged token',
+      about:
+        'A user sends two valid requests, and an impostor then tries a forged token on each service. Finally, a script calls the comments service directly. Watch where each request stops.',
+      variant: 'naive',
+      knobs: { gateways: 1 },
+      endMs: 4_000,
+      load: (_knobs, chance) => fewRequests(chance),
+    }),
     expired: scenario({
       title: 'Invalid tokens',
       about:
