@@ -58,13 +58,27 @@ export function describeFailure(run: Run, request: CallView): string {
   return `A ${request.method} ${result} after ${formatMs(getLatencyMs(run, request))}`
 }
 
+/** Explains a failure if the request had to wait for a core behind slow reviews. */
+export function describeWait(run: Run, request: CallView): string {
+  const jobs = run.events('work')
+  const job = jobs.findLast(
+    (job) => job.request === request.request && job.event < request.lastEvent,
+  )
+  const slowCount = jobs.filter(
+    ({ instance, event, value }) => instance === job?.instance && event < job.event && value > 3e6,
+  ).length
+  if (slowCount === 0) return ''
+  const reviews = slowCount === 1 ? 'a slow review' : `${slowCount} slow reviews`
+  return ` It needed a core of ${job!.instance}, which had accepted ${reviews} before it.`
+}
+
 function findUnrelatedFailures(run: Run): Witness[] {
   const healthy = ['search', 'checkout'].filter((method) => !hasFaultInFeature(run, method))
   return listFailedPurchases(run)
     .filter(({ method }) => healthy.includes(method))
     .map((request) => ({
       event: getLastEvent(request),
-      because: `${describeFailure(run, request)}, although that feature has no fault. Expected it to succeed.`,
+      because: `${describeFailure(run, request)}, although that feature has no fault. Expected it to succeed.${describeWait(run, request)}`,
     }))
 }
 
