@@ -145,11 +145,15 @@ export default [
     'no order is charged after its client received an error',
     (run) => {
       const charged = listChargedIds(run)
+      const charges = run.calls('billing', 'charge')
       return run
         .requests()
         .filter(({ outcome, payload }) => outcome === 'failed' && charged.has(payload.id))
-        .map(({ payload, endEvent }) => ({
-          event: endEvent,
+        .map(({ payload, endEvent, request }) => ({
+          event: Math.max(
+            endEvent,
+            charges.find((call) => call.request === request)?.endEvent ?? 0,
+          ),
           because: `the request for ${payload.id} failed, but the order has 1 charge; expected 0`,
         }))
     },
@@ -266,6 +270,20 @@ export default [
       id: 'bill-comes-twice-charged',
       role: 'demonstration',
       scenarios: ['consumer-dies'],
+      when: usesQueue,
+    },
+  ),
+
+  sometimes(
+    'the broker redelivers an order to a consumer that is only slow',
+    (run) => {
+      const repeated = run.deliveries('orders').find(({ attempt }) => attempt > 1)
+      return repeated && { event: repeated.event, because: `${repeated.id} was delivered again` }
+    },
+    {
+      id: 'slow-order-redelivered',
+      role: 'demonstration',
+      scenarios: ['ack-timeout'],
       when: usesQueue,
     },
   ),

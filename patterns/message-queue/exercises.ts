@@ -191,17 +191,194 @@ function findIncorrectPoints(run: Run): Witness[] {
   return [...incorrect, ...missing, ...consumed, ...lost]
 }
 
+function findEarlyAcks(run: Run): Witness[] {
+  return run.deliveries('orders').flatMap(({ event, payload: { id } }) => {
+    // The value of an acknowledgment is the event of its delivery.
+    const ack = run.events('ack').find(({ value }) => value === event)
+    const bill = run.published('bills').find(({ payload }) => payload?.id === id)
+    if (!ack || (bill && bill.event < ack.event)) return []
+    const because = `${id} was acknowledged before its bill was stored, so the broker deleted an unfinished order; expected the acknowledgment last`
+    return { event: ack.event, because }
+  })
+}
+
+function findDuplicateEffects(run: Run): Witness[] {
+  const isDatabaseUp = run.outages('database/billing').length === 0
+  const bills = run.deliveries('bills')
+  return bills.flatMap(({ event, payload: { id } }) => {
+    if (!bills.some((earlier) => earlier.event < event && earlier.payload.id === id)) return []
+    const count = run.table('billing', 'charges').filter((row) => row.order_id === id).length
+    if (count > 1)
+      return {
+        event,
+        because: `${id} has ${count} charges, because its bill arrived again; expected 1`,
+      }
+    const nack = run.events('nack').find(({ value }) => value === event)
+    if (!nack || !isDatabaseUp) return []
+    const because = `billing failed on a duplicate of ${id}, so later bills wait for its retries; expected an acknowledgment`
+    return { event: nack.event, because }
+  })
+}
+
+const skip = {
+  scenarios: { 'ack-timeout': 'The task does not concern the acknowledgment timeout.' },
+}
+
 export default [
   exercise({
+    id: 'acknowledge-last',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Acknowledge an order after the work',
+    task: 'This consumer starts each reservation and acknowledges the order immediately, so a crash loses the order. Fix the handler at the end of `reservation.ts`.',
+    checklist: [
+      { text: 'Each order is acknowledged only after its work is done.' },
+      { text: 'A crash loses no accepted order.', checks: ['every-order-taken-reserved'] },
+    ],
+    hint: '`reserve` returns a promise, and the handler does not wait for it.',
+    success: 'The broker now keeps each order until its work is done.',
+    question: 'What happens now if the consumer crashes just before it acknowledges an order?',
+    answer:
+      'The broker delivers the order again, and the consumer repeats work that it has already done. Each step must therefore be safe to repeat.',
+    scenario: 'consumer-dies',
+    variant: 'pattern',
+    editable: ['reservation.ts'],
+    trials: [{ scenario: 'quiet', faults: [crash('reservation').before('enqueue', 2)] }],
+    check: always('each order is acknowledged after its bill is stored', findEarlyAcks, {
+      id: 'orders-are-acknowledged-last',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'charge-once',
+    level: 'rebuild',
+    section: 'acknowledgments-and-duplicates',
+    title: 'Charge a repeated bill only once',
+    task: 'After a crash, the same bill arrives twice, and this version of `billing.ts` charges the customer twice. Make billing idempotent.',
+    checklist: [
+      {
+        text: 'Each order has one charge, even if billing or the reservation service crashes.',
+        checks: [
+          'charges-are-idempotent',
+          'charged-customers-yes-ordered',
+          'every-order-taken-reserved',
+        ],
+      },
+      {
+        text: 'A duplicate bill is acknowledged instead of failing.',
+        told: ['failed on a duplicate'],
+      },
+    ],
+    constraints: ['Keep the columns of `charges`.', 'The database of billing can be down for 1 s.'],
+    hint: 'A restart erases the variables of a service, but not its tables.',
+    success: 'Billing is now an idempotent consumer, so at-least-once delivery is safe for it.',
+    question: 'Why is it unsafe to look for the charge with a `select` and then insert it?',
+    answer:
+      'Two instances can receive copies of one bill at the same time, and both find no charge. A unique constraint makes the database decide between them.',
+    scenario: 'consumer-dies',
+    variant: 'pattern',
+    editable: ['billing.ts'],
+    suspends: ['every-customer-yes-within'],
+    trials: [
+      { faults: [crash('billing').after('query', 5)], seeds: 1 },
+      { faults: [crash('database/billing').at(1_200, { restartAfterMs: 1_000 })], seeds: 1 },
+    ],
+    check: always('a duplicate bill is acknowledged and changes nothing', findDuplicateEffects, {
+      id: 'charges-are-idempotent',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'a-further-step',
+    alias: 'queue-loyalty-points',
+    level: 'extension',
+    section: 'acknowledgments-and-duplicates',
+    title: 'Queue loyalty points for each charge',
+    task: 'A planned loyalty service will award one point for each full 10 of a charged amount. Change `billing.ts` so that it sends `{ id, points }` to the queue `points`, where `id` is the order ID.',
+    checklist: [
+      {
+        text: 'The message has the correct points and is sent after the charge is stored.',
+        told: ['before its charge', 'points; expected'],
+      },
+      {
+        text: 'Duplicates are allowed, but all messages for an order have the same message ID, which no other order uses.',
+        told: ['message ID'],
+      },
+      {
+        text: 'Every charged order has a message, even one with 0 points, and even if a service crashes at any point.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'The messages stay in the queue, so do not consume it.',
+        told: ['consumed a points', 'queue holds'],
+      },
+      'Keep the `charges` table as it is.',
+      'The database can be slow or down for up to 5 s, and the broker can restart or fail to confirm a message.',
+    ],
+    hint: 'If billing crashes between the insert and the send, the broker redelivers the bill. Consider what `inserted.rowCount` is on that second delivery.',
+    success:
+      'Billing now acknowledges a bill only after both the charge and the points are stored.',
+    question: 'What must you monitor until the loyalty service exists?',
+    answer:
+      "Monitor the length of the queue and the age of its oldest message. A queue without a consumer only grows, so it eventually reaches the broker's storage limit or retention period. The loyalty service must also deduplicate by message ID, because billing cannot commit the charge and send the message atomically.",
+    scenario: 'consumer-dies',
+    variant: 'pattern',
+    editable: ['billing.ts'],
+    skip,
+    trials: [
+      { crashPoints: true },
+      { faults: [crash('database/billing').at(1_200, { restartAfterMs: 1_000 })], seeds: 1 },
+      { faults: [crash('database/billing').at(600, { restartAfterMs: 4_900 })], seeds: 1 },
+      { faults: [slow('database/billing', 50).from(500).until(2_000)], seeds: 1 },
+      { faults: [drop('billing', 'broker', 1), drop('billing', 'broker', 4)], seeds: 1 },
+      { faults: [drop('billing', 'broker', 3)], seeds: 1 },
+      { faults: [crash('broker').at(2_000, { restartAfterMs: 300 })], seeds: 1 },
+    ],
+    suspends: ['every-customer-yes-within'],
+    check: eventually('every charged order has its points in the queue', findIncorrectPoints, {
+      id: 'points-are-queued',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'express-lane',
+    level: 'extension',
+    section: 'competing-consumers',
     title: 'Process large orders first',
-    task: 'During the spike, every order waits behind all earlier orders. Change `front.ts` and `reservation.ts` so that, in the spike without faults, each order with an `amount` above 250 is charged within 1.8 s of its request, and every other order within 4 s. The front service must still validate orders and respond to valid ones with `{ accepted: id }` within 250 ms. Keep the `reservations` table. Every accepted order must still be reserved first and then charged once, even if the broker fails to confirm a message, or if a service, a database, or the broker crashes and restarts within 5 s. What happens if half of all orders are large?',
+    task: 'During the spike, every order waits behind all earlier orders. Change `front.ts` and `reservation.ts` so that large orders, whose `amount` is above 250, are processed sooner.',
+    checklist: [
+      {
+        text: 'In the spike without faults, each large order is charged within 1.8 s of its request.',
+        told: ['latency of large'],
+      },
+      { text: 'Every other order is charged within 4 s.', told: ['latency of other'] },
+      {
+        text: 'Every accepted order is reserved and charged once, even if the broker fails to confirm a message, or if a service, a database, or the broker crashes and restarts within 5 s.',
+        checks: ['every-order-taken-reserved', 'charged-customers-yes-ordered'],
+      },
+    ],
+    constraints: [
+      { text: 'Each order is reserved before it is charged.', told: ['before it was reserved'] },
+      {
+        text: 'The front service validates orders and responds to valid ones with `{ accepted: id }` within 250 ms.',
+        told: ['the invalid order', 'was not accepted', 'for a response'],
+      },
+      'Keep the `reservations` table.',
+    ],
     hint: 'A queue delivers its messages in arrival order, and one service can consume from several queues. The reservation instance has one CPU core, so more concurrency adds no capacity.',
+    success:
+      'Large orders now have priority, because they no longer wait behind the whole backlog.',
+    question: 'What happens if half of all orders are large?',
     answer:
       'Priority adds no capacity, so each order that moves ahead delays the orders that it passes. With two queues that are consumed equally, each receives half of the CPU time while both have a backlog. If half of all orders are large, both backlogs are equally long and the advantage disappears. Strict priority would keep the advantage, but it can starve the other queue.',
     scenario: 'spike',
     variant: 'pattern',
     editable: ['front.ts', 'reservation.ts'],
+    skip,
     suspends: [
       'every-customer-yes-within',
       'failed-orders-not-charged',
@@ -256,14 +433,45 @@ export default [
 
   exercise({
     id: 'honest-no',
+    alias: 'limit-the-backlog',
+    level: 'extension',
+    section: 'estimate-the-drain-time',
     title: 'Limit the backlog',
-    task: 'The front service accepts every order, however long the backlog is. In this exercise, billing sends `{ id }` to the queue `finished` at least once after it charges an order. Change `front.ts` so that it responds with `{ rejected: id }` if 10 orders are unfinished, and with `{ accepted: id }` after it has queued the order in `orders` otherwise. An order is unfinished from its admission until it is charged, however long that takes. Respond within 250 ms while the broker is up. Every accepted order must be charged, and no rejected order may be. The limit must hold for simultaneous requests, after duplicate `finished` messages, and after a broker outage, during which requests may fail. Keep the validation, and do not count an order whose request failed. After a restart, the service may forget earlier orders, but it must apply the limit to new ones. Why can a rejection be better for the client than a place in the queue?',
+    task: 'The front service accepts every order, however long the backlog is. Change `front.ts` so that at most 10 orders are unfinished. An order is unfinished from its admission until it is charged, however long that takes. In this exercise, billing sends `{ id }` to the queue `finished` at least once after it charges an order.',
+    checklist: [
+      {
+        text: 'If 10 orders are unfinished, the response is `{ rejected: id }`, even for simultaneous requests and after duplicate `finished` messages.',
+        told: ['expected a rejection'],
+      },
+      {
+        text: 'Otherwise, the service queues the order in `orders` and then responds with `{ accepted: id }`. An order whose request failed does not count.',
+        told: ['was rejected while', 'the response for'],
+      },
+      {
+        text: 'Every accepted order is charged.',
+        checks: ['every-order-taken-reserved', 'charged-customers-yes-ordered'],
+      },
+      { text: 'No rejected order is charged.', told: ['was rejected, but'] },
+    ],
+    constraints: [
+      {
+        text: 'The service responds within 250 ms while the broker is up.',
+        told: ['for a response'],
+      },
+      { text: 'The service still validates orders.', told: ['the invalid order'] },
+      'The limit also holds after a broker outage, during which requests may fail.',
+      'After a restart, the service may forget earlier orders, but it must apply the limit to new ones.',
+    ],
     hint: 'Consider what a `finished` message for an unknown order does to your count, and what happens to the count while `enqueue` is waiting or after it has failed.',
+    success:
+      'This is load shedding. The backlog is now bounded, and so is the wait of an accepted order.',
+    question: 'Why can a rejection be better for the client than a place in the queue?',
     answer:
       "A rejection is immediate, so the client can retry later or order elsewhere. The limit also bounds the wait of accepted orders while the consumers are healthy: 10 orders at about 60 ms each take about 0.6 s. The cost is that the system rejects orders that it could have processed later, including most orders during a consumer outage. The set in memory is only an approximation: it covers one producer, it omits an order whose confirmation was lost, and it never releases a dead-lettered order. It can also reject a retry of an order that has already been charged. A production system therefore looks up retries by order ID, and it usually sets a length limit in the broker or reads the broker's backlog metric.",
     scenario: 'spike',
     variant: 'pattern',
     editable: ['front.ts'],
+    skip,
     suspends: ['every-customer-yes-within', 'failed-orders-not-charged'],
     trials: [
       { knobs: { rate: 10, spike: 100 }, seeds: 1 },
@@ -301,31 +509,5 @@ export default [
         role: 'performance',
       },
     ),
-  }),
-
-  exercise({
-    id: 'a-further-step',
-    title: 'Queue loyalty points for each charge',
-    task: 'A planned loyalty service will award one point for each full 10 of a charged amount. Change `billing.ts` so that it sends `{ id, points }` to the queue `points` after it has stored the charge, where `id` is the order ID. Do not consume that queue, and keep the `charges` table as it is. Every charged order needs a message that stays in the queue, including an order with 0 points. This must hold even if a service crashes at any point, the database is slow or is down for up to 5 s, or the broker restarts or fails to confirm a message. Duplicates are allowed, but all messages for an order must have the same message ID, which no other order uses. What must you monitor until the loyalty service exists?',
-    hint: 'If billing crashes between the insert and the send, the broker redelivers the bill. Consider what `inserted.rowCount` is on that second delivery.',
-    answer:
-      "Monitor the length of the queue and the age of its oldest message. A queue without a consumer only grows, so it eventually reaches the broker's storage limit or retention period. The loyalty service must also deduplicate by message ID, because billing cannot commit the charge and send the message atomically.",
-    scenario: 'consumer-dies',
-    variant: 'pattern',
-    editable: ['billing.ts'],
-    trials: [
-      { crashPoints: true },
-      { faults: [crash('database/billing').at(1_200, { restartAfterMs: 1_000 })], seeds: 1 },
-      { faults: [crash('database/billing').at(600, { restartAfterMs: 4_900 })], seeds: 1 },
-      { faults: [slow('database/billing', 50).from(500).until(2_000)], seeds: 1 },
-      { faults: [drop('billing', 'broker', 1), drop('billing', 'broker', 4)], seeds: 1 },
-      { faults: [drop('billing', 'broker', 3)], seeds: 1 },
-      { faults: [crash('broker').at(2_000, { restartAfterMs: 300 })], seeds: 1 },
-    ],
-    suspends: ['every-customer-yes-within'],
-    check: eventually('every charged order has its points in the queue', findIncorrectPoints, {
-      id: 'points-are-queued',
-      role: 'invariant',
-    }),
   }),
 ]

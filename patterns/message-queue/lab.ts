@@ -141,6 +141,18 @@ export default lab({
       faults: [crash('reservation').after('enqueue', 3)],
       crashPoints: true,
     }),
+    'ack-timeout': scenario({
+      title: 'Consumer slower than the acknowledgment timeout',
+      about:
+        'For the first 4 s, a reservation takes 2.25 s, but the broker waits only 2 s for its acknowledgment. Count the deliveries of the first order.',
+      endMs: (knobs) => normalEndMs(knobs) + 2_000,
+      load: normalLoad,
+      faults: (knobs) => [
+        slow('reservation', 2_250 / knobs.reserveMs)
+          .from(0)
+          .until(4_000),
+      ],
+    }),
     quiet: scenario({
       title: 'Normal load',
       about:

@@ -44,8 +44,10 @@ export interface MessagePlace {
   box: readonly number[]
   /** The displayed name. Defaults to `name`. */
   title?: string
-  /** A second line of text for a service. */
+  /** A service's second line, or the words for the failing items in a queue or a line. */
   detail?: string
+  /** The most items that a queue or a line stacks in one column. Defaults to 8. */
+  rows?: number
   /** The color of the items at this place. */
   tone?: MessageTone
 }

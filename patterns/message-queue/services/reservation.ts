@@ -14,6 +14,8 @@ async function reserve(order: PlacedOrder): Promise<void> {
   await enqueue('bills', order, { id: order.id, timeoutMs: 1_000 })
 }
 
+// [5] `ackTimeoutMs` must exceed the longest processing time, or
+// the broker redelivers an order that is still being processed.
 // [2] Each instance receives its next order only after it has
 // finished the previous one. An order that fails 20 times moves
 // to the dead-letter queue `orders.dead`.

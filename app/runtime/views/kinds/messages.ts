@@ -26,6 +26,7 @@ const place = object({
   box,
   title: optional(label),
   detail: optional(label),
+  rows: optional(positive),
   tone: optional(tone),
 })
 const stay = {

@@ -60,9 +60,14 @@ export function MessageHistory(board: Board) {
 }
 
 function Track(props: Board & { track: MessageTrack; top: number; height: number }) {
-  const { frame, stays, track, top, height } = props
+  const { frame, track, top, height } = props
   const { run, period } = frame
-  const { title, instance = '', backlog, maxMs, marks = [], bars = [] } = track
+  // A message that only passes through a queue would be a spike of less than a pixel.
+  const stays = props.stays.filter(
+    ({ event, endEvent }) =>
+      run.getMs(endEvent) - run.getMs(event) > (period.toMs - period.fromMs) / 1_000,
+  )
+  const { title, instance, backlog, maxMs, marks = [], bars = [] } = track
   const [middle, floor] = [top + height / 2, top + height - 5]
   const getX = (event: number) => frame.getX(Math.min(frame.nowMs, run.getMs(event)))
   const isShown = ({ event }: { event: number }) =>
@@ -85,8 +90,7 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
         d={`M${axisLeftPx} ${detail ? floor : middle}H${frame.width - marginPx}`}
         stroke="var(--line)"
       />
-      {run
-        .listOutages(instance)
+      {(instance === undefined ? [] : run.listOutages(instance))
         .filter(({ kind, from }) => outageKinds.includes(kind) && frame.has(from))
         .map(({ from, to, peer }) => (
           <rect

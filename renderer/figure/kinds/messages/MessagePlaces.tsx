@@ -1,7 +1,7 @@
 /** The queues and the services, with the items that they hold. */
 import type { MessagePlace, MessagesData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
-import { clamp, type DrawingProps } from '../../frame.ts'
+import type { DrawingProps } from '../../frame.ts'
 import { type Box, Cell, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { listLengths, type Stay } from './follow-messages.ts'
@@ -18,6 +18,18 @@ type PlaceProps = Board & { place: PlacedBox }
 /** Messages follow each other so closely that a full hop would merge them. */
 export const hops = 0.4
 const pillHeight = 22
+const rowPitch = pillHeight + 3
+
+export function getMaxHeight({ shape, rows = 8 }: MessagePlace): number {
+  if (shape === 'queue' || shape === 'line') return rows * rowPitch + 12
+  return shape === 'service' ? 86 : Number.POSITIVE_INFINITY
+}
+
+const isFailing = ({ data, frame }: Board, stay: Stay): boolean =>
+  data.failures?.some(
+    ({ id, event, endEvent }) => id === stay.id && frame.has(event) && !frame.has(endEvent),
+  ) ?? false
+
 const measurePill = (id: string): number => measureText(id, { isMono: true }) + 14
 
 const listPresent = ({ stays, frame, place }: PlaceProps): Stay[] =>
@@ -28,24 +40,20 @@ const listPresent = ({ stays, frame, place }: PlaceProps): Stay[] =>
 
 /** A pill, or a dot for a call. The point is its center. */
 function Item(props: PlaceProps & Point & { stay: Stay; width: number }) {
-  const { data, frame, place, places, stay, x, y, width } = props
-  const isFailing = data.failures?.some(
-    ({ id, event, endEvent }) => id === stay.id && frame.has(event) && !frame.has(endEvent),
-  )
-  const isFocus = frame.isFocus(stay.event)
+  const { frame, place, places, stay, x, y, width } = props
+  const isRed = isFailing(props, stay)
+  const isFocus = frame.isFocus(props.stays.find(({ id }) => id === stay.id)!.event)
   if (place.shape === 'line' || places.get(stay.from ?? '')?.shape === 'line')
-    return (
-      <RequestDot x={x} y={y} radius={8} state={isFailing ? 'wrong' : 'normal'} {...{ isFocus }} />
-    )
+    return <RequestDot x={x} y={y} radius={8} state={isRed ? 'wrong' : 'normal'} {...{ isFocus }} />
   const box = { x: x - width / 2, y: y - pillHeight / 2, width, height: pillHeight }
   return (
     <>
-      <Cell {...box} radius={11} tone={isFailing ? 'failure' : (place.tone ?? 'subject')} />
+      <Cell {...box} radius={11} tone={isRed ? 'failure' : (place.tone ?? 'subject')} />
       {isFocus && <rect {...box} rx={11} className="figure-focus" />}
-      <Label x={x} y={y + 4.5} anchor="middle" ink={isFailing ? 'failure' : 'strong'} isMono>
+      <Label x={x} y={y + 4.5} anchor="middle" ink={isRed ? 'failure' : 'strong'} isMono>
         {stay.id}
       </Label>
-      {isFailing && <RequestDot x={x + width / 2 - 1} y={y - 9} radius={6} state="wrong" />}
+      {isRed && <RequestDot x={x + width / 2 - 1} y={y - 9} radius={6} state="wrong" />}
     </>
   )
 }
@@ -55,10 +63,9 @@ export function Queue(props: PlaceProps) {
   const { frame, place, stays } = props
   const { area } = place
   const present = listPresent(props)
-  const longest = stays.reduce((max, { id }) => Math.max(max, measurePill(id)), 14)
-  const width = place.shape === 'line' ? 26 : longest
-  const [pitchX, pitchY] = [width + 3, pillHeight + 3]
-  const rows = clamp(Math.floor((area.height - 6) / pitchY), 1, 8)
+  const width = stays.reduce((max, { id }) => Math.max(max, measurePill(id)), 14)
+  const [pitchX, pitchY] = [width + 3, rowPitch]
+  const rows = Math.max(1, Math.floor((area.height - 6) / pitchY))
   const columns = Math.max(1, Math.floor((area.width - 8) / pitchX))
   const lengths = listLengths(stays, place.name, frame.row)
   const sinceEmpty = lengths.slice(lengths.findLastIndex(({ length }) => length === 0) + 1)
@@ -71,7 +78,9 @@ export function Queue(props: PlaceProps) {
   const gap = (arrived.size - present.length) % rows
   const top = area.y + (area.height - (rows - 1) * pitchY) / 2
   const title = place.title ?? place.name
-  const count = t('messagesFigure.waiting', { count: present.length })
+  const failing = place.detail ? present.filter((stay) => isFailing(props, stay)).length : 0
+  const waiting = t('messagesFigure.waiting', { count: present.length })
+  const count = failing > 0 ? `${waiting}, ${failing} ${place.detail}` : waiting
   const countX = area.x + measureText(title, { size: 14, isBold: true }) + 12
   const hasRoom = countX + measureText(count, { size: 14 }) <= area.x + area.width
   return (

@@ -2,12 +2,12 @@
 import type { MessageRoute, MessagesData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
-import { ArrowHead, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { ArrowHead, Cell, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 import { listStays } from './follow-messages.ts'
 import { getPointAlong, layOutRoute } from './lay-out-route.ts'
 import { MessageHistory, measureHistory } from './MessageHistory.tsx'
-import { type Board, hops, type PlacedBox, Queue, Service } from './MessagePlaces.tsx'
+import { type Board, getMaxHeight, hops, type PlacedBox, Queue, Service } from './MessagePlaces.tsx'
 import { isTable, MessageTables } from './MessageTables.tsx'
 
 const countersHeight = 48
@@ -34,8 +34,10 @@ function layOutPlaces(data: MessagesData, frame: Frame): Map<string, PlacedBox> 
   return new Map(
     data.places.map((place) => {
       const [x = 0, y = 0, width = 0, height = 0] = place.box
-      const corner = { x: marginPx + x * unitX, y: countersHeight + y * unitY }
-      const area = { ...corner, width: width * unitX, height: height * unitY }
+      // A box that is taller than its content needs keeps its center.
+      const used = Math.min(height * unitY, getMaxHeight(place))
+      const top = countersHeight + (y + height / 2) * unitY - used / 2
+      const area = { x: marginPx + x * unitX, y: top, width: width * unitX, height: used }
       return [place.name, { ...place, area }]
     }),
   )
@@ -89,7 +91,21 @@ function Counters({ data, frame }: DrawingProps<MessagesData>) {
   )
 }
 
-function Route({ frame, places, stays, route }: Board & { route: MessageRoute }) {
+/** Returns the positions of the items on a route, without those that would cover another. */
+function listTravelers({ frame, stays }: Board, from: PlacedBox, to: PlacedBox, route: Point[]) {
+  const travelers: (Point & { event: number })[] = []
+  for (const { event, place, from: source } of stays) {
+    const share = place === to.name && source === from.name ? frame.approach(event, hops) : 0
+    if (share === 0 || share === 1) continue
+    const { x, y } = getPointAlong(route, 0.15 + 0.7 * share)
+    if (travelers.every((other) => Math.hypot(other.x - x, other.y - y) >= 20))
+      travelers.push({ event, x, y })
+  }
+  return travelers
+}
+
+function Route({ route, ...board }: Board & { route: MessageRoute }) {
+  const { places } = board
   const [from, to] = [places.get(route.from), places.get(route.to)]
   if (from === undefined || to === undefined) return null
   const points = layOutRoute(from.area, to.area)
@@ -121,17 +137,13 @@ function Route({ frame, places, stays, route }: Board & { route: MessageRoute })
             {...end}
             angle={(Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI}
           />
-          {stays.map(({ event, id, place, from: source }) => {
-            const share =
-              place === to.name && source === from.name ? frame.approach(event, hops) : 0
-            if (share === 0 || share === 1) return null
-            const { x, y } = getPointAlong(points, share)
-            return from.shape === 'line' || to.shape === 'line' ? (
-              <RequestDot key={`${event} ${id}`} x={x} y={y} />
+          {listTravelers(board, from, to, points).map(({ event, x, y }) =>
+            from.shape === 'line' || to.shape === 'line' ? (
+              <RequestDot key={event} x={x} y={y} />
             ) : (
-              <Cell key={`${event} ${id}`} x={x - 9} y={y - 6} width={18} height={12} radius={6} />
-            )
-          })}
+              <Cell key={event} x={x - 9} y={y - 6} width={18} height={12} radius={6} />
+            ),
+          )}
         </>
       )}
     </>
