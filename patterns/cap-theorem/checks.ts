@@ -71,10 +71,19 @@ export function findUnavailable(run: Run, requests: readonly CallView[]) {
   return findFailures(served, 'although that node was running')
 }
 
-const listSales = (run: Run) =>
+export const listSales = (run: Run) =>
   listOrders(run)
     .flatMap(({ responses }) => responses.find(({ result }) => result?.sold) ?? [])
     .sort((a, b) => a.endEvent - b.endEvent)
+
+/** States whether a node responded without knowing what the other node had done. */
+function explainResponse(run: Run, request: CallView): string {
+  const calls = run.calls('shop').filter(({ parent }) => parent?.event === request.event)
+  if (calls.length === 0) return ` ${request.to} responded without asking the other node.`
+  return calls.some(isOk)
+    ? ''
+    : ` ${request.to} responded although its call to the other node failed.`
+}
 
 export function findOversoldLamps(run: Run): Witness[] {
   const sales = listSales(run)
@@ -94,11 +103,11 @@ export function findLinearizabilityViolation(run: Run): Witness | undefined {
   const response = call ? `\`${call.method}\` on ${call.to} returned ${formatResult(call)}` : ''
   const because =
     `The history is not linearizable: ${response}, but a single copy of the stock would have ` +
-    `${violation.state.left} lamps left.`
+    `${violation.state.left} lamps left.${call ? explainResponse(run, call) : ''}`
   return { event: call?.endEvent, because }
 }
 
-function findStaleStockReads(run: Run): Witness[] {
+export function findStaleStockReads(run: Run): Witness[] {
   const sales = listSales(run)
   return listRequests(run, 'stock').flatMap((read) => {
     const sold = sales.filter(({ endEvent }) => endEvent < read.event).length
@@ -106,7 +115,7 @@ function findStaleStockReads(run: Run): Witness[] {
     if (!isOk(read) || read.result?.left <= limit) return []
     const because =
       `A stock read on ${read.to} returned ${formatResult(read)} after ${sold} confirmed sales; ` +
-      `expected at most ${limit} lamps left.`
+      `expected at most ${limit} lamps left.${explainResponse(run, read)}`
     return { event: read.endEvent, because }
   })
 }
@@ -312,7 +321,7 @@ export default [
 
   compare('During a partition, only the AP stock is oversold', {
     id: 'ap-oversells',
-    runs: { naive: { variant: 'naive' }, pattern: {} },
+    runs: { naive: { scenario: 'lamps', variant: 'naive' }, pattern: { scenario: 'lamps' } },
     measure: (run) => findOversoldLamps(run).length,
     unit: 'oversold lamps',
     holds: ({ naive, pattern }) => naive > 0 && pattern === 0,
@@ -321,8 +330,8 @@ export default [
   compare('Requests fail only with CP, and only during a partition', {
     id: 'cp-fails-requests',
     runs: {
-      cp: {},
-      ap: { variant: 'naive' },
+      cp: { scenario: 'lamps' },
+      ap: { scenario: 'lamps', variant: 'naive' },
       connectedCp: { scenario: 'whole' },
       connectedAp: { scenario: 'whole', variant: 'naive' },
     },

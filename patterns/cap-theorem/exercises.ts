@@ -14,6 +14,7 @@ import {
   findLinearizabilityViolation,
   findOversoldLamps,
   findStaleCounts,
+  findStaleStockReads,
   formatResult,
   getEvent,
 } from './checks.ts'
@@ -170,23 +171,73 @@ function findCountsBelowReplica(run: Run): Witness[] {
   })
 }
 
-const stockApi =
-  '`buy` takes `{ orderId }` and returns `{ sold }`, and `stock` returns `{ left }`. The stock and the demand in each data center vary, and either node can crash or pause.'
+const stockConstraints = [
+  '`buy` takes `{ orderId }` and returns `{ sold }`, and `stock` returns `{ left }`.',
+  {
+    text: 'A running node responds or fails within `patienceMs` plus 30 ms.',
+    checks: ['bounded-wait'],
+  },
+  'The stock and the demand in each data center vary, and either node can crash or pause.',
+]
+const noLikes = 'This scenario has no likes.'
 const skipLikes = { scenarios: { likes: 'The `whole` scenario already tests the likes.' } }
 
 export default [
   exercise({
+    id: 'current-stock',
+    level: 'warm-up',
+    title: 'Stop showing lamps that are sold',
+    task: 'Purchases are consistent, but during a partition the east node still reports lamps that the west has sold. Change the `stock` handler to make reads consistent too.',
+    checklist: [
+      {
+        text: 'A stock read reflects every confirmed sale, or it fails.',
+        checks: ['current-stock', 'no-stale-stock', 'linearizable'],
+      },
+      { text: 'The leader still serves its own reads.', checks: ['leader-available'] },
+    ],
+    hint: 'Only the leader knows every sale. The east node must not use its replica, even if the leader does not respond.',
+    success:
+      'Stock reads are now CP: during a partition, the east node returns an error instead of an old number.',
+    question: 'Would a real shop make this choice for the number on a product page?',
+    answer:
+      'Often it would not. A stale number on a page costs little, because the purchase checks the stock again at the leader. The shop can keep that read available and require consistency only for the purchase.',
+    scenario: 'lamps',
+    editable: ['shop.ts'],
+    check: always('A stock read reflects every confirmed sale', findStaleStockReads, {
+      id: 'current-stock',
+    }),
+  }),
+
+  exercise({
     id: 'one-decides',
+    alias: 'forward-to-leader',
+    level: 'rebuild',
+    section: 'a-timeout-is-not-a-rejection',
     title: 'Keep the stock consistent',
-    task: `Both nodes sell from their own replicas, so the shop oversells during a partition. Change \`shop.ts\` to meet these requirements. ${stockApi}
-
-1. Purchases and stock reads are linearizable. In particular, \`sold\` is false only if no lamp is left.
-2. Each sold order is stored once in \`sales\` under its \`orderId\`, even if the buyer retries. \`sell\` already does this. A retry of a sold order never returns \`sold: false\`.
-3. The west node, \`shop#1\`, serves all of its requests while it is running.
-4. The east node fails a request, by throwing an error, only if the west node does not respond successfully within \`knob('patienceMs')\`.
-5. A running node responds or fails within \`patienceMs\` plus 30 ms.
-
-Why can the east node not take over when the west node stops responding?`,
+    task: 'Both nodes sell from their own replicas, so the shop oversells during a partition. Change `shop.ts` so that the shop behaves like a single copy of the stock.',
+    checklist: [
+      {
+        text: 'Purchases and stock reads are linearizable. In particular, `sold` is false only if no lamp is left.',
+      },
+      {
+        text: 'The west node, `shop#1`, serves all of its requests while it is running.',
+        checks: ['leader-available'],
+      },
+      {
+        text: "The east node fails a request, by throwing an error, only if the west node does not respond successfully within `knob('patienceMs')`.",
+        checks: ['no-errors-while-connected', 'failed-requests'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each sold order is stored once in `sales` under its `orderId`, even if the buyer retries. `sell` already does this. A retry of a sold order never returns `sold: false`.',
+        checks: ['sales-stored'],
+      },
+      ...stockConstraints,
+    ],
+    success:
+      'The stock is now CP, with a fixed leader. Only the side of a partition that has the leader can sell.',
+    question: 'Why can the east node not take over when the west node stops responding?',
     hint: "`call('shop#1', method, payload, { timeoutMs })` sends a request to the west node. Consider what the east node knows about the stock after that call fails.",
     answer:
       'The east node cannot distinguish a crash from a partition. If the west node is still selling, a takeover lets both nodes sell the same lamps. Even after a real crash, the east replica can lack the latest sales, because replication is asynchronous. A safe automatic failover needs at least three nodes, a leader that a majority elects, and writes that reach a majority before they are confirmed.',
@@ -207,16 +258,35 @@ Why can the east node not take over when the west node stops responding?`,
 
   exercise({
     id: 'both-sell',
+    alias: 'split-the-stock',
+    level: 'extension',
+    section: 'a-timeout-is-not-a-rejection',
     title: 'Sell in both data centers',
-    task: `The east node sells nothing during a partition. Reserve a share of the stock for each node, and meet these requirements. ${stockApi}
-
-1. Each share is at least half of \`knob('stock')\`, rounded down. A running node confirms purchases until its share is sold, even if the other node is unreachable. It uses the other share only after that.
-2. Purchases and stock reads remain linearizable. In particular, \`sold\` is false only if both shares are sold.
-3. Each sold order is stored once in \`sales\` under its \`orderId\`, even if the buyer retries at the same node. A retry of a sold order never returns \`sold: false\`. The \`node\` column identifies the node that sold the lamp.
-4. A request fails, by throwing an error, only if the other node does not respond successfully within \`knob('patienceMs')\`.
-5. A running node responds or fails within \`patienceMs\` plus 30 ms.
-
-Does this design contradict the CAP theorem?`,
+    task: 'The east node sells nothing during a partition. Reserve a share of the stock for each node, so that both can sell without overselling.',
+    checklist: [
+      {
+        text: "Each share is at least half of `knob('stock')`, rounded down. A running node confirms purchases until its share is sold, even if the other node is unreachable. It uses the other share only after that.",
+      },
+      {
+        text: 'Purchases and stock reads remain linearizable. In particular, `sold` is false only if both shares are sold.',
+        checks: ['linearizable', 'no-more-sold', 'no-stale-stock'],
+      },
+      {
+        text: 'A retry of a sold order at the same node never returns `sold: false`, and the order is stored once in `sales` under its `orderId`.',
+        checks: ['sales-stored'],
+      },
+    ],
+    constraints: [
+      'The `node` column of `sales` identifies the node that sold the lamp.',
+      {
+        text: "A request fails, by throwing an error, only if the other node does not respond successfully within `knob('patienceMs')`.",
+        checks: ['no-errors-while-connected', 'failed-requests'],
+      },
+      ...stockConstraints,
+    ],
+    success:
+      'This is escrow: the nodes divide the stock in advance, so most purchases need no coordination.',
+    question: 'Does this design contradict the CAP theorem?',
     hint: 'A node always knows how many lamps it has sold, because it can count its own rows in `sales`. Decide what it must do when its share is empty, and what a stock read needs.',
     answer:
       'No. This technique, called escrow, avoids coordination only while a node has lamps in its share. During a partition, a node with an empty share must still fail new purchases, unless its replica already contains every sale of both shares. Remembering a "sold out" response from the other node is not sufficient, because a request can be a retry of an order that the other node has sold but not yet replicated. Exact stock reads now need both nodes, so they fail in both data centers. Retries must also go to the same node, because a node cannot detect that the other node has sold an order until that sale is replicated. Each node must also keep the lock in `sell`. Two overlapping transactions without the lock could both sell the last lamp of a share.',
@@ -258,16 +328,38 @@ Does this design contradict the CAP theorem?`,
 
   exercise({
     id: 'a-number',
+    alias: 'label-stale-counts',
+    level: 'extension',
+    section: 'choose-availability-for-likes',
     title: 'Keep likes available and label stale counts',
-    task: `The leader handles all likes, so visitors in the east get errors during a partition. Change \`lib/likes.ts\` so that \`likes\` returns \`{ count, stale }\` and meets these requirements. Either node can crash or pause, and messages between the nodes can be delayed or arrive out of order.
-
-1. A running node serves every \`like\` and \`likes\` request within \`knob('patienceMs')\` plus 30 ms.
-2. Each confirmed like is stored in \`likes\` under its \`likeId\`. \`lib/replica.ts\` replicates that table in the background.
-3. If \`stale\` is false, \`count\` includes every like that either node confirmed before the request.
-4. \`stale\` is true only if the other node does not respond successfully within \`patienceMs\`. The count then includes every like in the local replica.
-5. A repeated \`like\` request succeeds, and no like is counted twice. Each visitor always uses the same node.
-
-Which choices does this design make in terms of PACELC?`,
+    task: 'The leader handles all likes, so visitors in the east get errors during a partition. Change `lib/likes.ts` so that both nodes always respond and `likes` returns `{ count, stale }`.',
+    checklist: [
+      {
+        text: "A running node serves every `like` and `likes` request within `knob('patienceMs')` plus 30 ms.",
+        checks: ['likes-available', 'bounded-wait'],
+      },
+      {
+        text: 'If `stale` is false, `count` includes every like that either node confirmed before the request, even if messages are delayed or arrive out of order.',
+      },
+      {
+        text: '`stale` is true only if the other node does not respond successfully within `patienceMs`. The count then includes every like in the local replica.',
+        told: ['expected `stale', 'in its local replica'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each confirmed like is stored in `likes` under its `likeId`. `lib/replica.ts` replicates that table in the background.',
+        checks: ['convergence'],
+      },
+      {
+        text: 'A repeated `like` request succeeds, and no like is counted twice.',
+        checks: ['valid-counts'],
+      },
+      'Each visitor always uses the same node, and either node can crash or pause.',
+    ],
+    success:
+      'The count is now current while the nodes can communicate, and it is available and labeled while they cannot.',
+    question: 'Which choices does this design make in terms of PACELC?',
     hint: 'Each replica can contain likes that the other has not received yet, so neither total is sufficient. The `node` column records which node accepted each like.',
     answer:
       'It is PA/EC. During a partition, it stays available and returns counts that may be stale. Otherwise, it returns current counts, and every read pays for a round trip to the other node. The reference solution of the lab is PA/EL for likes, because it always reads the local replica.',
@@ -297,6 +389,6 @@ Which choices does this design make in terms of PACELC?`,
       createReorderingTrial('shop#2', 'shop#1'),
       createReorderingTrial('shop#1', 'shop#2'),
     ],
-    skip: { scenarios: { lamps: 'This scenario has no likes.' } },
+    skip: { scenarios: { lamps: noLikes, 'last-lamp': noLikes } },
   }),
 ]

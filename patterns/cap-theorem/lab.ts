@@ -84,6 +84,13 @@ const createConcurrentBuyers = (knobs: Knobs, chance: Chance) =>
     createStockReads(site, 100, 800),
   ])
 
+/** Ana buys a lamp before the partition, and Ben and Cleo each order one during it. */
+function createNamedBuyers() {
+  const order = (site: Site, orderId: string, startMs: number) =>
+    burst({ ...site, method: 'buy', size: 1, startMs, payload: () => ({ orderId }) })
+  return [order(sites[0]!, 'Ana', 70), order(sites[0]!, 'Ben', 340), order(sites[1]!, 'Cleo', 480)]
+}
+
 function createPartition({ cutMs }: Knobs, chance: Chance) {
   const fromMs = chance.integer(575, 595)
   return [
@@ -185,6 +192,20 @@ export default lab({
     },
   },
   scenarios: {
+    'last-lamp': scenario({
+      title: 'The last lamp',
+      about:
+        'One buyer in each data center orders the last lamp while the nodes cannot communicate. Watch the response of the east node.',
+      endMs: ({ cutMs }) => cutMs + 600,
+      knobs: { stock: 2, cutMs: 500 },
+      load: createNamedBuyers,
+      faults: ({ cutMs }) => [
+        partition('shop#1', 'shop#2')
+          .from(250)
+          .until(250 + cutMs),
+      ],
+      variant: 'naive',
+    }),
     lamps: scenario({
       title: 'Purchases during a partition',
       about:

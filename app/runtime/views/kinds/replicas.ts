@@ -1,3 +1,53 @@
-import { figure, type ViewKind } from '../view-parsers.ts'
+import {
+  eventNumber,
+  figure,
+  flag,
+  label,
+  list,
+  number,
+  object,
+  oneOf,
+  optional,
+  records,
+  type ViewKind,
+} from '../view-parsers.ts'
 
-export const replicas: ViewKind = { parse: figure({}), parts: [] }
+const tone = optional(oneOf('subject', 'other', 'third', 'context'))
+const endEvent = optional(eventNumber)
+const holder = object({
+  name: label,
+  title: label,
+  note: optional(label),
+  emptyText: optional(label),
+  isMissing: flag,
+})
+const rowState = optional(oneOf('lost', 'wrong', 'tombstone', 'deleted'))
+const tokens = optional(object({ left: number, total: number }))
+
+export const replicas: ViewKind = {
+  parse: figure({
+    holders: list(holder, 3),
+    layout: optional(oneOf('aligned', 'separate')),
+    store: optional(holder),
+    router: optional(label),
+    clients: list(label),
+    rows: records({ holder: label, key: label, text: label, tone, state: rowState }),
+    summaries: optional(records({ holder: label, text: label, tokens, isFailure: flag })),
+    transfers: optional(
+      records({ from: label, to: label, text: label, tone, endEvent, isFailure: flag }),
+    ),
+    requests: records({
+      client: label,
+      holder: label,
+      text: label,
+      key: optional(label),
+      tone,
+      endEvent,
+      reply: label,
+      outcome: optional(oneOf('rejected', 'wrong', 'failed')),
+      lines: optional(list(object({ key: label, tone, isMissing: flag }), 3)),
+    }),
+    totals: optional(records({ value: number, label, isFailure: flag })),
+  }),
+  parts: ['replicas', 'store', 'responses'],
+}
