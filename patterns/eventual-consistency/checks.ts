@@ -18,11 +18,11 @@ const localLimitMs = 15
 
 const isOk = ({ outcome }: CallView): boolean => outcome === 'ok'
 const isFromPhone = ({ from }: CallView): boolean => from === 'phone'
-const writtenId = ({ payload }: CallView): string => payload.comment?.id ?? payload.id
+export const writtenId = ({ payload }: CallView): string => payload.comment?.id ?? payload.id
 const listComments = ({ result }: CallView): Comment[] => result?.comments ?? []
-const listIds = (read: CallView): string[] => listComments(read).map(({ id }) => id)
-const listPages = (run: Run): CallView[] => run.calls('replica', 'read').filter(isOk)
-const listCalls = (run: Run, method: string): CallView[] =>
+export const listIds = (read: CallView): string[] => listComments(read).map(({ id }) => id)
+export const listPages = (run: Run): CallView[] => run.calls('replica', 'read').filter(isOk)
+export const listCalls = (run: Run, method: string): CallView[] =>
   run.calls('replica', method).filter(isFromPhone)
 const listWrites = (run: Run): CallView[] => [
   ...listCalls(run, 'post'),
@@ -51,6 +51,22 @@ function findUndeleted(run: Run, page: CallView, call: CallView): string | undef
   return listIds(page).find((id) => deleted.includes(id))
 }
 
+/** Lists the comments that a page lacks although its session has posted or seen them. */
+export function listMissing(run: Run, page: CallView): string[] {
+  const posted = listEarlier(run, page, 'post').map(writtenId)
+  const seen = listEarlier(run, page, 'read').flatMap(listIds)
+  return [...posted, ...seen].filter((id) => findMissing(run, page, [id]))
+}
+
+/** States why the token did not prevent a missing comment. */
+function explainToken(run: Run, page: CallView, source: CallView | undefined): string {
+  const entries = Object.entries<number>(source?.result?.token ?? {})
+  const isCovered = entries.every(([origin, last]) => page.payload.token?.[origin] >= last)
+  if (!isCovered) return `. The request's token did not include that ${source?.method}`
+  const hasPulled = listPeerCalls(run).some(({ parent }) => parent?.event === page.event)
+  return `. The token included it, but the replica responded ${hasPulled ? 'before it had caught up' : 'without catching up'}`
+}
+
 const witness = (page: CallView, problem: string): Witness => ({
   event: page.endEvent,
   because: `the page from ${page.to} ${problem}`,
@@ -69,7 +85,10 @@ function findPerSession(run: Run, test: (page: CallView) => string | undefined):
 const findMissedWrites = (run: Run): Witness[] =>
   findPerSession(run, (page) => {
     const missing = findMissing(run, page, listEarlier(run, page, 'post').map(writtenId))
-    if (missing) return `lacks ${missing}; expected it because this session posted it`
+    if (missing) {
+      const post = listEarlier(run, page, 'post').find((call) => writtenId(call) === missing)
+      return `lacks ${missing}; expected it because this session posted it${explainToken(run, page, post)}`
+    }
     const deleted = findUndeleted(run, page, page)
     return deleted && `shows ${deleted}; expected it to be absent because this session deleted it`
   })
@@ -79,7 +98,10 @@ const findRegressions = (run: Run): Witness[] =>
     const earlier = listEarlier(run, page, 'read').map(listIds)
     const seen = earlier.flat()
     const missing = findMissing(run, page, seen)
-    if (missing) return `lacks ${missing}; expected it because this session has seen it`
+    if (missing) {
+      const read = listEarlier(run, page, 'read').find((call) => listIds(call).includes(missing))
+      return `lacks ${missing}; expected it because this session has seen it${explainToken(run, page, read)}`
+    }
     const restored = listIds(page).find((id) => seen.includes(id) && !earlier.at(-1)!.includes(id))
     return restored && `shows ${restored} again; expected it to stay deleted`
   })
@@ -282,7 +304,7 @@ export default [
 
   compare('comments disappear without a session token, but not with one', {
     id: 'token-prevents-regressions',
-    runs: { naive: { variant: 'naive' }, token: {} },
+    runs: { naive: { variant: 'naive', scenario: 'reload' }, token: { scenario: 'reload' } },
     measure: (run) => findRegressions(run).length,
     unit: 'sessions',
     holds: ({ naive, token }) => naive > 0 && token === 0,
@@ -298,7 +320,7 @@ export default [
   compare('sticky sessions provide both read guarantees only until a replica crashes', {
     id: 'sticky-until-crash',
     runs: {
-      healthy: { variant: 'sticky' },
+      healthy: { variant: 'sticky', scenario: 'reload' },
       crash: { variant: 'sticky', scenario: 'replica-crash' },
       token: { scenario: 'replica-crash' },
     },
@@ -308,7 +330,7 @@ export default [
   }),
   compare('waiting for all replicas adds a round trip to each post', {
     id: 'strict-latency',
-    runs: { strict: { variant: 'strict' }, token: {} },
+    runs: { strict: { variant: 'strict', scenario: 'reload' }, token: { scenario: 'reload' } },
     measure: (run) => run.mean(listCalls(run, 'post').map(({ latencyMs = 0 }) => latencyMs)),
     unit: 'ms per post',
     holds: ({ strict, token }) => strict >= token + 36,

@@ -23,8 +23,42 @@ const discuss: Script = (id, topic) => [
 ]
 
 const endMs = (knobs: Knobs): number => 1_700 + 2 * knobs.syncMs + 5 * knobs.reloadMs
+const getShortEndMs = (knobs: Knobs): number => 500 + 2 * knobs.syncMs + 4 * knobs.reloadMs
 
-/** Users run a script. At the end, an auditor reads each replica without a token. */
+/** At the end, an auditor reads each replica without a token. */
+const createAudits = (runMs: number): Load[] =>
+  [1, 2, 3].map((n) =>
+    constant({
+      from: `auditor-${n}`,
+      to: `replica#${n}`,
+      method: 'read',
+      rate: 100,
+      count: 1,
+      startMs: runMs - 80,
+      payload: () => ({ token: {} }),
+    }),
+  )
+
+/** Ben's comment is on every replica when Ana posts hers, shortly after a round of anti-entropy. */
+function createThreeReloads(knobs: Knobs): Load[] {
+  const visit = (startMs: number, id: string, text: string, ...steps: object[]) =>
+    constant({
+      from: 'people',
+      to: 'phone',
+      method: 'visit',
+      rate: 100,
+      count: 1,
+      startMs,
+      payload: () => ({ id, steps: [{ action: 'post', id, text }, ...steps] }),
+    })
+  return [
+    visit(40, 'Ben', 'Great camera!'),
+    visit(knobs.syncMs + 100, 'Ana', 'Is it heavy?', reload, reload, reload),
+    ...createAudits(getShortEndMs(knobs)),
+  ]
+}
+
+/** Each user runs the script once. */
 function traffic(script: Script, count: number) {
   return (knobs: Knobs, scenarioChance: Chance): Load[] => {
     const firstId = 100 * scenarioChance.integer(1, 9)
@@ -40,17 +74,6 @@ function traffic(script: Script, count: number) {
         steps: script(`c${firstId + n}`, chance.pick(topics)),
       }),
     })
-    const audits = [1, 2, 3].map((n) =>
-      constant({
-        from: `auditor-${n}`,
-        to: `replica#${n}`,
-        method: 'read',
-        rate: 100,
-        count: 1,
-        startMs: endMs(knobs) - 80,
-        payload: () => ({ token: {} }),
-      }),
-    )
     const readers = constant({
       from: 'readers',
       to: 'phone',
@@ -60,7 +83,7 @@ function traffic(script: Script, count: number) {
       startMs: 300,
       payload: (n) => ({ id: `reader-${n}`, steps: [reload] }),
     })
-    return [users, ...audits, ...(knobs.readers > 0 ? [readers] : [])]
+    return [users, ...createAudits(endMs(knobs)), ...(knobs.readers > 0 ? [readers] : [])]
   }
 }
 
@@ -97,6 +120,16 @@ export default lab({
     },
   },
   scenarios: {
+    'three-reloads': scenario({
+      title: 'One post and three reloads',
+      about:
+        'Ana posts a comment and reloads the page three times. Watch which replica serves each reload.',
+      endMs: getShortEndMs,
+      knobs: { syncMs: 600, reloadMs: 120 },
+      load: createThreeReloads,
+      seed: 91,
+      variant: 'naive',
+    }),
     reload: scenario({
       title: 'Reloads after a post',
       about:

@@ -1,5 +1,4 @@
 import { db, self } from 'orrery'
-import { migrateWithRetries } from './migrate.ts'
 import type { Comment, Page, Vector } from './types.ts'
 
 export interface Write {
@@ -11,7 +10,7 @@ export interface Write {
   deleted: boolean
 }
 
-await migrateWithRetries(`
+await db.migrate(`
   create table writes (
     origin text,
     sequence integer,
