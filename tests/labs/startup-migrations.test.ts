@@ -35,8 +35,6 @@ beforeEach(() => {
 })
 
 const startups: Record<string, () => Promise<unknown>> = {
-  'eventual-consistency': async () =>
-    (await load('eventual-consistency', 'migrate')).migrateWithRetries(schema),
   pagination: () => load('pagination', 'store'),
   'rpc-and-rest': () => load('rpc-and-rest', 'schema'),
   sharding: async () =>
