@@ -3,15 +3,24 @@ import {
   byEvent,
   eventNumber,
   figure,
+  flag,
   integer,
   label,
+  list,
   number,
+  object,
+  oneOf,
   optional,
   type Parser,
+  period,
+  positive,
+  records,
   reject,
   unsortedRecords,
   type ViewKind,
 } from '../view-parsers.ts'
+
+const tone = optional(oneOf('subject', 'other', 'context'))
 
 const operation = {
   client: label,
@@ -20,6 +29,9 @@ const operation = {
   startMs: number,
   endMs: optional(number),
   endEvent: optional(eventNumber),
+  tone,
+  outcome: optional(label),
+  isFailure: flag,
   // A lab can pass the same operations to the check and to the view, which ignores these fields.
   input: () => undefined,
   output: () => undefined,
@@ -34,9 +46,32 @@ const violation: Parser = (value, path, context) => {
   return { index: integer(index, `${path}.index`, context), placed: indexes }
 }
 
+const phase = {
+  client: label,
+  style: oneOf('work', 'wait', 'lock', 'timer'),
+  label,
+  endMs: optional(number),
+  result: optional(label),
+}
+const mark = {
+  client: label,
+  label: optional(label),
+  status: optional(oneOf('rejected', 'wrong', 'failed')),
+  from: optional(label),
+}
+const storedValue = { name: label, text: label, tone, isFailure: flag, from: optional(label) }
+const item = { slot: positive, text: label, tone, status: optional(oneOf('wrong', 'missing')) }
+
 const historyFields = figure({
   operations: unsortedRecords(operation, 'client'),
   violation: optional(violation),
+  clients: optional(list(object({ name: label, instance: optional(label) }))),
+  phases: optional(records(phase, 'client')),
+  marks: optional(records(mark, 'client')),
+  values: optional(records(storedValue, 'name')),
+  tally: optional(object({ title: label, capacity: optional(positive), items: records(item) })),
+  scores: optional(records({ value: label, label, isFailure: flag })),
+  periods: optional(list(period)),
 })
 
 const parse: Parser = (value, path, context): HistoryViewData => {
@@ -67,4 +102,4 @@ const parse: Parser = (value, path, context): HistoryViewData => {
   return { ...data, operations: operations.sort(byEvent), responses: responses.sort(byEvent) }
 }
 
-export const history: ViewKind = { parse, parts: [] }
+export const history: ViewKind = { parse, parts: ['values', 'tally'] }
