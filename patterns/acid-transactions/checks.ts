@@ -30,10 +30,18 @@ export const capacity = 5
 const initialBalance = 100
 
 export const ticketScenarios = ['last-seats', 'late-buyers']
-export const bankScenarios = ['bank-dies', 'overdraft', 'crash-after-confirmation', 'crossing']
+export const bankScenarios = [
+  'bank-dies',
+  'overdraft',
+  'crash-after-confirmation',
+  'crossing',
+  'same-payee',
+]
 export const rotaScenarios = ['on-call', 'two-shifts']
 
 const listTickets = (run: Run): readonly Ticket[] => run.table('tickets', 'tickets')
+const countSeatsLeft = (run: Run): number =>
+  run.table<{ seats: number }>('tickets', 'shows')[0]?.seats ?? 0
 const listTransfers = (run: Run): readonly StoredTransfer[] => run.table('bank', 'transfers')
 const listDoctors = (run: Run): readonly Doctor[] => run.table('rota', 'doctors')
 const listAccounts = (run: Run): readonly { id: string; balance: number }[] =>
@@ -129,7 +137,7 @@ function findEmptyShifts(run: Run): Witness[] {
     .filter((shift) => !listDoctors(run).some((row) => row.shift === shift && row.on_call))
     .map((shift) => ({
       event: listResponses(run).findLast(({ payload }) => payload.shift === shift)?.endEvent,
-      because: `the ${shift} shift has 0 doctors on call; expected at least 1`,
+      because: `the ${shift} shift has 0 doctors on call; expected at least 1. The last doctor left although no colleague remained`,
     }))
 }
 
@@ -175,7 +183,7 @@ export default [
     (run) => {
       const sold = listTickets(run).length
       if (sold <= capacity) return undefined
-      const because = `${sold} tickets were sold; expected at most ${capacity}`
+      const because = `${sold} tickets were sold; expected at most ${capacity}. The count of seats fell by only ${capacity - countSeatsLeft(run)}, so some purchases acted on an outdated count or did not lower it`
       return { event: listSales(run)[capacity]?.endEvent, because }
     },
     { id: 'never-more-tickets-seats', role: 'invariant', scenarios: ticketScenarios },
@@ -185,11 +193,11 @@ export default [
     'the tickets sold and the seats left add up to five',
     (run) => {
       const sold = listTickets(run).length
-      const left = run.table<{ seats: number }>('tickets', 'shows')[0]?.seats ?? 0
+      const left = countSeatsLeft(run)
       if (sold + left === capacity) return undefined
       return {
         event: listSales(run).at(-1)?.endEvent,
-        because: `the tables have ${sold} tickets and ${left} seats; expected a total of ${capacity}`,
+        because: `the tables have ${sold} tickets and ${left} seats; expected a total of ${capacity}, so ${sold + left > capacity ? 'a sale is missing from the count' : 'a seat was taken without a ticket'}`,
       }
     },
     { id: 'tickets-free-seats-make', role: 'invariant', scenarios: ticketScenarios },
@@ -213,8 +221,12 @@ export default [
       const total = sum(listAccounts(run).map(({ balance }) => balance))
       const expected = 3 * initialBalance
       if (total === expected) return undefined
-      const because = `the total balance is ${total}; expected ${expected}`
-      return { event: run.events('crash')[0]?.event, because }
+      const crash = run.events('crash')[0]
+      const cause = crash
+        ? 'only part of a transfer took effect'
+        : 'a debit or a credit was overwritten, omitted, or repeated'
+      const because = `the total balance is ${total}; expected ${expected}, so ${cause}`
+      return { event: crash?.event ?? listResponses(run).at(-1)?.endEvent, because }
     },
     { id: 'no-money-appears-disappears', role: 'invariant', scenarios: bankScenarios },
   ),
@@ -256,7 +268,7 @@ export default [
         .filter(({ error }) => error?.includes('deadlock'))
         .map(({ endEvent, payload, latencyMs = 0 }) => ({
           event: endEvent,
-          because: `the transfer from ${payload.from} to ${payload.to} failed in a deadlock after ${Math.round(latencyMs)} ms`,
+          because: `the transfer from ${payload.from} to ${payload.to} failed in a deadlock after ${Math.round(latencyMs)} ms, because it held one account and waited for another whose holder was also waiting`,
         })),
     { id: 'whoever-money-pay', role: 'invariant', scenarios: ['crossing'] },
   ),

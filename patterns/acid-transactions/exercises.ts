@@ -99,9 +99,58 @@ function findLateQuotes(run: Run): Witness | undefined {
 
 export default [
   exercise({
+    id: 'keep-both-credits',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep both payments',
+    task: 'Bob and Eve pay Ann at the same time. Both are debited, but Ann receives only one payment. Fix the credit in `applyTransfer`.',
+    checklist: [
+      {
+        text: 'Ann receives both payments.',
+        checks: ['no-money-appears-disappears', 'transfers-applied-once'],
+      },
+      { text: 'Both transfers complete.' },
+    ],
+    hint: 'Both transactions read the same balance. Let the database add the amount, or lock the row when you read it.',
+    success: 'The second credit now builds on the first, so no update is lost.',
+    question: 'Why did the debit not have the same problem?',
+    answer:
+      'The debit computes `balance - $1` inside the `update`, after it has the row lock, so it always uses the latest balance. The credit computed its result in the service from a read that took no lock.',
+    scenario: 'same-payee',
+    variant: 'any-order',
+    editable: ['bank.ts'],
+    check: always('every transfer receives a response', findFailedRequest, {
+      id: 'transfers-complete',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'five-tickets',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Sell each seat exactly once',
-    task: 'Two instances of the ticket service sell ten tickets for five seats. Change `tickets.ts` so that each buyer receives `sold` and a stored ticket at the quoted price, or `sold out` if no seat remains. A request may fail only because of a crash, and none may still be pending when the run ends, even if the database stays down. The tickets and the seats left must add up to five, even after a crash or a repeated request. Why does the existing transaction not prevent overselling?',
+    task: 'Two instances of the ticket service sell ten tickets for five seats. Change `tickets.ts` so that each seat is sold exactly once.',
+    checklist: [
+      {
+        text: 'The tickets and the seats left add up to five, even after a crash or a repeated request.',
+        checks: ['never-more-tickets-seats', 'tickets-free-seats-make'],
+      },
+      {
+        text: 'Each buyer receives `sold` and a stored ticket, or `sold out` if no seat remains.',
+        checks: ['correct-purchase-responses'],
+      },
+      { text: 'A request fails only because of a crash.', told: ['a request failed'] },
+    ],
+    constraints: [
+      { text: 'Each ticket has its quoted price.', checks: ['quoted-prices'] },
+      {
+        text: 'No request is pending when the run ends, even if the database stays down.',
+        told: ['is pending'],
+      },
+    ],
+    success: 'Each sale now depends on the latest count, whichever instance makes it.',
+    question: 'Why did the original transaction not prevent overselling?',
     hint: 'The `update` writes a number that was computed from an earlier read. Consider what other transactions can do between those two statements, including transactions of the other instance.',
     answer:
       'At read committed, a plain `SELECT` takes no row lock, so all buyers read 5 and then write 4. The transaction makes the two writes atomic, but it does not keep the value that it read from changing. A conditional update evaluates `seats > 0` and the subtraction after it has the row lock. `SELECT FOR UPDATE` also works, because it takes the lock before the decision. A mutex in the service does not work, because each instance has its own.',
@@ -138,9 +187,136 @@ export default [
   }),
 
   exercise({
+    id: 'no-circle',
+    alias: 'prevent-deadlocks',
+    level: 'rebuild',
+    section: 'deadlocks',
+    title: 'Prevent deadlocks between transfers',
+    task: 'Two instances of the bank service process concurrent transfers, and some transfers fail in a deadlock after 1 s. Change `bank.ts` so that no deadlock occurs.',
+    checklist: [
+      { text: 'No transfer fails in a deadlock.', checks: ['whoever-money-pay'] },
+      {
+        text: `Unless something crashes, every transfer receives a response within ${limits.transferMs} ms, not counting any time for which the database is paused.`,
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each completed transfer is stored and applied exactly once, even after a crash or a repeated request.',
+        checks: [
+          'no-money-appears-disappears',
+          'confirmed-transfers-stored',
+          'transfers-applied-once',
+        ],
+      },
+      {
+        text: 'Only a transfer without sufficient funds is declined.',
+        checks: ['correct-declines', 'no-negative-balance'],
+      },
+    ],
+    success: 'Transfers still wait for each other, but their waits can no longer form a cycle.',
+    question: 'Why is it not enough to retry after the error `40P01`?',
+    hint: 'Each `update` locks a row until the commit. Write down the order in which the two opposite transfers lock their rows.',
+    answer:
+      'PostgreSQL looks for a deadlock only after a transaction has waited for `deadlock_timeout`, which is 1 s by default. Until then, the transactions keep their locks and block other transfers too. A retry hides the error but not that delay. If all transactions lock accounts in the same order, no cycle can form. A locking query needs `ORDER BY` for that, because its row order otherwise depends on the query plan. The trials cannot detect a missing `ORDER BY`, so check your query for it. If other code can lock the accounts in a different order, retry after `40P01` as well.',
+    scenario: 'crossing',
+    variant: 'any-order',
+    editable: ['bank.ts'],
+    knobs: { instances: 2 },
+    trials: [
+      { knobs: { instances: 1 }, seeds: 1 },
+      { faults: [duplicate('customers', 'bank', 1)], seeds: 1 },
+      databaseOutage(101.5),
+      databasePause(50, pauseMs),
+      { scenario: 'overdraft', knobs: { instances: 1 }, crashPoints: true },
+    ],
+    skip: skipScenarios(...ticketScenarios, ...rotaScenarios),
+    check: always(
+      `every transfer receives a response within ${limits.transferMs} ms`,
+      (run) =>
+        hasCrash(run)
+          ? undefined
+          : (findFailedRequest(run) ?? findSlowRequest(run, transferLimitMs(run))),
+      { role: 'performance' },
+    ),
+  }),
+
+  exercise({
+    id: 'two-on-call',
+    alias: 'prevent-write-skew',
+    level: 'rebuild',
+    section: 'write-skew',
+    title: 'Keep one doctor on call',
+    task: 'Two instances of the rota service let all doctors of a shift leave at the same time. Change `rota.ts` so that one of them stays.',
+    checklist: [
+      { text: 'Each shift keeps at least one doctor on call.', checks: ['somebody-call'] },
+      {
+        text: 'The response is `go` if the doctor is stored as off call, even for a repeated request. It is `stay` only if no colleague on the shift is on call at that time.',
+        checks: ['correct-leave-responses'],
+      },
+      {
+        text: 'A request fails only because of a crash, even if five requests overlap or the database is slow.',
+        told: ['a request failed'],
+      },
+    ],
+    constraints: [
+      { text: 'If the database is down, a request fails within 1 s.', told: ['a request took'] },
+      'Keep the call to `startAudit`, which locks some rows for 150 ms after each start.',
+    ],
+    success: 'The database now treats two requests for the same shift as a conflict.',
+    question: 'Why does repeatable read not prevent this anomaly?',
+    hint: 'Each decision depends on the rows of the whole shift, but each transaction writes only one of them. The database needs a reason to treat these transactions as conflicting.',
+    answer:
+      'At repeatable read, PostgreSQL reports a serialization failure only if a transaction updates or locks a row that a concurrent transaction has changed. These transactions write different rows, so both commit, which is write skew. Serializable isolation also tracks reads and aborts one transaction, which the service must retry. Alternatively, lock all rows on which the decision depends, in a consistent order. A single `UPDATE` with a subquery is not sufficient at read committed, because the subquery reads the other rows from a snapshot without locking them.',
+    scenario: 'on-call',
+    variant: 'snapshot',
+    editable: ['rota.ts'],
+    knobs: { instances: 2 },
+    trials: [
+      { scenario: 'two-shifts', seeds: 4 },
+      { ...slowDatabase, scenario: 'two-shifts' },
+      // The pause begins while the first transaction is open.
+      databasePause(100.8, 600),
+      { ...databaseOutage(101.5, 1_500), scenario: 'two-shifts' },
+    ],
+    skip: skipScenarios(...ticketScenarios, ...bankScenarios),
+    check: always(
+      'every doctor receives a response, or a prompt error during an outage',
+      (run) => (hasCrash(run) ? findSlowRequest(run, limits.outageMs) : findFailedRequest(run)),
+      { role: 'invariant' },
+    ),
+    equivalentMutants: {
+      'rota.ts remove-sleep sleep(Math.random() * Math.min(2 ** attempt, 50)':
+        'Backoff reduces repeated conflicts, but five requests also succeed with immediate retries.',
+    },
+  }),
+
+  exercise({
     id: 'short-lock',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Reduce lock contention',
-    task: `This version sells the right number of tickets, but a price quote takes ${quoteMs} ms, and buyers wait for each other's quotes. Unless something crashes, respond to every buyer within the duration of one quote (\`checkMs\`) plus ${limits.purchaseOverheadMs} ms. Do not request a quote for a buyer who arrives after the show has sold out, even if the service has restarted. Tickets must keep their quoted prices, and the responses and the seat count must stay correct with two instances, crashes, and repeated requests. Why does work under a lock cost more than its own duration?`,
+    task: `This version sells the right number of tickets, but buyers wait for each other's ${quoteMs} ms price quotes. Change \`tickets.ts\` so that they do not, and avoid needless quotes.`,
+    checklist: [
+      {
+        text: `Unless something crashes, every buyer receives a response within the duration of one quote (\`checkMs\`) plus ${limits.purchaseOverheadMs} ms.`,
+        told: ['a request took', 'a request failed'],
+      },
+      {
+        text: 'A buyer who arrives after the show has sold out causes no quote, even if the service has restarted.',
+        told: ['after the show sold out'],
+      },
+      {
+        text: 'The responses and the seat count stay correct with two instances, crashes, and repeated requests.',
+        checks: [
+          'never-more-tickets-seats',
+          'tickets-free-seats-make',
+          'correct-purchase-responses',
+        ],
+      },
+    ],
+    constraints: [{ text: 'Each ticket has its quoted price.', checks: ['quoted-prices'] }],
+    success: 'The quotes now overlap, and the lock covers only the writes.',
+    question: 'Why does work under a lock cost more than its own duration?',
     hint: 'List the steps between the statement that takes the lock and the commit. Only some of them need the lock. Seats are never returned, so a count of 0 cannot become outdated.',
     answer:
       'Every transaction in the queue waits for the work of all transactions ahead of it, so five quotes under the lock delay the last buyer by five times the duration of a quote. Quotes that run before the lock overlap instead. A read without a lock can reject late buyers, but it cannot approve a sale, so the transaction must check the count again under the lock.',
@@ -176,64 +352,5 @@ export default [
         findLateQuotes(run),
       { role: 'performance' },
     ),
-  }),
-
-  exercise({
-    id: 'no-circle',
-    title: 'Prevent deadlocks between transfers',
-    task: `Two instances of the bank service process concurrent transfers, and some transfers fail in a deadlock after 1 s. Unless something crashes, respond to every transfer within ${limits.transferMs} ms, not counting any time for which the database is paused. Each completed transfer must be stored and applied exactly once, even after a crash or a repeated request, and only a transfer without sufficient funds may be declined. Why is it not enough to retry after the error \`40P01\`?`,
-    hint: 'Each `update` locks a row until the commit. Write down the order in which the two opposite transfers lock their rows.',
-    answer:
-      'PostgreSQL looks for a deadlock only after a transaction has waited for `deadlock_timeout`, which is 1 s by default. Until then, the transactions keep their locks and block other transfers too. A retry hides the error but not that delay. If all transactions lock accounts in the same order, no cycle can form. A locking query needs `ORDER BY` for that, because its row order otherwise depends on the query plan. The trials cannot detect a missing `ORDER BY`, so check your query for it. If other code can lock the accounts in a different order, retry after `40P01` as well.',
-    scenario: 'crossing',
-    variant: 'any-order',
-    editable: ['bank.ts'],
-    knobs: { instances: 2 },
-    trials: [
-      { knobs: { instances: 1 }, seeds: 1 },
-      { faults: [duplicate('customers', 'bank', 1)], seeds: 1 },
-      databaseOutage(101.5),
-      databasePause(50, pauseMs),
-      { scenario: 'overdraft', knobs: { instances: 1 }, crashPoints: true },
-    ],
-    skip: skipScenarios(...ticketScenarios, ...rotaScenarios),
-    check: always(
-      `every transfer receives a response within ${limits.transferMs} ms`,
-      (run) =>
-        hasCrash(run)
-          ? undefined
-          : (findFailedRequest(run) ?? findSlowRequest(run, transferLimitMs(run))),
-      { role: 'performance' },
-    ),
-  }),
-
-  exercise({
-    id: 'two-on-call',
-    title: 'Keep one doctor on call',
-    task: 'Two instances of the rota service let all doctors of a shift leave at the same time. Keep at least one doctor of each shift on call. Respond with `go` if the doctor is stored as off call, even when the doctor repeats the request, and with `stay` only if no colleague on the shift is on call at that time. A request may fail only because of a crash, even if five requests overlap or the database is slow. If the database is down, fail the request within 1 s. Keep the call to `startAudit`, which locks some rows for 150 ms after each start. Why does repeatable read not prevent this anomaly?',
-    hint: 'Each decision depends on the rows of the whole shift, but each transaction writes only one of them. The database needs a reason to treat these transactions as conflicting.',
-    answer:
-      'At repeatable read, PostgreSQL reports a serialization failure only if a transaction updates or locks a row that a concurrent transaction has changed. These transactions write different rows, so both commit, which is write skew. Serializable isolation also tracks reads and aborts one transaction, which the service must retry. Alternatively, lock all rows on which the decision depends, in a consistent order. A single `UPDATE` with a subquery is not sufficient at read committed, because the subquery reads the other rows from a snapshot without locking them.',
-    scenario: 'on-call',
-    variant: 'snapshot',
-    editable: ['rota.ts'],
-    knobs: { instances: 2 },
-    trials: [
-      { scenario: 'two-shifts', seeds: 4 },
-      { ...slowDatabase, scenario: 'two-shifts' },
-      // The pause begins while the first transaction is open.
-      databasePause(100.8, 600),
-      { ...databaseOutage(101.5, 1_500), scenario: 'two-shifts' },
-    ],
-    skip: skipScenarios(...ticketScenarios, ...bankScenarios),
-    check: always(
-      'every doctor receives a response, or a prompt error during an outage',
-      (run) => (hasCrash(run) ? findSlowRequest(run, limits.outageMs) : findFailedRequest(run)),
-      { role: 'invariant' },
-    ),
-    equivalentMutants: {
-      'rota.ts remove-sleep sleep(Math.random() * Math.min(2 ** attempt, 50)':
-        'Backoff reduces repeated conflicts, but five requests also succeed with immediate retries.',
-    },
   }),
 ]

@@ -125,7 +125,7 @@ export default lab({
     'crash-after-confirmation': scenario({
       title: 'Crash of the bank and its database',
       about:
-        'The bank service and the database both crash after six transfers have been confirmed. Count the rows in the transfers table after the restart.',
+        'The bank service and the database both crash after five transfers have been confirmed. Count the rows in the transfers table after the restart.',
       endMs: 1_500,
       load: [transfers(6, (_n, chance) => chance.integer(5, 15))],
       faults: [crash('bank').at(390), crash('database/main').at(390, { restartAfterMs: 100 })],
@@ -141,6 +141,27 @@ export default lab({
         transferCycle(rotate(['eve', 'bob', 'ann'], chance), 1_300),
       ],
       variant: 'any-order',
+    }),
+    'same-payee': scenario({
+      title: 'Two transfers to one account',
+      about: 'Bob and Eve pay Ann at the same time. Add up the balances, which start at 300.',
+      endMs: 500,
+      load: [
+        burst({
+          from: 'customers',
+          to: 'bank',
+          method: 'transfer',
+          size: 2,
+          count: 2,
+          startMs: 100,
+          payload: (n, chance) => ({
+            id: chance.id('tr'),
+            from: n === 1 ? 'bob' : 'eve',
+            to: 'ann',
+            amount: chance.integer(5, 30),
+          }),
+        }),
+      ],
     }),
     'on-call': scenario({
       title: 'Two doctors leave at the same time',
