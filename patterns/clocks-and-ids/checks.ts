@@ -7,28 +7,41 @@ import {
   listIssuedIds,
   listLeases,
   listSuccesses,
+  splitId,
 } from './lab.ts'
 
 /** Allows for network latency and for clocks that are rounded to milliseconds. */
-const toleranceMs = 5
+export const toleranceMs = 5
 /** How far an ID can run ahead of its clock, once initially and once more for each restart. */
 export const maxLeadMs = 1_000
 
-/**
- * Returns a function that computes an instance's wall clock from the run's clock faults. `ceiling`
- * is the time that the clock would show if it had never stepped back or run slow.
- */
-function createClockReader(run: Run) {
-  const changes = run.events('skew').map(({ instance, atMs, payload }) => {
+/** Lists the changes to wall clocks. `drift` is null if a change keeps the clock's rate. */
+export const listClockChanges = (run: Run) =>
+  run.events('skew').map(({ event, instance, atMs, payload }) => {
     const step = /steps (back|forward) by ([\d.]+)/.exec(payload)
     const drift = /runs (?:([\d.]+) ppm (fast|slow)|at the correct rate)/.exec(payload)
     return {
+      event,
       instance,
       atMs,
       stepMs: Number(step?.[2] ?? 0) * (step?.[1] === 'back' ? -1 : 1),
-      rate: drift && (Number(drift[1] ?? 0) / 1e6) * (drift[2] === 'slow' ? -1 : 1),
+      drift: drift && (Number(drift[1] ?? 0) / 1e6) * (drift[2] === 'slow' ? -1 : 1),
     }
   })
+
+/** Formats an ID by its fields, because two IDs of 18 digits are hard to compare. */
+function formatId(run: Run, id: bigint): string {
+  const { timestampMs, counter } = splitId(run, id)
+  return `(timestamp ${timestampMs} ms, counter ${counter})`
+}
+
+/**
+ * Returns a function that computes an instance's wall clock from the run's clock faults, apart from
+ * steps beyond `maxStepMs`. `ceiling` is the time that the clock would show if it had never stepped
+ * back or run slow.
+ */
+export function createClockReader(run: Run, maxStepMs = Infinity) {
+  const changes = listClockChanges(run).filter(({ stepMs }) => Math.abs(stepMs) <= maxStepMs)
   const read = (instance: string, atMs: number) => {
     const clock = { reading: atMs, ceiling: atMs }
     const add = (ms: number) => {
@@ -42,7 +55,7 @@ function createClockReader(run: Run) {
       add((change.atMs - sinceMs) * rate)
       add(change.stepMs)
       sinceMs = change.atMs
-      rate = change.rate ?? rate
+      rate = change.drift ?? rate
     }
     add((atMs - sinceMs) * rate)
     return clock
@@ -94,10 +107,21 @@ function findDuplicateIds(run: Run): Witness[] {
     firstCalls.set(id, first ?? call)
     if (first === undefined) return []
     const because =
-      `${call.to} issued the ID ${id} at ${Math.round(call.endMs!)} ms, but expected a new ID: ` +
-      `another message received it at ${Math.round(first.endMs!)} ms`
+      `${call.to} issued the ID ${formatId(run, id)} at ${Math.round(call.endMs!)} ms, but expected a new ID: ` +
+      `another message received it at ${Math.round(first.endMs!)} ms${describeCause(run, call)}`
     return { event: call.endEvent, because }
   })
+}
+
+/** Names what an instance had been through before it issued an ID that was too low. */
+function describeCause(run: Run, { to, endEvent }: CallView): string {
+  const isEarlier = (it: { instance: string; event: number }) =>
+    it.instance === to && it.event < endEvent
+  if (!listClockChanges(run).some((it) => isEarlier(it) && it.stepMs < 0)) return ''
+  const restart = run.events('restart').some(isEarlier)
+    ? ', and a restart had erased its memory'
+    : ''
+  return `. Its clock had stepped back${restart}`
 }
 
 /** Concurrent requests can receive their IDs in any order. */
@@ -115,18 +139,20 @@ export function findDecreasingIds(run: Run): Witness[] {
       }
       const previous = highest.get(call.to)
       if (previous === undefined || id > previous) return []
-      const because = `${call.to} issued ${id}, but expected an ID above its earlier ${previous}`
+      const because =
+        `${call.to} issued ${formatId(run, id)}, but expected an ID above its earlier ` +
+        `${formatId(run, previous)}${describeCause(run, call)}`
       return { event: call.endEvent, because }
     })
 }
 
 export function findMisorderedReplies(run: Run): Witness[] {
-  return listIssuedIds(run).flatMap(({ call, id, timestampMs }) => {
+  return listIssuedIds(run).flatMap(({ call, id }) => {
     const { replyTo } = call.payload
     if (replyTo === undefined || id > BigInt(replyTo)) return []
     const because =
-      `the reply ${id} sorts ${getParentMs(run, call) - timestampMs} ms before its parent ` +
-      `${replyTo}, but expected it to sort after the parent`
+      `the reply ${formatId(run, id)} from ${call.to} sorts before its parent ` +
+      `${formatId(run, BigInt(replyTo))}, but expected it to sort after the parent`
     return { event: call.endEvent, because }
   })
 }
@@ -229,8 +255,8 @@ function findExcessPages(run: Run): Witness[] {
     .map(({ endEvent, result }) => ({
       event: endEvent,
       because:
-        `ordered keys needed ${result.indexPages} page accesses, ` +
-        `but expected at most a fifth of the ${randomPages} that random keys needed`,
+        `ordered keys spanned ${result.indexPages} index pages, ` +
+        `but expected at most a fifth of the ${randomPages} that random keys spanned`,
     }))
 }
 
@@ -276,7 +302,7 @@ export default [
     id: 'no-failed-requests',
     role: 'performance',
   }),
-  always('ordered keys need at most a fifth as many page accesses', findExcessPages, {
+  always('ordered keys span at most a fifth as many index pages', findExcessPages, {
     id: 'index-locality',
     role: 'demonstration',
     scenarios: ['index-keys'],
@@ -295,7 +321,10 @@ export default [
 
   compare('a backward step repeats IDs only if they follow the wall clock', {
     id: 'duplicates-after-step',
-    runs: { naive: { variant: 'naive' }, pattern: { variant: 'pattern' } },
+    runs: {
+      naive: { variant: 'naive', scenario: 'clock-step' },
+      pattern: { variant: 'pattern', scenario: 'clock-step' },
+    },
     measure: (run) => findDuplicateIds(run).length,
     unit: 'duplicate IDs',
     seeds: 3,

@@ -12,6 +12,7 @@ import {
 } from 'orrery'
 import {
   affectsPost,
+  createClockReader,
   createOutageTest,
   findAcceptedFutureParents,
   findDecreasingIds,
@@ -19,8 +20,9 @@ import {
   findMisorderedReplies,
   findOverlappingLeases,
   maxLeadMs,
+  toleranceMs,
 } from './checks.ts'
-import { idScenarios, leaseScenarios, listLeases, listSuccesses } from './lab.ts'
+import { idScenarios, leaseScenarios, listIssuedIds, listLeases, listSuccesses } from './lab.ts'
 
 const maxLatencyMs = 50
 const maxStatements = 25
@@ -156,6 +158,25 @@ function findUnknownMembers(run: Run): Witness[] {
     .map((user) => ({ because: `the list contains ${user}, but expected only users who joined` }))
 }
 
+/** Compares each timestamp with a clock that has made only the steps within the limit. */
+function findUntrustedTimestamps(run: Run): Witness[] {
+  const readClock = createClockReader(run)
+  const readTrustedClock = createClockReader(run, run.knobs.maxOffsetMs)
+  return listIssuedIds(run).flatMap(({ call, timestampMs }) => {
+    const trusted = readTrustedClock(call)
+    const minMs = Math.floor(Math.min(trusted.minMs, readClock(call).minMs))
+    const maxMs = Math.ceil(trusted.ceilingMs + maxLeadMs)
+    const actual = `${call.to} issued an ID with the timestamp ${timestampMs} ms`
+    const report = (problem: string) => ({ event: call.endEvent, because: `${actual}, ${problem}` })
+    if (timestampMs > maxMs)
+      return report(`but expected at most ${maxMs} ms, so it has followed a jump beyond the limit`)
+    if (timestampMs >= minMs - toleranceMs) return []
+    return report(
+      `but expected at least ${minMs} ms, so it has fallen behind a clock that it should follow`,
+    )
+  })
+}
+
 const timestampRequirement =
   "An ID's timestamp is never behind the instance's wall clock. It can be at most " +
   `${maxLeadMs} ms ahead of what that clock would show without backward steps`
@@ -164,20 +185,63 @@ database is down`
 
 export default [
   exercise({
+    id: 'hold-timestamp',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Stop following the clock backward',
+    task: 'This generator repeats IDs after its clock steps back. Change how `nextId` chooses `timestampMs`.',
+    checklist: [
+      {
+        text: 'Each ID is greater than the earlier IDs of its instance.',
+        checks: ['unique-ids', 'increasing-ids', 'ids-keep-increasing'],
+      },
+      { text: 'The timestamp is never behind the clock.', checks: ['accurate-timestamps'] },
+    ],
+    hint: 'The counter already rises for as long as the timestamp equals `last.timestampMs`.',
+    success:
+      'The timestamp now holds while the clock is behind it, and the counter keeps the IDs apart.',
+    question: 'What happens if the instance restarts just after the step?',
+    answer:
+      'The restart erases `last`, so the new process follows the clock through milliseconds that the old one has already used. The generator must store a limit durably, as the next exercise asks.',
+    scenario: 'clock-step',
+    variant: 'naive',
+    editable: ['lib/id-generator.ts'],
+    check: always('IDs keep increasing after a backward step', findDecreasingIds, {
+      id: 'ids-keep-increasing',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'unique-ids',
+    level: 'rebuild',
+    section: 'when-the-generator-restarts',
     title: 'Keep IDs unique when the clock steps back',
-    task:
-      'The generator repeats IDs after a backward clock step. Change `nextId` to meet these ' +
-      'requirements. The instances share a PostgreSQL database, which you can use through `db`.' +
-      '\n\n' +
-      '1. IDs are unique, and the IDs of each instance increase. This must hold across clock ' +
-      'steps, restarts, and database outages, in any combination.\n' +
-      `2. ${timestampRequirement}, plus ${maxLeadMs} ms for each restart.\n` +
-      `3. Every post ${availabilityRequirement}. Keep the format of \`lib/id-format.ts\`, in ` +
-      'which `maxCounter` can be as low as 3.\n' +
-      `4. In a run without crashes, the two instances together execute at most ${maxStatements} ` +
-      'SQL statements, not counting migrations.\n\n' +
-      'What do you gain and lose by writing to the database less often?',
+    task: 'The generator repeats IDs after a backward clock step, and a restart erases its memory. Change `nextId` so that it survives both. The instances share a PostgreSQL database, which you can use through `db`.',
+    checklist: [
+      {
+        text: 'IDs are unique, and those of each instance increase, across clock steps, restarts, and database outages in any combination.',
+        checks: ['unique-ids', 'increasing-ids', 'cheap-increasing-ids'],
+      },
+      {
+        text: `Every post ${availabilityRequirement}.`,
+        checks: ['cheap-increasing-ids', 'no-failed-requests'],
+        told: ['a post took', 'requests failed'],
+      },
+      {
+        text: `In a run without crashes, the two instances together execute at most ${maxStatements} SQL statements, not counting migrations.`,
+        told: ['SQL statements'],
+      },
+      {
+        text: `${timestampRequirement}, plus ${maxLeadMs} ms for each restart.`,
+        checks: ['accurate-timestamps'],
+      },
+    ],
+    constraints: [
+      'Keep the format of `lib/id-format.ts`, in which `maxCounter` can be as low as 3.',
+    ],
+    success: 'One write now protects many IDs, even if the instance restarts with a wrong clock.',
+    question: 'What do you gain and lose by writing to the database less often?',
     hint:
       '`last` is enough to detect a backward step, but a restart erases it. Which value could ' +
       'you store once that covers many future IDs?',
@@ -251,19 +315,38 @@ export default [
 
   exercise({
     id: 'order-replies',
+    level: 'rebuild',
+    section: 'order-across-machines',
     title: 'Sort every reply after its parent',
-    task:
-      'IDs are unique, but a reply from an instance with a slow clock sorts before its parent. ' +
-      'Change `nextId` to meet these requirements.\n\n' +
-      '1. The ID of a reply is greater than `parentId`.\n' +
-      "2. If the parent's timestamp is more than `knob('maxOffsetMs')` ahead of the instance's " +
-      'wall clock, `nextId` throws, and the parent does not affect later IDs.\n' +
-      `3. Every other post ${availabilityRequirement}.\n` +
-      '4. IDs remain unique and increase on each instance, even across clock steps and restarts ' +
-      'and with a `maxCounter` as low as 3.\n' +
-      `5. ${timestampRequirement}, or of the latest accepted parent if that is later, plus ` +
-      `${maxLeadMs} ms for each restart.\n\n` +
-      'If one ID is lower than another, was its message posted first?',
+    task: 'IDs are unique, but a reply from an instance with a slow clock sorts before its parent. Change `nextId` so that it sorts after the parent.',
+    checklist: [
+      {
+        text: 'The ID of a reply is greater than `parentId`.',
+        checks: ['causal-order', 'fast-causal-order'],
+      },
+      {
+        text: "If the parent's timestamp is more than `knob('maxOffsetMs')` ahead of the instance's wall clock, `nextId` throws, and the parent does not affect later IDs.",
+        checks: ['bounded-offset', 'fast-causal-order'],
+        told: ['accepted a parent'],
+      },
+      {
+        text: `Every other post ${availabilityRequirement}.`,
+        checks: ['fast-causal-order', 'no-failed-requests'],
+        told: ['a post took', 'requests failed'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'IDs remain unique and increase on each instance, even across clock steps and restarts and with a `maxCounter` as low as 3.',
+        checks: ['unique-ids', 'increasing-ids'],
+      },
+      {
+        text: `${timestampRequirement}, or of the latest accepted parent if that is later, plus ${maxLeadMs} ms for each restart.`,
+        checks: ['accurate-timestamps'],
+      },
+    ],
+    success: 'The generator is now a hybrid logical clock.',
+    question: 'If one ID is lower than another, was its message posted first?',
     hint:
       '`decodeId` returns the timestamp and the counter of the parent. The generator already ' +
       'knows how to continue from a stamp that is ahead of its wall clock.',
@@ -275,7 +358,7 @@ export default [
     variant: 'snowflake',
     editable: ['lib/id-generator.ts'],
     skip: {
-      scenarios: skipAllBut(...idScenarios),
+      scenarios: skipAllBut('clock-step', 'clock-offset'),
       failedRequests: 'Replies to a parent beyond the maximum offset must fail.',
     },
     trials: [
@@ -314,19 +397,30 @@ export default [
 
   exercise({
     id: 'one-holder',
+    level: 'rebuild',
+    section: 'measure-a-lease-with-a-monotonic-clock',
     title: 'Grant the lease to one worker at a time',
-    task:
-      'The lock service can grant the lease while another worker still holds it. Change ' +
-      '`lock.ts` to meet these requirements. Keep the requests and responses as they are: ' +
-      '`acquire` returns `{ token }` or `null`, and `release` receives `{ token }`.\n\n' +
-      "1. A lease ends when its holder releases it, or after `knob('leaseMs')`. Until then, " +
-      '`acquire` returns `null`, even if the wall clock steps or drifts, the service restarts, ' +
-      'or a message arrives late.\n' +
-      `2. Otherwise, \`acquire\` grants the lease. It may notice an expiry ${expiryToleranceMs} ` +
-      'ms late, and it may return `null` for one lease duration after the service starts.\n' +
-      '3. Each token is greater than all earlier tokens, even after a restart. While the ' +
-      'database is down, `acquire` may throw.\n\n' +
-      'Is the member list safe now?',
+    task: 'The lock service can grant the lease while another worker still holds it. Change `lock.ts` so that the lease has at most one holder.',
+    checklist: [
+      {
+        text: "A lease ends when its holder releases it, or after `knob('leaseMs')`. Until then, `acquire` returns `null`, even if the wall clock steps or drifts, the service restarts, or a message arrives late.",
+        checks: ['one-holder', 'exclusive-and-available'],
+      },
+      {
+        text: `Otherwise, \`acquire\` grants the lease. It may notice an expiry ${expiryToleranceMs} ms late, and it may return \`null\` for one lease duration after the service starts.`,
+        told: ['was free'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each token is greater than all earlier tokens, even after a restart.',
+        checks: ['increasing-tokens'],
+      },
+      { text: '`acquire` may throw only while the database is down.', told: ['threw an error'] },
+      'Keep the requests and responses: `acquire` returns `{ token }` or `null`, and `release` receives `{ token }`.',
+    ],
+    success: 'The lease now lasts for its full duration, whatever the wall clock shows.',
+    question: 'Is the member list safe now?',
     hint:
       'There are three defects. Check which clock `now` reads, what a new process knows about ' +
       'the last lease, and whose lease a late `release` ends.',
@@ -383,19 +477,30 @@ export default [
 
   exercise({
     id: 'fence-writes',
+    level: 'rebuild',
+    section: 'fencing-tokens',
     title: 'Protect the list from a former lease holder',
-    task:
-      'A worker whose lease has expired can overwrite the member list. Every `read` and `write` ' +
-      'already carries the `token` of its lease, and tokens increase with each grant. A worker ' +
-      'writes only after a successful read with the same token. Change `store.ts` to meet ' +
-      'these requirements.\n\n' +
-      '1. If the store has accepted a request with a higher token, a `read` or `write` returns ' +
-      '`{ ok: false }` and has no effect.\n' +
-      '2. Every other request succeeds with the same response as now.\n' +
-      '3. No confirmed join is lost from the `members` column of the table `room`.\n' +
-      '4. These rules also hold if requests overlap, the database stalls, or the store ' +
-      'restarts. While the database is down, a request may throw.\n\n' +
-      'Why does it not help if the worker checks its lease just before it writes?',
+    task: 'A worker whose lease has expired can overwrite the member list. Every `read` and `write` already carries the `token` of its lease. Change `store.ts` so that it rejects former holders.',
+    checklist: [
+      {
+        text: 'If the store has accepted a request with a higher token, a `read` or `write` returns `{ ok: false }` and has no effect.',
+        told: ['the store accepted'],
+      },
+      {
+        text: 'Every other request succeeds with the same response as now.',
+        told: ['the store rejected', 'threw an error'],
+      },
+      {
+        text: 'No confirmed join is lost from the `members` column of the table `room`, even if requests overlap, the database stalls, or the store restarts.',
+        checks: ['no-lost-updates', 'stale-tokens-rejected'],
+      },
+    ],
+    constraints: [
+      'The rules for tokens also hold during overlaps, stalls, and restarts. While the database is down, a request may throw.',
+      'Tokens increase with each grant, and a worker writes only after a successful read with the same token.',
+    ],
+    success: 'The store now enforces the lease, so the list is safe however long a worker pauses.',
+    question: 'Why does it not help if the worker checks its lease just before it writes?',
     hint:
       'Consider a former holder whose write arrives after its successor has read the list but ' +
       'before the successor has written it. What must the store know at that time?',
@@ -464,6 +569,56 @@ export default [
         ...findErrors(run, 'store', 'data'),
       ],
       { id: 'stale-tokens-rejected', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
+    id: 'ignore-clock-jumps',
+    level: 'extension',
+    section: 'when-a-clock-jumps-ahead',
+    title: 'Ignore a clock that jumps far ahead',
+    task: 'The clock of `chat#1` is 3 s ahead for only 100 ms, but its IDs keep that timestamp long afterward. Change `nextId` so that a large jump does not affect the IDs.',
+    checklist: [
+      {
+        text: `Timestamps do not follow a forward step of more than \`knob('maxOffsetMs')\`. They stay at most ${maxLeadMs} ms ahead of a clock without that step.`,
+        told: ['followed a jump'],
+      },
+      {
+        text: 'Timestamps keep up with the clock in every other case: after a smaller step, after a long time without requests, and after a large backward step has been corrected.',
+        told: ['fallen behind'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'IDs remain unique and increase on each instance.',
+        checks: ['unique-ids', 'increasing-ids'],
+      },
+      {
+        text: 'No post fails, unless its instance is paused or down.',
+        checks: ['no-failed-requests'],
+      },
+      'The clock is correct when the instance starts, and grading varies `maxOffsetMs`.',
+    ],
+    hint: '`performance.now()` tells you how much time has really passed. What should `Date.now()` show after that time?',
+    success: 'The generator now checks each reading of the wall clock against the monotonic clock.',
+    question: 'What happens if the clock was wrong at startup, and the jump is its correction?',
+    answer:
+      'The generator cannot tell a correction from an error, so it keeps the wrong time until it restarts. Its IDs remain unique, but their timestamps are too low. A production service should report the jump, so that an operator or a comparison with other machines can decide which reading is right.',
+    scenario: 'clock-spike',
+    variant: 'snowflake',
+    editable: ['lib/id-generator.ts'],
+    suspends: ['accurate-timestamps'],
+    skip: { scenarios: skipAllBut('clock-spike') },
+    trials: [
+      { faults: [stepClock('chat#2', 800, 900)], seeds: 1 },
+      { knobs: { maxOffsetMs: 5_000 }, faults: [stepClock('chat#2', 3_600_000, 900)], seeds: 1 },
+      { knobs: { maxOffsetMs: 1_000 }, faults: [pause('chat#2').from(700).until(1_850)], seeds: 1 },
+      { faults: [stepClock('chat#2', -60_000, 900), stepClock('chat#2', 60_000, 1_100)], seeds: 1 },
+    ],
+    check: always(
+      'timestamps follow the clock, except through a large jump',
+      findUntrustedTimestamps,
+      { id: 'trusted-timestamps', role: 'performance' },
     ),
   }),
 ]

@@ -2,7 +2,7 @@ import {
   burst,
   type CallView,
   type Chance,
-  type HistoryData,
+  constant,
   type Knobs,
   lab,
   pause,
@@ -10,18 +10,22 @@ import {
   type Run,
   scenario,
   skew,
-  type WindowsData,
 } from 'orrery'
 
-export const idScenarios = ['clock-step', 'clock-offset']
+export const idScenarios = ['same-millisecond', 'clock-step', 'clock-offset', 'clock-spike']
 export const leaseScenarios = ['lease-clock-step', 'worker-pause']
 
 /** An ID's timestamp counts from 2024, and a run starts at the beginning of 2026. */
 const runStartMs = Date.UTC(2026, 0, 1) - Date.UTC(2024, 0, 1)
 
-/** Returns the timestamp of an ID, in milliseconds since the start of the run. */
-export const getTimestampMs = (run: Run, id: bigint) =>
-  Number(id >> BigInt(10 + run.knobs.counterBits)) - runStartMs
+/** Returns the fields of an ID. Its timestamp is in milliseconds since the start of the run. */
+export const splitId = ({ knobs: { counterBits } }: Run, id: bigint) => ({
+  timestampMs: Number(id >> BigInt(10 + counterBits)) - runStartMs,
+  counter: Number(BigInt.asUintN(counterBits, id >> 10n)),
+  node: Number(BigInt.asUintN(10, id)),
+})
+
+export const getTimestampMs = (run: Run, id: bigint) => splitId(run, id).timestampMs
 
 export const listSuccesses = (calls: readonly CallView[]) =>
   calls.filter(({ outcome }) => outcome === 'ok').sort((a, b) => a.endEvent - b.endEvent)
@@ -51,36 +55,6 @@ export function listLeases(run: Run) {
       return { call, token, release, fromMs: call.endMs!, untilMs }
     })
 }
-
-function drawIds(run: Run): WindowsData {
-  const issued = listIssuedIds(run)
-  const firstIndexes = new Map(issued.map(({ id }, index) => [id, index] as const).reverse())
-  return {
-    events: issued.map(({ call, timestampMs }) => ({
-      event: call.endEvent,
-      lane: call.to,
-      atMs: timestampMs,
-    })),
-    annotations: issued
-      .filter(({ id }, index) => firstIndexes.get(id) !== index)
-      .map(({ call, id }) => ({
-        event: call.endEvent,
-        text: `${call.to} issued the ID ${id} twice.`,
-        isFailure: true,
-      })),
-  }
-}
-
-const drawLeases = (run: Run): HistoryData => ({
-  operations: listLeases(run).map(({ call, token, release, fromMs }) => ({
-    event: call.endEvent,
-    client: call.from,
-    label: `token ${token}`,
-    startMs: fromMs,
-    endMs: release?.sentMs,
-    endEvent: release?.event,
-  })),
-})
 
 const botPosts = { from: 'bots', to: 'chat', method: 'post', timeoutMs: 1_200 }
 
@@ -120,8 +94,16 @@ export default lab({
   links: [{ from: '*', to: '*', latencyMs: 1 }],
   knobs: {
     counterBits: { about: 'Size of the ID counter', unit: 'bits', min: 2, max: 12, default: 12 },
+    stepMs: {
+      about: 'Approximate size of the backward step',
+      unit: 'ms',
+      min: 40,
+      max: 480,
+      step: 20,
+      default: 400,
+    },
     maxOffsetMs: {
-      about: 'How far a parent ID can be ahead of the wall clock',
+      about: 'Largest tolerated offset between clocks',
       unit: 'ms',
       min: 1_000,
       max: 5_000,
@@ -133,16 +115,22 @@ export default lab({
   charts: [
     { title: 'Lead of ID timestamps over the wall clock', unit: 'ms', series: ['chat.leadMs.p99'] },
     {
-      title: 'Index page accesses per batch',
+      title: 'Index pages that a batch spans',
       unit: 'pages',
       series: ['archive.uuidv4', 'archive.uuidv7'],
     },
   ],
-  views: [
-    { kind: 'windows', title: 'IDs by timestamp', scenarios: idScenarios, data: drawIds },
-    { kind: 'history', title: 'Lease holders', scenarios: leaseScenarios, data: drawLeases },
-  ],
   scenarios: {
+    'same-millisecond': scenario({
+      title: 'Messages in the same millisecond',
+      about: 'Both clocks are correct, and three messages arrive within one millisecond.',
+      endMs: 200,
+      load: [
+        constant({ from: 'users', to: 'chat', method: 'post', rate: 400, count: 4, startMs: 99 }),
+        constant({ ...botPosts, rate: 4_000, count: 3, startMs: 107 }),
+      ],
+      variant: 'no-counter',
+    }),
     'clock-step': scenario({
       title: 'Backward clock step',
       about: 'The wall clock of chat#1 steps back by about 400 ms while users post messages.',
@@ -152,8 +140,10 @@ export default lab({
         // Traffic peaks around the step, so some milliseconds are likely to be used twice.
         poisson({ ...botPosts, rate: 130, startMs: 100, untilMs: 1_000 }),
       ],
-      faults: (_knobs, chance) => [
-        skew('chat#1', { stepMs: -chance.integer(380, 420) }).at(chance.integer(500, 600)),
+      faults: ({ stepMs }, chance) => [
+        skew('chat#1', { stepMs: -chance.integer(stepMs - 20, stepMs + 20) }).at(
+          chance.integer(500, 600),
+        ),
       ],
       variant: 'naive',
     }),
@@ -174,6 +164,19 @@ export default lab({
         return [skew('chat#1', change).at(0)]
       },
       variant: 'snowflake',
+    }),
+    'clock-spike': scenario({
+      title: 'Brief clock error',
+      about: 'The clock of chat#1 jumps about 3 s ahead and is corrected 100 ms later.',
+      endMs: 2_500,
+      load: [constant({ ...botPosts, rate: 80, startMs: 20, untilMs: 2_400 })],
+      faults: (_knobs, chance) => {
+        const [atMs, stepMs] = [chance.integer(400, 450), chance.integer(2_900, 3_100)]
+        return [
+          skew('chat#1', { stepMs }).at(atMs),
+          skew('chat#1', { stepMs: -stepMs }).at(atMs + 100),
+        ]
+      },
     }),
     'lease-clock-step': scenario({
       title: 'Clock step during a lease',
@@ -199,7 +202,8 @@ export default lab({
     }),
     'index-keys': scenario({
       title: 'Random and ordered keys',
-      about: 'Batches of 100 UUIDs are inserted into two indexes. Compare the page accesses.',
+      about:
+        'Batches of 100 UUIDs are inserted into two indexes. Compare the pages that they span.',
       endMs: 2_000,
       load: (_knobs, chance) =>
         ['uuidv4', 'uuidv7'].map((keyType) =>

@@ -15,18 +15,18 @@ function createUuidV7(): string {
   return `${time.slice(0, 8)}-${time.slice(8)}-7${crypto.randomUUID().slice(15)}`
 }
 
-// [7] PostgreSQL counts the index pages that it accesses to
-// find the new keys. These accesses include every leaf page
-// that holds one of the keys.
+// [7] A scan from the lowest new key to the highest reads the
+// root of the index and every leaf page between those keys.
 function countIndexPages(table: string, ids: string[]): Promise<number> {
+  const sorted = [...ids].sort()
   return db.transaction(async (tx) => {
     // A bitmap scan reports index and table pages separately.
     await tx.query(`select set_config('enable_seqscan', 'off', true),
       set_config('enable_indexscan', 'off', true)`)
     const { rows } = await tx.query(
       `explain (analyze, buffers, timing off, summary off, format json)
-       select id from ${table} where id = any($1::uuid[])`,
-      [ids],
+       select id from ${table} where id between $1 and $2`,
+      [sorted[0], sorted.at(-1)],
     )
     const indexScan = rows[0]['QUERY PLAN'][0].Plan.Plans[0]
     return indexScan['Shared Hit Blocks'] + indexScan['Shared Read Blocks']
