@@ -5,7 +5,7 @@ interface Quote {
   price: number
 }
 
-const quoteScenarios = ['vendor-hangs', 'calm']
+const quoteScenarios = ['two-searches', 'vendor-hangs', 'calm']
 const searchScenarios = [...quoteScenarios, 'shards']
 
 export const format = (value: unknown) => JSON.stringify(value) ?? 'nothing'
@@ -14,6 +14,7 @@ export const sameNames = (actual: unknown, expected: readonly string[]) =>
 const listInstances = (service: string, count: number) =>
   Array.from({ length: count }, (_, index) => `${service}#${index + 1}`)
 export const listVendors = (run: Run) => listInstances('vendor', run.knobs.vendors)
+const getWorkerService = (run: Run) => (run.scenario === 'shards' ? 'shard' : 'vendor')
 const getWaitMs = (run: Run, call: CallView) => call.latencyMs ?? run.endMs - call.sentMs
 
 /** Returns whether a call ended with an error other than the caller's own timeout. */
@@ -27,8 +28,7 @@ export function inspectSearches(
   run: Run,
   test: (search: CallView, calls: CallView[]) => string | undefined,
 ): Witness[] {
-  const workers = run.scenario === 'shards' ? 'shard' : 'vendor'
-  const calls = Map.groupBy(run.calls(workers), ({ request }) => request)
+  const calls = Map.groupBy(run.calls(getWorkerService(run)), ({ request }) => request)
   return run.requests().flatMap((search) => {
     if (search.outcome !== 'ok' || isInvalid(search)) return []
     const because = test(search, calls.get(search.request) ?? [])
@@ -41,19 +41,29 @@ export const getMissing = ({ result }: CallView): string[] =>
 
 function findLateSearches(run: Run): Witness[] {
   const limitMs = run.knobs.deadlineMs + 5
-  const searches = run.requests()
-  return searches
+  const calls = Map.groupBy(run.calls(getWorkerService(run)), ({ request }) => request)
+  return run
+    .requests()
     .filter((search) => getWaitMs(run, search) > limitMs)
     .map((search) => {
-      // The witness is an event just after the deadline, while the search is still waiting.
-      const next = searches.find(({ sentMs }) => sentMs > search.sentMs + limitMs)
-      const isWaiting = next && next.sentMs < (search.endMs ?? run.endMs)
-      const waitedMs = Math.round(getWaitMs(run, search))
+      const open = calls
+        .get(search.request)
+        ?.find(({ endMs = run.endMs }) => endMs > search.sentMs + limitMs)
+      const cause = open ? ` It did not stop waiting for ${open.to} at the deadline.` : ''
       return {
-        event: isWaiting ? next.event : Math.max(search.event, search.endEvent),
-        because: `A search waited ${waitedMs} ms for its response. Expected at most ${limitMs} ms.`,
+        event: search.lastEvent,
+        because: `A search waited ${Math.round(getWaitMs(run, search))} ms for its response. Expected at most ${limitMs} ms.${cause}`,
       }
     })
+}
+
+export function describeSequentialCalls(run: Run, search: CallView, calls: CallView[]) {
+  const slowestMs = Math.max(0, ...calls.map((call) => getWaitMs(run, call)))
+  if (search.latencyMs! < slowestMs + 2) return undefined
+  const last = calls.at(-1)
+  const delayMs = Math.round((last ?? search).sentMs - search.sentMs)
+  const cause = delayMs > 1 ? ` Its call to ${last!.to} started only after ${delayMs} ms.` : ''
+  return `A search took ${Math.round(search.latencyMs!)} ms. Expected about ${Math.round(slowestMs)} ms, the latency of its slowest call.${cause}`
 }
 
 function describeWrongQuotes(run: Run, search: CallView, calls: CallView[]) {
@@ -231,16 +241,11 @@ export default [
   always('Every search receives a response by its deadline', findLateSearches, {
     id: 'every-search-answered-deadline',
     role: 'performance',
-    scenarios: ['vendor-hangs', 'shards'],
+    scenarios: ['two-searches', 'vendor-hangs', 'shards'],
   }),
   always(
     'A search takes no longer than its slowest call',
-    (run) =>
-      inspectSearches(run, (search, calls) => {
-        const slowestMs = Math.max(0, ...calls.map((call) => getWaitMs(run, call)))
-        if (search.latencyMs! < slowestMs + 2) return undefined
-        return `A search took ${Math.round(search.latencyMs!)} ms. Expected about ${Math.round(slowestMs)} ms, the latency of its slowest call.`
-      }),
+    (run) => inspectSearches(run, (search, calls) => describeSequentialCalls(run, search, calls)),
     { id: 'search-takes-long-slowest', role: 'performance', scenarios: quoteScenarios },
   ),
   always(
@@ -306,11 +311,17 @@ export default [
           event: request.endEvent,
           because: `The response lists ${getMissing(request).join(', ')} as missing.`,
         })),
-    { id: 'search-answered-without-vendor', scenarios: ['vendor-hangs', 'shards', 'reports'] },
+    {
+      id: 'search-answered-without-vendor',
+      scenarios: ['two-searches', 'vendor-hangs', 'shards', 'reports'],
+    },
   ),
   compare('A deadline reduces the highest search latency while a vendor is unreachable', {
     id: 'deadline-bounds-latency',
-    runs: { naive: { variant: 'naive' }, pattern: { variant: 'pattern' } },
+    runs: {
+      naive: { variant: 'naive', scenario: 'vendor-hangs' },
+      pattern: { variant: 'pattern', scenario: 'vendor-hangs' },
+    },
     measure: (run) => Math.max(...run.requests().map((search) => getWaitMs(run, search))),
     unit: 'ms',
     holds: ({ naive, pattern }) => pattern <= 155 && naive > 5 * pattern,

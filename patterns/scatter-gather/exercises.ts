@@ -10,6 +10,7 @@ import {
 } from 'orrery'
 import {
   describeDiscardedResponse,
+  describeSequentialCalls,
   describeWrongTotal,
   format,
   getMissing,
@@ -182,21 +183,121 @@ const searchDoesNotFail = {
     'The handler turns every failed call into a missing vendor, so it has no error to swallow.',
 }
 
-const quoteShape =
-  'The response remains `{ quotes, missing }`. It contains one quote from each vendor that has responded to this search, in ascending order of price, and names the other vendors.'
+const quoteShape = {
+  text: 'The response remains `{ quotes, missing }`. It contains one quote from each vendor that has responded to this search, in ascending order of price, and names the other vendors.',
+  checks: ['answer-says-vendors'],
+}
 
 export default [
   exercise({
+    id: 'call-in-parallel',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Call the vendors in parallel',
+    task: 'This search takes 365 ms, although no vendor needs more than 120 ms. Change `gatherQuotes` to make it faster.',
+    checklist: [
+      { text: 'A search takes only as long as its slowest call.' },
+      {
+        text: 'It includes every quote that arrives by the deadline.',
+        checks: ['waits-for-workers'],
+      },
+    ],
+    hint: 'A call starts when you call `requestQuote`, not when you await its promise.',
+    success: 'The calls now overlap, so their timeouts also expire together, as one deadline.',
+    question: 'Why is `Promise.all` safe here, although it rejects as soon as one promise does?',
+    answer:
+      '`requestQuote` catches the error of its own call and returns `undefined`, so no promise rejects. Without that, one failed vendor would discard the quotes of all the others, and you would need `Promise.allSettled`.',
+    scenario: 'two-searches',
+    variant: 'pattern',
+    editable: ['search.ts'],
+    check: always(
+      'The calls of a search overlap',
+      (run) => inspectSearches(run, (search, calls) => describeSequentialCalls(run, search, calls)),
+      { id: 'calls-overlap', role: 'performance' },
+    ),
+  }),
+
+  exercise({
+    id: 'paginate-shards',
+    level: 'rebuild',
+    section: 'search-across-shards',
+    title: 'Paginate across shards',
+    task: "The coordinator's `nearest` method returns a correct first page, but later pages are wrong. Fix `coordinator.ts`.",
+    checklist: [
+      {
+        text: 'The page ranks the hotels of all shards that are not in `missing` by distance and then by ID, skips `offset` of them, and contains up to `limit`.',
+        checks: ['correct-page'],
+      },
+      {
+        text: 'The coordinator fetches at most `offset + limit` hotels from each shard per request.',
+        told: ['hotels. Expected at most'],
+      },
+    ],
+    constraints: [
+      "The response remains `{ hotels, missing }`. Each hotel is `{ id, distance }` and comes from a shard's response to this request.",
+      {
+        text: 'The coordinator responds within 2 ms after the last call ends.',
+        told: ['after its last call'],
+      },
+      {
+        text: 'It always responds within `deadlineMs` plus 5 ms, and it lists a shard in `missing` only if a call to it has failed or is still unanswered at the deadline.',
+        checks: ['every-search-answered-deadline', 'waits-for-workers'],
+      },
+      { text: 'It rejects invalid queries with an error.', told: ['invalid request'] },
+      'Grading varies `shards` and `deadlineMs`, and it pauses and crashes shards.',
+    ],
+    success: 'The coordinator now applies the offset, because only it sees the whole ranking.',
+    question: 'Why are deep pages expensive, and what would you offer instead?',
+    hint: 'A shard knows the rank of a hotel only among its own hotels. Decide which service can apply the offset.',
+    answer:
+      'Any shard might hold all of the results up to the end of the page, so the coordinator fetches up to `offset + limit` candidates from each shard and discards most of them. With a cursor, the client passes the distance and ID of its last result, and each shard returns only the next `limit` hotels. The client can then no longer jump to an arbitrary page.',
+    scenario: 'shards',
+    editable: ['coordinator.ts'],
+    skip: skipScenarios('two-searches', 'vendor-hangs', 'calm', 'reports'),
+    trials: [
+      { knobs: { shards: 8, deadlineMs: 70 }, faults: crashTwice('shard#4'), seeds: 2 },
+      { knobs: { shards: 2, deadlineMs: 300 }, faults: crashTwice('shard#1'), seeds: 2 },
+      { knobs: { shards: 2, deadlineMs: 500 }, faults: crashBoth('shard'), seeds: 1 },
+      { knobs: { requests: 'irregular' }, seeds: 1 },
+    ],
+    check: always(
+      'The coordinator rejects invalid queries, limits its fetches, and responds promptly',
+      (run) => [
+        ...findAcceptedInvalidRequests(run),
+        ...inspectSearches(run, describePaginationCost),
+      ],
+      { id: 'bounded-candidates', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'ask-again',
+    alias: 'hedge-slow-calls',
+    level: 'extension',
+    section: 'more-workers-mean-more-stragglers',
     title: 'Recover the quotes of stragglers',
-    task: `A call to a vendor normally takes at most 61 ms, but 1% of the calls now take 300 ms, so many searches return a partial result. Change \`search.ts\` to recover these quotes:
-
-- Call all vendors as soon as the search starts. A vendor can be missing only after two calls to it have each failed or had no response for more than 61 ms.
-- Call a vendor at most twice per search. Make the second call only if the first has failed or has had no response for more than 61 ms.
-- Respond within 2 ms of having all quotes, and always within \`deadlineMs\` plus 5 ms.
-- ${quoteShape}
-
-Grading varies \`vendors\` and \`deadlineMs\` (130 to 500 ms), and it pauses, partitions, and crashes vendors. When would the second call make matters worse?`,
+    task: 'A call to a vendor normally takes at most 61 ms, but 1% of the calls now take 300 ms, so many searches return a partial result. Change `search.ts` to recover these quotes.',
+    checklist: [
+      {
+        text: 'A vendor is missing only after two calls to it have each failed or had no response for more than 61 ms.',
+        told: ['Expected two attempts', 'responded in time'],
+      },
+      {
+        text: 'A search calls a vendor at most twice, and the second time only if the first call has failed or had no response for more than 61 ms.',
+        told: ['unnecessary second call', 'times. Expected at most 2'],
+      },
+      {
+        text: 'A search responds within 2 ms of having all quotes, and always within `deadlineMs` plus 5 ms.',
+        told: ['A search took', 'after it had all quotes'],
+      },
+    ],
+    constraints: [
+      { text: 'A search calls all vendors as soon as it starts.', told: ['at its start'] },
+      quoteShape,
+      'Grading varies `vendors` and `deadlineMs` (130 to 500 ms), and it pauses, partitions, and crashes vendors.',
+    ],
+    success: 'A few additional calls now recover most stragglers within the same deadline.',
+    question: 'When would the second call make matters worse?',
     hint: 'Each call is slow independently, so a second call will probably be fast. Both calls must fit into one deadline.',
     answer:
       'A second call helps if slow responses are rare and independent. If a vendor is slow because it is overloaded, almost every call is repeated, which nearly doubles its load. Limit the extra calls with a retry budget, and repeat only operations that are safe to execute twice.',
@@ -233,16 +334,28 @@ Grading varies \`vendors\` and \`deadlineMs\` (130 to 500 ms), and it pauses, pa
 
   exercise({
     id: 'all-but-one',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Stop waiting for the last vendor',
-    task: `While one vendor is unreachable, every search waits for the whole deadline. Change \`search.ts\` so that it still calls every vendor exactly once, at the start, and responds within 2 ms of the first moment at which one of these conditions holds:
-
-- Every vendor has returned a quote or an error, such as a refused connection.
-- At least 80 ms have passed, and all vendors but one have returned a quote.
-- \`deadlineMs\` has passed.
-
-Do not time out or abort a call before that moment. ${quoteShape}
-
-Grading varies \`vendors\` and \`deadlineMs\`, and it pauses, partitions, and crashes vendors, sometimes two at a time. What would travelers lose without the minimum wait of 80 ms?`,
+    task: 'While one vendor is unreachable, every search waits for the whole deadline. Change `search.ts` so that it stops waiting for the last vendor after 80 ms.',
+    checklist: [
+      {
+        text: 'A search responds as soon as at least 80 ms have passed and all vendors but one have returned a quote. It also responds when every vendor has returned a quote or an error, or when `deadlineMs` has passed.',
+        told: ['too late'],
+      },
+      {
+        text: 'It does not respond, time out a call, or abort a call before the first of these moments.',
+        told: ['too early', 'abandoned its call'],
+      },
+    ],
+    constraints: [
+      { text: 'A search calls every vendor exactly once, at its start.', told: ['at its start'] },
+      quoteShape,
+      'The response can be up to 2 ms late. A refused connection counts as an error.',
+      'Grading varies `vendors` and `deadlineMs`, and it pauses, partitions, and crashes vendors, sometimes two at a time.',
+    ],
+    success: 'One unreachable vendor now costs 80 ms instead of the whole deadline.',
+    question: 'What would travelers lose without the minimum wait of 80 ms?',
     hint: '`Promise.allSettled` covers two of the conditions. For the other one, collect the quotes as they arrive. Its two parts can become true in either order.',
     answer:
       'Nearly every search would omit its slowest vendor, even if all vendors were healthy. If prices are independent of latency and each of five vendors is equally likely to be the cheapest, about 20% of the searches would miss the lowest price. The minimum wait exceeds the normal latency, so only an unusually slow vendor is omitted.',
@@ -272,50 +385,36 @@ Grading varies \`vendors\` and \`deadlineMs\`, and it pauses, partitions, and cr
   }),
 
   exercise({
-    id: 'paginate-shards',
-    title: 'Paginate across shards',
-    task: `The coordinator's \`nearest\` method returns a correct first page, but later pages are wrong. Fix \`coordinator.ts\`:
-
-- Return \`{ hotels, missing }\`. Rank the hotels of all shards that are not in \`missing\` by distance and then by ID, skip \`offset\` of them, and return up to \`limit\` as \`{ id, distance }\`. The hotels must come from the shards' responses to this request.
-- Fetch at most \`offset + limit\` hotels from each shard per request.
-- Respond within 2 ms after the last call ends, and always within \`deadlineMs\` plus 5 ms. List a shard in \`missing\` only if a call to it has failed or is still unanswered at the deadline.
-- Continue to reject invalid queries with an error.
-
-Grading varies \`shards\` and \`deadlineMs\`, and it pauses and crashes shards. Why are deep pages expensive, and what would you offer instead?`,
-    hint: 'A shard knows the rank of a hotel only among its own hotels. Decide which service can apply the offset.',
-    answer:
-      'Any shard might hold all of the results up to the end of the page, so the coordinator fetches up to `offset + limit` candidates from each shard and discards most of them. With a cursor, the client passes the distance and ID of its last result, and each shard returns only the next `limit` hotels. The client can then no longer jump to an arbitrary page.',
-    scenario: 'shards',
-    editable: ['coordinator.ts'],
-    skip: skipScenarios('vendor-hangs', 'calm', 'reports'),
-    trials: [
-      { knobs: { shards: 8, deadlineMs: 70 }, faults: crashTwice('shard#4'), seeds: 2 },
-      { knobs: { shards: 2, deadlineMs: 300 }, faults: crashTwice('shard#1'), seeds: 2 },
-      { knobs: { shards: 2, deadlineMs: 500 }, faults: crashBoth('shard'), seeds: 1 },
-      { knobs: { requests: 'irregular' }, seeds: 1 },
-    ],
-    check: always(
-      'The coordinator rejects invalid queries, limits its fetches, and responds promptly',
-      (run) => [
-        ...findAcceptedInvalidRequests(run),
-        ...inspectSearches(run, describePaginationCost),
-      ],
-      { id: 'bounded-candidates', role: 'performance' },
-    ),
-  }),
-
-  exercise({
     id: 'how-far',
+    alias: 'report-progress',
+    level: 'extension',
+    section: 'gather-through-a-message-broker',
     title: 'Show the progress of a report',
-    task: `Until a report is finished, \`result\` returns only \`{ ready: false }\`. Change \`report.ts\` so that every poll for an accepted report returns \`{ ready, parts, rooms, missing }\`:
-
-- \`parts\` is the number of vendors whose parts the report contains so far, \`rooms\` is the sum of those parts, and \`missing\` names the other vendors.
-- The response includes every part that the service acknowledged before the poll and before the deadline, even after a restart. A duplicate part counts once.
-- As before, \`order\` returns \`{ id }\` only after it has stored the report and published the request, and otherwise fails with an error. It rejects an invalid ID. A client can repeat any order with the same ID, which does not reset the report.
-- A poll for an unknown ID still returns \`null\`. A poll may fail while the database is down.
-- A report is ready when it has all parts or \`reportDeadlineMs\` has passed since the order. After a poll has returned it as ready, it does not change, even after a restart.
-
-Grading varies \`vendors\` and \`reportDeadlineMs\`, and it crashes the service, its database, and the broker. Why does a client need \`ready\` in addition to \`missing\`?`,
+    task: 'Until a report is finished, `result` returns only `{ ready: false }`. Change `report.ts` so that every poll for an accepted report returns `{ ready, parts, rooms, missing }`.',
+    checklist: [
+      {
+        text: '`parts` is the number of vendors whose parts the report contains so far, `rooms` is the sum of those parts, and `missing` names the other vendors.',
+        trials: ['main'],
+      },
+      {
+        text: 'The response includes every part that the service acknowledged before the poll and before the deadline, even after a restart. A duplicate part counts once.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'A report is ready when it has all parts or `reportDeadlineMs` has passed since the order. After a poll has returned it as ready, it does not change, even after a restart.',
+        checks: ['report-deadline', 'each-report-own-numbers'],
+      },
+      {
+        text: '`order` returns `{ id }` only after it has stored the report and published the request, and otherwise fails with an error. It rejects an invalid ID. A client can repeat any order with the same ID, which does not reset the report.',
+        told: ['was confirmed', 'invalid request', 'A repeated order'],
+      },
+      { text: 'A poll for an unknown ID returns `null`.', told: ['unknown ID'] },
+      'A poll may fail while the database is down.',
+      'Grading varies `vendors` and `reportDeadlineMs`, and it crashes the service, its database, and the broker.',
+    ],
+    success: 'Clients now see a partial result while they wait, derived from the stored row.',
+    question: 'Why does a client need `ready` in addition to `missing`?',
     hint: 'Derive the progress from the stored row. A separate counter can disagree with that row after a restart or a duplicate message.',
     answer:
       'A non-empty `missing` list can mean that parts are still expected or that the report closed without them. `ready` distinguishes these cases, so the client knows when to stop polling and whether the total can still change.',
@@ -324,7 +423,7 @@ Grading varies \`vendors\` and \`reportDeadlineMs\`, and it crashes the service,
     editable: ['report.ts'],
     // Requests fail during the crashes. Grading still limits the number of failed requests.
     suspends: ['no-failed-requests'],
-    skip: skipScenarios('vendor-hangs', 'calm', 'shards'),
+    skip: skipScenarios('two-searches', 'vendor-hangs', 'calm', 'shards'),
     trials: [
       {
         knobs: { vendors: 5, reportDeadlineMs: 2_500 },

@@ -106,8 +106,9 @@ export default lab({
       default: 1_500,
     },
     times: {
-      about: 'Quote latency: 30 to 60 ms (even), or 300 ms for 1% of the calls (hiccups)',
-      options: ['even', 'hiccups'],
+      about:
+        'Quote latency: 30 to 60 ms (even), 300 ms for 1% of the calls (hiccups), or fixed for each vendor (fixed)',
+      options: ['even', 'hiccups', 'fixed'],
       default: 'even',
     },
     requests: {
@@ -117,6 +118,31 @@ export default lab({
     },
   },
   scenarios: {
+    'two-searches': scenario({
+      title: 'Two searches',
+      about:
+        'Five vendors need 40 to 120 ms for a quote. All of them respond to the first search, but one is unreachable when the second search starts.',
+      endMs: ({ vendors }) => 2_000 + 120 * vendors,
+      load: [
+        burst({
+          from: 'travelers',
+          to: 'search',
+          method: 'search',
+          size: 1,
+          startMs: 100,
+          everyMs: 900,
+          count: 2,
+          payload: () => ({ city: 'Accra', checkIn: '2026-10-10' }),
+        }),
+      ],
+      faults: ({ vendors }) => [
+        partition('search', `vendor#${Math.min(5, vendors)}`)
+          .from(1_000)
+          .until(1_500),
+      ],
+      knobs: { times: 'fixed' },
+      variant: 'naive',
+    }),
     'vendor-hangs': scenario({
       title: 'Unreachable vendor',
       about:

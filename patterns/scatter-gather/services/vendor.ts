@@ -9,9 +9,18 @@ function lookUp(key: string, low: number, high: number): number {
   return low + (hash % (high - low + 1))
 }
 
+const fixedLatenciesMs = [40, 60, 90, 120, 50]
+
+function chooseLatencyMs(): number {
+  const times = knob<string>('times')
+  const index = Number(self.instance.split('#')[1]) - 1
+  if (times === 'fixed') return fixedLatenciesMs[index % fixedLatenciesMs.length]!
+  const isStraggler = times === 'hiccups' && random.integer(1, 100) === 1
+  return isStraggler ? 300 : random.integer(30, 60)
+}
+
 handle('quote', async ({ city, checkIn }: { city: string; checkIn: string }) => {
-  const isStraggler = knob<string>('times') === 'hiccups' && random.integer(1, 100) === 1
-  await sleep(isStraggler ? 300 : random.integer(30, 60))
+  await sleep(chooseLatencyMs())
   return { vendor: self.instance, price: lookUp(`${city} ${checkIn}`, 60, 140) }
 })
 
