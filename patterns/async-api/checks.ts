@@ -109,10 +109,13 @@ export function findMissingResults(run: Run): Witness[] {
         (call) => call.request === request.request && call.outcome === 'timeout',
       )
       const waited = formatSeconds((request.endMs ?? run.endMs) - request.sentMs)
-      const cause =
-        request.outcome === 'failed' && timeouts.length > 1
-          ? `, because ${timeouts.length} requests timed out after ${formatSeconds(timeouts[0]!.latencyMs!)} each`
-          : ''
+      const final = listApiCalls(run)
+        .filter((call) => call.request === request.request)
+        .map(({ http }) => http?.response?.json?.status)
+        .find((status) => status === 'succeeded' || status === 'failed')
+      let cause = final ? `, although the API has reported the final status ${final}` : ''
+      if (request.outcome === 'failed' && timeouts.length > 1)
+        cause = `, because ${timeouts.length} requests timed out after ${formatSeconds(timeouts[0]!.latencyMs!)} each`
       return {
         event: getLastEvent(request),
         because: `the customer has no result for ${nameReport(request)} after ${waited}${cause}; expected the report or the job's error`,
@@ -120,14 +123,17 @@ export function findMissingResults(run: Run): Witness[] {
     })
 }
 
-function findWrongResults(run: Run): Witness[] {
+export function findWrongResults(run: Run): Witness[] {
   const answered = listReportRequests(run).filter(({ outcome }) => outcome === 'ok')
   return answered.flatMap((request) => {
     const event = request.endEvent
     const actual = formatResult(request.result)
     const expected = formatResult(getExpectedResult(run, request))
     if (actual !== expected) {
-      return { event, because: `the customer received ${actual}; expected ${expected}` }
+      const cause = ['queued', 'running'].includes(request.result?.status)
+        ? '. The client stopped polling before the job had finished'
+        : ''
+      return { event, because: `the customer received ${actual}; expected ${expected}${cause}` }
     }
     const endMs = request.endMs!
     const requiredMs = answered
@@ -155,7 +161,7 @@ function hasLostDatabase(run: Run, first: EventView, last: EventView): boolean {
   return times.slice(1).some((atMs, index) => atMs - times[index]! > 14_900)
 }
 
-function findRepeatedBuilds(run: Run): Witness[] {
+export function findRepeatedBuilds(run: Run): Witness[] {
   const failures = [...run.events('crash'), ...run.events('pause')]
   return listReportRequests(run).flatMap((request) => {
     const steps = listWork(run).filter((step) => step.request === request.request)
@@ -169,7 +175,7 @@ function findRepeatedBuilds(run: Run): Witness[] {
     if (failed.includes('database/jobs') && hasLostDatabase(run, first, repeated)) return []
     return {
       event: repeated.event,
-      because: `${repeated.instance} started a second build of ${nameReport(request)}, although ${first.instance} had not failed; expected one build`,
+      because: `${repeated.instance} started a second build of ${nameReport(request)} after ${formatSeconds(repeated.atMs - first.atMs)}, although ${first.instance} had not failed; expected one build. No lease protected the job at that time`,
     }
   })
 }
@@ -273,7 +279,10 @@ export default [
 
   compare('The asynchronous API delivers reports that the synchronous API does not', {
     id: 'async-delivers-reports',
-    runs: { synchronous: { variant: 'naive' }, asynchronous: {} },
+    runs: {
+      synchronous: { variant: 'naive', scenario: 'long-work' },
+      asynchronous: { scenario: 'long-work' },
+    },
     measure: countDelivered,
     unit: 'reports',
     holds: ({ synchronous, asynchronous }) => synchronous === 0 && asynchronous === 3,
@@ -282,8 +291,12 @@ export default [
   compare('A 60 s timeout delivers fewer reports than the asynchronous API if requests queue', {
     id: 'longer-timeout-fails-under-load',
     runs: {
-      synchronous: { variant: 'naive', knobs: { patienceMs: 60_000, perMinute: 4 } },
-      asynchronous: { knobs: { perMinute: 4 } },
+      synchronous: {
+        variant: 'naive',
+        scenario: 'long-work',
+        knobs: { patienceMs: 60_000, perMinute: 4 },
+      },
+      asynchronous: { scenario: 'long-work', knobs: { perMinute: 4 } },
     },
     measure: countDelivered,
     unit: 'reports',

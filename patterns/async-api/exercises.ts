@@ -17,6 +17,8 @@ import {
   countInterruptions,
   findJobs,
   findMissingResults,
+  findRepeatedBuilds,
+  findWrongResults,
   formatSeconds,
   getLastEvent,
   getRequiredWorkMs,
@@ -223,6 +225,28 @@ function findLostProgress(run: Run): Witness[] {
   })
 }
 
+const maxRecoveryMs = 25_000
+
+/** Finds jobs that no worker resumed soon after a crash had interrupted them. */
+function findSlowRecoveries(run: Run): Witness[] {
+  const steps = listWork(run)
+  return run.events('crash').flatMap((crash) => {
+    const step = steps.findLast(
+      ({ instance, event }) => instance === crash.instance && event < crash.event,
+    )
+    if (!step || crash.atMs >= step.atMs + step.value / 1_000) return []
+    const resumed = steps.find(
+      ({ event, request }) => event > crash.event && request === step.request,
+    )
+    const waitMs = (resumed?.atMs ?? run.endMs) - crash.atMs
+    if (waitMs <= maxRecoveryMs) return []
+    return {
+      event: resumed?.event ?? crash.event,
+      because: `no worker claimed the job for ${formatSeconds(waitMs)} after ${crash.instance} crashed; expected at most ${formatSeconds(maxRecoveryMs)}. A job cannot be claimed until its lease expires`,
+    }
+  })
+}
+
 const trial = (scenario: string, faults: Fault[], knobs?: Trial['knobs']): Trial => ({
   scenario,
   faults,
@@ -283,30 +307,137 @@ const once = (scenario: string): Trial => ({ scenario, seeds: 1 })
 
 const otherClientScenarios = ['worker-dies', 'lost-response', 'failed-job'].map(once)
 
+const skippedSingleJobs = {
+  'one-report': 'The declared trials already include runs with one job.',
+  'short-lease': 'The declared trials already include runs with one job.',
+}
+
 const skippedClientTrials = {
   crash: 'The client keeps its requests in memory, so a crash ends them.',
   duplicate: 'The API handles duplicate requests, and a trial of call-back duplicates a webhook.',
-  scenarios: { 'short-lease': 'Most of the declared trials use this scenario.' },
+  scenarios: skippedSingleJobs,
 }
 
 /** `findWaitViolations` takes the place of these checks, which fail in a permanent outage. */
 const suspendedClientChecks = ['every-customer-gets-result', 'accepted-jobs-finish']
 
-const resultRequirement =
-  "Every customer receives the job's outcome in the current format, also if the job fails, waits in the queue, or restarts after a worker crash. If the client has no outcome 10 minutes after the customer's request, the handler throws an error within the next 90 s, as it does in the starting code."
+const resultRequirements = [
+  {
+    text: "Every customer receives the job's outcome in the current format, also if the job fails, waits in the queue, or restarts after a worker crash.",
+    told: ['has no result'],
+  },
+  {
+    text: "If the client has no outcome 10 minutes after the customer's request, the handler throws an error within the next 90 s, as it does in the starting code.",
+    told: ['permanent outage'],
+  },
+  { text: 'No request stays open for more than 2 s.', checks: ['no-call-stays-open'] },
+  'Grading varies the duration of the jobs.',
+]
 
 export default [
   exercise({
+    id: 'poll-until-finished',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Wait for the job to finish',
+    task: 'This client polls once and gives the customer a job that is still running. Finish `waitForJob`.',
+    checklist: [
+      { text: 'The customer receives the report.', trials: ['main'] },
+      { text: 'If the job fails, the customer receives its error.' },
+    ],
+    hint: 'Two of the four statuses are final. Keep polling while the job has one of the others.',
+    success: 'The client now follows the job to its outcome with requests that are all short.',
+    question: 'Why does a poll for a failed job return HTTP status 200?',
+    answer:
+      'The status request itself succeeded, and the failure of the job is its content. A 5xx status would tell the client that the poll failed and should be repeated.',
+    scenario: 'one-report',
+    variant: 'pattern',
+    editable: ['client.ts'],
+    trials: [{ scenario: 'failed-job' }],
+    check: always(
+      'The customer receives the outcome of the job',
+      (run) => [...findWrongResults(run), ...findMissingResults(run)],
+      { id: 'polls-until-final', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
+    id: 'renew-the-lease',
+    level: 'rebuild',
+    section: 'a-lease-that-is-too-short',
+    title: 'Keep a job while you work on it',
+    task: 'This worker takes a 30 s lease for a 40 s job, so a second worker builds the same report. Change `worker.ts` so that a working worker keeps its job and a crashed one loses it.',
+    checklist: [
+      { text: 'Without a fault, each report is built once.', trials: ['main'] },
+      { text: 'This holds for reports that take up to 80 s.', trials: ['long'] },
+      {
+        text: 'After a worker crashes, a free worker claims its job within 25 s.',
+        told: ['no worker claimed'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Every customer receives the same report or error as before, even if the database is down for a few seconds.',
+        checks: ['every-customer-gets-result', 'results-are-correct'],
+      },
+      'A crashed worker restarts after 5 s, and an idle worker looks for a job every 5 s.',
+    ],
+    hint: 'The lease is the column `lease_until`. `every(ms, task)` runs a task even during `buildQuarter`, until you call `stop()` on its result.',
+    success: 'The lease now measures whether the worker is alive, not how long the job takes.',
+    question: 'Why can a job still run twice?',
+    answer:
+      'A worker can pause or lose its database connection for longer than the lease, and it can crash just before it stores the result. Another worker then claims the job, so its side effects must be idempotent.',
+    scenario: 'short-lease',
+    variant: 'hasty-queue',
+    editable: ['worker.ts'],
+    trials: [
+      { ...oneJob([], { reportMs: 80_000 }), name: 'long' },
+      ...[6_000, 31_000].map((atMs) => oneJob([crash('worker#1').at(atMs)])),
+      oneJob([crashDatabase(18_000)]),
+      ...['worker-dies', 'failed-job'].map(once),
+    ],
+    skip: {
+      crash: 'The declared trials crash a worker early and late in its job.',
+      duplicate: 'The workers exchange no messages with other services.',
+      scenarios: {
+        'one-report': 'It has the same load as the scenario of this exercise.',
+        'lost-response': 'A lost 202 response does not affect the workers.',
+      },
+    },
+    check: always(
+      'A job changes its worker only after a crash, and then promptly',
+      (run) => [...findRepeatedBuilds(run), ...findSlowRecoveries(run)],
+      { id: 'lease-follows-worker', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'when-to-ask',
+    alias: 'retry-after',
+    level: 'extension',
+    section: 'fewer-polls',
     title: 'Poll when the server expects the result',
-    task: `The client polls every 5 s, so most of its status requests are wasted. In this exercise, the 202 response and every response about an unfinished job have a \`Retry-After\` header, which contains an estimate in seconds. Change \`client.ts\` to meet these requirements:
-
-1. ${resultRequirement}
-2. After each response with \`Retry-After\`, the client sends its next request for that job no earlier than the header specifies and at most 1 s later.
-3. After a timeout, a connection error, or a 5xx response, it retries 1 to 6 s later. No request stays open for more than 2 s. The function \`send\` already does this.
-4. It responds to the customer within 1 s of receiving the final status.
-
-Grading varies the duration of the jobs. Why is the server in a better position than the client to choose the polling interval?`,
+    task: 'The client polls every 5 s, so most of its status requests are wasted. In this exercise, the 202 response and every response about an unfinished job have a `Retry-After` header with an estimate in seconds. Change `client.ts` to follow it.',
+    checklist: [
+      {
+        text: 'After each response with `Retry-After`, the next request for that job comes no earlier than the header specifies and at most 1 s later.',
+        told: ['after Retry-After'],
+      },
+      {
+        text: 'The customer receives a response within 1 s of the final status.',
+        told: ['after the final status'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'After a timeout, a connection error, or a 5xx response, the client retries 1 to 6 s later. The function `send` already does this.',
+        told: ['after a failed request'],
+      },
+      ...resultRequirements,
+    ],
+    success: 'The server now sets the polling interval, so a report needs only a few polls.',
+    question:
+      'Why is the server in a better position than the client to choose the polling interval?',
     hint: '`waitForJob` sleeps for a fixed time. Read the header from the most recent response instead, starting with `accepted`. An estimate can be wrong, so keep the loop.',
     answer:
       'The server knows whether the job is queued, when it started, and how long such jobs take. A fixed interval wastes requests early in the job and delays the result by about half an interval on average. The header also lets the server slow its clients down without a client release. It is only an estimate, so the client must keep polling until the job has finished or its own deadline has passed.',
@@ -350,16 +481,40 @@ Grading varies the duration of the jobs. Why is the server in a better position 
 
   exercise({
     id: 'call-back',
+    alias: 'webhook',
+    level: 'extension',
+    section: 'fewer-polls',
     title: 'Receive a webhook and poll as a fallback',
-    task: `In this exercise, a worker that finishes a job sends \`POST /webhooks/reports\` to the client, with the JSON body \`{ id }\`. It does not retry. A webhook can be lost, late, or duplicated, and it can arrive before the 202 response. The client ignores webhooks and polls every 5 s. Change \`client.ts\` to meet these requirements:
-
-1. ${resultRequirement}
-2. The client responds to every webhook with a 2xx status within 1 s, even if it is not waiting for that job.
-3. The customer receives the outcome within 2 s after the client has received both the webhook and the 202 response, or a final status from the status endpoint. This limit extends until 7 s after the last failed request for the job.
-4. While the customer waits, the client sends a status request within 35 s after each response about that job, including the 202 response. For each job, it sends at most 3 status requests, plus 1 for every full 20 s that the customer waits. A submission that is repeated after the 202 response counts as a status request, and failed requests do not count toward the maximum.
-5. It retries within 6 s after a timeout, a connection error, or a 5xx response. It sends at most 4 requests for a job in any second, and none stays open for more than 2 s. The function \`send\` already retries in this way.
-
-Grading varies the duration of the jobs. Why does the client still need the status endpoint?`,
+    task: 'In this exercise, a worker that finishes a job sends `POST /webhooks/reports` to the client once, with the JSON body `{ id }`. The webhook can be lost, late, or duplicated, and it can arrive before the 202 response. Change `client.ts` to use it and to poll only as a fallback.',
+    checklist: [
+      {
+        text: 'The client responds to every webhook with a 2xx status within 1 s, even if it is not waiting for that job.',
+        told: ['a webhook ended'],
+      },
+      {
+        text: 'The customer receives the outcome within 2 s after the client has both the webhook and the 202 response, or a final status from the status endpoint.',
+        told: ['expected at most 2 s'],
+      },
+      {
+        text: 'While the customer waits, the client sends a status request within 35 s after each response about that job, including the 202 response.',
+        told: ['after a response from the API'],
+      },
+      {
+        text: 'For each job, it sends at most 3 status requests, plus 1 for every full 20 s that the customer waits.',
+        told: ['status requests for'],
+      },
+    ],
+    constraints: [
+      'The limit of 2 s extends until 7 s after the last failed request for the job.',
+      'A submission that is repeated after the 202 response counts as a status request. Failed requests do not count toward the maximum.',
+      {
+        text: 'The client retries within 6 s after a timeout, a connection error, or a 5xx response, and it sends at most 4 requests for a job in any second. The function `send` already retries in this way.',
+        told: ['after a failed request', 'sent 5 requests'],
+      },
+      ...resultRequirements,
+    ],
+    success: 'The webhook now makes the result prompt, and polling makes it reliable.',
+    question: 'Why does the client still need the status endpoint?',
     hint: 'Use `serve` to receive the webhook, and keep a map from each job ID to a function that wakes `waitForJob`. The body of `accepted` contains the ID. Consider what happens if the webhook arrives before the map has an entry.',
     answer:
       "A webhook can be lost or can arrive while the client is unavailable, and a sender that retries eventually stops. The client controls its own polls and can repeat them until one succeeds. The webhook therefore reduces the delay, and polling recovers the outcome if the webhook never arrives. Reading the result from the status endpoint also means that the client does not have to trust the webhook's contents.",
@@ -402,15 +557,35 @@ Grading varies the duration of the jobs. Why does the client still need the stat
 
   exercise({
     id: 'go-on',
+    alias: 'checkpoints',
+    level: 'extension',
+    section: 'a-worker-crashes',
     title: 'Resume a job from a checkpoint',
-    task: `If a worker crashes, the next attempt builds all four quarters of the report again. Change \`worker.ts\` so that it resumes the job instead. You can create a table with \`db.migrate\`. Meet these requirements:
-
-1. Every customer receives the same report or error as before, and each quarter comes from \`buildQuarter\`. This also applies if the database is down for a few seconds or a worker pauses for longer than its lease. A job must still fail after five interrupted attempts, even if they made progress, and not earlier.
-2. Without a fault, no quarter is built twice.
-3. Each crash of a busy worker causes at most one quarter to be built again, even if the same job is interrupted several times. A pause or a database outage may cause two.
-4. If a worker is free, a customer waits for at most \`reportMs\` plus 15 s. Each crash of a busy worker may add 25 s plus the duration of one quarter. This limit does not apply to runs with a pause or a database outage.
-
-Grading varies \`reportMs\`. Why must a checkpoint remain correct if two workers run the same job at the same time?`,
+    task: 'If a worker crashes, the next attempt builds all four quarters of the report again. Change `worker.ts` so that it resumes the job instead. You can create a table with `db.migrate`.',
+    checklist: [
+      {
+        text: 'Each crash of a busy worker repeats at most one quarter, even if the same job is interrupted several times. A pause or a database outage may repeat two, and nothing else repeats any.',
+        told: ['repeated quarters'],
+      },
+      {
+        text: 'Every customer receives the same report or error as before, even if the database is down for a few seconds or a worker pauses for longer than its lease.',
+        checks: ['results-are-correct', 'every-customer-gets-result'],
+      },
+      {
+        text: 'A job still fails after five interrupted attempts, even if they made progress, and not earlier.',
+        told: ['interrupted attempts'],
+      },
+    ],
+    constraints: [
+      'Each quarter comes from `buildQuarter`. Grading varies `reportMs`.',
+      {
+        text: 'If a worker is free, a customer waits for at most `reportMs` plus 15 s. Each crash of a busy worker may add 25 s plus the duration of one quarter. This limit does not apply to runs with a pause or a database outage.',
+        told: ['the customer waited'],
+      },
+    ],
+    success: 'With checkpoints, a crash costs one quarter instead of the whole report.',
+    question:
+      'Why must a checkpoint remain correct if two workers run the same job at the same time?',
     hint: 'In `runJob`, store each quarter in the database as soon as it is built, and load the stored quarters before the loop. A worker that resumes after a pause can still write a checkpoint.',
     answer:
       'An expired lease does not stop its holder. A paused worker can resume after another worker has claimed the job, and it can write before its heartbeat detects the loss. The write must therefore be harmless to repeat, such as an insert whose key is the job and the quarter, or conditional on the attempt number, which then acts as a fencing token.',
@@ -450,7 +625,7 @@ Grading varies \`reportMs\`. Why must a checkpoint remain correct if two workers
     skip: {
       crash: 'The declared trials crash a worker in every quarter and between its statements.',
       scenarios: {
-        'short-lease': 'Most of the declared trials use this scenario.',
+        ...skippedSingleJobs,
         'lost-response': 'A lost 202 response does not affect the workers.',
       },
     },

@@ -69,6 +69,14 @@ export default lab({
     },
   },
   scenarios: {
+    'one-report': scenario({
+      title: 'One slow report',
+      about:
+        'A customer requests a report that takes 40 s, and the synchronous client times out after 30 s. Watch what happens to the work.',
+      endMs: settleMs,
+      load: (_knobs, chance) => [requestReports(chance, [drawYear(chance)], 1_000)],
+      variant: 'naive',
+    }),
     'long-work': scenario({
       title: 'Long-running operation',
       about:
