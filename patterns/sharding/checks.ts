@@ -3,6 +3,14 @@ import { always, type CallView, compare, eventually, type Run, sometimes } from 
 type Order = { id: string; customer: string; day: string; recipient: string | null }
 type Submission = { order: Order; acknowledgedMs: number }
 
+/** The hash function of the lab's partitioners. */
+export function hash(text: string) {
+  let h = 2_166_136_261
+  for (const char of text) h = Math.imul(h ^ char.charCodeAt(0), 16_777_619)
+  h = Math.imul(h ^ (h >>> 15), 2_246_822_507)
+  return (h ^ (h >>> 13)) >>> 0
+}
+
 /** Caches a function of the run, because several checks need the same data. */
 function perRun<T>(compute: (run: Run) => T) {
   const cache = new WeakMap<Run, T>()
@@ -18,7 +26,7 @@ const submitted = perRun((run): Submission[] =>
 )
 
 /** The final contents of each shard's database. */
-const stored = perRun((run) =>
+export const stored = perRun((run) =>
   Array.from({ length: run.knobs.shards + run.knobs.added }, (_, i) => {
     const shard = `shard#${i + 1}`
     return { shard, orders: run.table<Order>(shard, 'orders') }
@@ -39,6 +47,19 @@ function findOnTwoShards(run: Run, field: 'id' | 'customer') {
     }
   }
   return undefined
+}
+
+/** Says where the router looked for an order, and where it had stored it. */
+function explainMissingOrder(run: Run, read: CallView, { id }: Order) {
+  const listShards = (calls: CallView[]) => [...new Set(calls.map(({ to }) => to))]
+  const asked = listShards(run.calls('shard', 'find').filter((c) => c.request === read.request))
+  const holders = listShards(
+    run.calls('shard', 'insert').filter(({ payload, event }) => {
+      return event < read.lastEvent && payload.orders?.some((order: Order) => order.id === id)
+    }),
+  )
+  const queried = asked.join(', then ') || 'no shard'
+  return `It queried ${queried}, and ${id} was written to ${holders.join(', then ') || 'no shard'}`
 }
 
 /** Compares a response with the orders that clients had submitted. */
@@ -64,8 +85,11 @@ function findWrongResponse(run: Run, read: CallView) {
   const candidates = read.method === 'giftIdeas' ? submitted(run) : matching
   const required = select(candidates.filter((write) => write.acknowledgedMs < read.sentMs))
   const found = required.filter(({ order }) => isSameOrder(order, returned.get(order.id))).length
-  if (found < required.length)
-    return `${subject} returned only ${found} of ${required.length} acknowledged orders`
+  if (found < required.length) {
+    const { order } = required.find(({ order }) => !isSameOrder(order, returned.get(order.id)))!
+    const count = `${subject} returned only ${found} of ${required.length} acknowledged orders`
+    return `${count}. ${explainMissingOrder(run, read, order)}`
+  }
   const valid = matching.filter(({ order }) => isSameOrder(order, returned.get(order.id))).length
   if (valid === result.length) return undefined
   return `${subject} returned ${result.length} rows; expected ${valid} distinct matching orders`
@@ -100,7 +124,23 @@ export function findExcessMoves(run: Run) {
   const [moved, limit] = [countMoved(run), Math.floor(1.6 * share * total)]
   if (moved <= limit) return undefined
   const event = run.calls('shard', 'delete').at(-1)?.endEvent
-  return { event, because: `${moved} of ${total} orders moved; expected at most ${limit}` }
+  const needless = findNeedlessMoves(run).length
+  const cause = needless > 0 ? `, including ${needless} moves between old shards` : ''
+  return { event, because: `${moved} of ${total} orders moved${cause}; expected at most ${limit}` }
+}
+
+/** Finds the orders that moved from one of the initial shards to another. */
+function findNeedlessMoves(run: Run) {
+  const firstShard = new Map<string, string>()
+  return run.calls('shard', 'insert').flatMap(({ to, payload, lastEvent: event }) =>
+    (payload.orders as Order[]).flatMap(({ id, customer }) => {
+      const from = firstShard.get(id) ?? to
+      firstShard.set(id, from)
+      if (from === to || Number(to.split('#')[1]) > run.knobs.shards) return []
+      const because = `the order of ${customer} moved from ${from} to ${to}; expected no move between old shards`
+      return { event, because }
+    }),
+  )
 }
 
 /** Returns the size of each shard as a multiple of the mean size. */
@@ -144,8 +184,8 @@ export const hasNoFaults = (run: Run) =>
 // The bounds of 1.6 allow for two sources of variance. With 100 virtual nodes, a shard's share of
 // the ring has a relative standard deviation of about 10%. Sampling 500 keys adds about 9% for five
 // shards. Together, that is 13%, so 1.6 is more than four standard deviations above the mean. The
-// bounds do not apply to rings with few virtual nodes.
-const hasManyNodes = (run: Run) => run.knobs.places >= 50
+// bounds do not apply to rings with few virtual nodes, or to a dozen orders.
+const hasManyNodes = (run: Run) => run.knobs.places >= 50 && run.scenario !== 'twelve'
 
 export default [
   always('every read returns all acknowledged orders that match, each once', findWrongReads, {
@@ -241,6 +281,12 @@ export default [
     when: (run) => run.knobs.added > 0 && hasManyNodes(run),
   }),
 
+  always('orders move only to a shard that has joined', findNeedlessMoves, {
+    id: 'moves-only-to-new-shard',
+    role: 'performance',
+    scenarios: ['twelve'],
+  }),
+
   always(
     'no shard stores more than 1.6 times the mean number of orders',
     (run) => {
@@ -310,7 +356,7 @@ export default [
 
   compare('a fifth shard moves about 80% of the orders with modulo hashing and 20% with a ring', {
     id: 'ring-moves-less',
-    runs: { modulo: { variant: 'naive' }, ring: {} },
+    runs: { modulo: { scenario: 'one-more', variant: 'naive' }, ring: { scenario: 'one-more' } },
     measure: (run) => (100 * countMoved(run)) / submitted(run).length,
     unit: '% of orders',
     holds: ({ modulo, ring }) => Math.abs(modulo - 80) < 10 && Math.abs(ring - 20) < 10,
@@ -356,5 +402,16 @@ export default [
     measure: writeP99,
     unit: 'ms',
     holds: ({ byDay, byCustomer }) => byDay > 3 * byCustomer,
+  }),
+
+  compare('group commit keeps P99 write latency low at a rate that overloads single commits', {
+    id: 'group-commit-latency',
+    runs: {
+      single: { scenario: 'sale', knobs: { saleRate: 300 } },
+      grouped: { scenario: 'sale', variant: 'group-commit', knobs: { saleRate: 300 } },
+    },
+    measure: writeP99,
+    unit: 'ms',
+    holds: ({ single, grouped }) => single > 3 * grouped,
   }),
 ]

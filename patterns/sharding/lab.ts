@@ -1,15 +1,4 @@
-import {
-  burst,
-  type Chance,
-  constant,
-  crash,
-  type Knobs,
-  lab,
-  poisson,
-  type RingData,
-  scenario,
-  type ViewRun,
-} from 'orrery'
+import { burst, type Chance, constant, crash, type Knobs, lab, poisson, scenario } from 'orrery'
 
 /** Common surnames in the United States. More than half start with a letter from G to M. */
 const SURNAMES = `smith johnson williams brown jones garcia miller davis rodriguez martinez
@@ -25,6 +14,16 @@ interface Rates {
   analysts?: number
   support?: number
   recommender?: number
+}
+
+function addShards(knobs: Knobs, startMs: number) {
+  if (knobs.added === 0) return []
+  const payload = (n: number) => ({
+    name: `shard#${knobs.shards + n}`,
+    splitAt: n === 1 ? 'lo' : 'wi',
+  })
+  const size = knobs.added
+  return [burst({ from: 'operator', to: 'router', method: 'addShard', size, startMs, payload })]
 }
 
 /** Imports 1,000 orders of 500 customers, and then sends requests from 0.7 s until `untilMs`. */
@@ -50,14 +49,7 @@ const traffic =
       payload: (_n, chance) =>
         [...customers, ...customers].map((id) => createOrder(id, chance.pick(days), chance)),
     })
-    const operator = burst({
-      from: 'operator',
-      to: 'router',
-      method: 'addShard',
-      size: knobs.added,
-      startMs: chance.integer(1_000, 1_080),
-      payload: (n) => ({ name: `shard#${knobs.shards + n}`, splitAt: n === 1 ? 'lo' : 'wi' }),
-    })
+    const operator = addShards(knobs, chance.integer(1_000, 1_080))
     const clients = (
       from: keyof Rates,
       method: string,
@@ -70,7 +62,7 @@ const traffic =
     }
     return [
       archive,
-      ...(knobs.added > 0 ? [operator] : []),
+      ...operator,
       ...clients('customers', 'myOrders', (_n, chance) => ({ customer: chance.pick(customers) })),
       ...clients('buyers', 'store', (_n, chance) => [
         createOrder(chance.pick(customers), isSale ? SALE_DAY : days[0]!, chance),
@@ -88,52 +80,30 @@ const traffic =
     ]
   }
 
+const FIRST_NAMES = 'ann cai gil jan joy lee max meg nia pia raj ray'.split(' ')
+
+/** Stores one order for each of twelve customers, and then adds shards. */
+const smallTraffic = (knobs: Knobs) => [
+  burst({
+    from: 'archive',
+    to: 'router',
+    method: 'store',
+    size: 1,
+    startMs: 100,
+    payload: (_n, chance) =>
+      FIRST_NAMES.map((customer) => ({
+        id: chance.id('order'),
+        customer,
+        day: dayBeforeSale(1),
+        recipient: null,
+      })),
+  }),
+  ...addShards(knobs, 260),
+]
+
 /** Extends a run by the time that resharding and delayed queries need. */
 const duration = (baseMs: number) => (knobs: Knobs) =>
   baseMs + 1_000 * knobs.added + 3 * knobs.readDelayMs
-
-/** The hash function of the reference solution, which the view uses to position the orders. */
-function hash(text: string) {
-  let h = 2_166_136_261
-  for (const char of text) h = Math.imul(h ^ char.charCodeAt(0), 16_777_619)
-  h = Math.imul(h ^ (h >>> 15), 2_246_822_507)
-  return (h ^ (h >>> 13)) >>> 0
-}
-
-/**
- * Shows where each order is stored. The router does not record its ring, so the view draws the
- * reference solution's virtual nodes only if they explain where the first orders went.
- */
-function describeRing(run: ViewRun): RingData {
-  const { shards, added, places } = run.knobs
-  const inserts = (service: string, table: string) =>
-    run.rowChanges(service, table).filter(({ op }) => op === 'insert')
-  const tokens = inserts('router', 'shards').flatMap(({ event, row }) =>
-    Array.from({ length: places }, (_, i) => ({
-      event,
-      position: hash(`${row.name}/${i}`),
-      owner: String(row.name),
-    })),
-  )
-  const ring = tokens.filter(({ event }) => event === 0).sort((a, b) => a.position - b.position)
-  const findOwner = (position: number) =>
-    (ring.find((token) => token.position >= position) ?? ring[0])?.owner
-  const orders = inserts('shard', 'orders')
-  const sample = orders.slice(0, 200)
-  const shardKey = ['customer', 'day', 'id'].find((column) =>
-    sample.every(({ owner, row }) => findOwner(hash(String(row[column]))) === owner),
-  )
-  const keys = orders.map(({ event, owner, row }) => ({
-    event,
-    key: String(row.id),
-    position: hash(String(row[shardKey ?? 'customer'])),
-    owner,
-  }))
-  // The check allows 1.6 times the new shards' share, and it exempts rings with few virtual nodes.
-  let share = 0
-  for (let n = shards + 1; n <= shards + added; n++) share += 1 / n
-  return { keys, tokens: shardKey ? tokens : [], maxMoved: places >= 50 ? 1.6 * share : 1 }
-}
 
 export default lab({
   services: {
@@ -154,6 +124,13 @@ export default lab({
     shards: { about: 'Initial number of shards', unit: 'shards', min: 2, max: 8, default: 4 },
     added: { about: 'Shards that the operator adds', unit: 'shards', min: 0, max: 2, default: 0 },
     places: { about: 'Virtual nodes per shard', unit: 'nodes', min: 1, max: 200, default: 100 },
+    saleRate: {
+      about: 'Orders per second in the sale',
+      unit: '1/s',
+      min: 20,
+      max: 300,
+      default: 85,
+    },
     readDelayMs: {
       about: 'Delay before an initial shard runs a client’s query',
       unit: 'ms',
@@ -163,8 +140,16 @@ export default lab({
     },
   },
   scenarios: {
+    twelve: scenario({
+      title: 'Twelve orders',
+      about: 'The shards store one order for each of twelve customers, and an empty shard joins.',
+      endMs: ({ added }) => 700 + 600 * added,
+      knobs: { added: 1 },
+      load: smallTraffic,
+      variant: 'naive',
+    }),
     'one-more': scenario({
-      title: 'Adding a shard',
+      title: 'Adding a shard under traffic',
       about: 'An empty shard joins after 1 s. Watch how many orders leave the other shards.',
       endMs: duration(2_500),
       knobs: { added: 1 },
@@ -199,7 +184,8 @@ export default lab({
       title: 'Write spike during a sale',
       about: 'Buyers place 85 orders per second, and one shard can store about 50 per second.',
       endMs: duration(2_300),
-      load: traffic({ buyers: 85, analysts: 10 }, 1_350, true),
+      load: (knobs, chance) =>
+        traffic({ buyers: knobs.saleRate, analysts: 10 }, 1_350, true)(knobs, chance),
       variant: 'by-day',
     }),
     'range-queries': scenario({
@@ -220,7 +206,6 @@ export default lab({
         'query that needs all shards fails, and rebalancing cannot finish.',
     },
   ],
-  views: [{ kind: 'ring', title: 'Orders by hash and shard', data: describeRing }],
   charts: [
     {
       title: 'Orders in each shard',

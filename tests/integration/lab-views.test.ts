@@ -48,10 +48,15 @@ test('only displayed runs evaluate views, and a broken view affects nothing else
   }
 })
 
-test('the sharding lab draws virtual nodes only if they explain the placement', async () => {
-  const tokensOf = (count: number) => ({ kind: 'ring', data: { tokens: { length: count } } })
-  expect(await runShippedView('sharding', 'one-more', 'pattern')).toMatchObject(tokensOf(500))
-  expect(await runShippedView('sharding', 'one-more', 'naive')).toMatchObject(tokensOf(0))
+test('the sharding lab draws the rule that explains the placement', async () => {
+  for (const [variant, rule] of [
+    ['naive', 'hash % 4'],
+    ['one-position', 'next shard clockwise'],
+    ['pattern', 'nodes per shard: 100'],
+  ] as const)
+    expect(await runShippedView('sharding', 'twelve', variant)).toMatchObject({
+      data: { rules: { 0: { text: expect.stringContaining(rule) } } },
+    })
 })
 
 test.each([

@@ -37,8 +37,6 @@ beforeEach(() => {
 const startups: Record<string, () => Promise<unknown>> = {
   pagination: () => load('pagination', 'store'),
   'rpc-and-rest': () => load('rpc-and-rest', 'schema'),
-  sharding: async () =>
-    (await load('sharding', 'startup')).waitForDatabase(() => sdk.db.migrate(schema)),
   'write-conflicts': () => load('write-conflicts', 'store'),
 }
 

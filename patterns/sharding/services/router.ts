@@ -3,9 +3,8 @@ import { readOrders, writeOrders } from './lib/orders.ts'
 import { rebalance } from './lib/rebalancer.ts'
 import type { Order, Query } from './lib/routing.ts'
 import { addShard, loadShardMap } from './lib/shard-map.ts'
-import { waitForDatabase } from './lib/startup.ts'
 
-let map = await waitForDatabase(loadShardMap)
+let map = await loadShardMap()
 
 // Each attempt uses the latest shard map. A retry is safe because
 // a shard ignores an order that it already stores.

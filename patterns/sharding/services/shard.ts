@@ -1,5 +1,4 @@
 import { db, handle, knob, metric, self, sleep, state } from 'orrery'
-import { waitForDatabase } from './lib/startup.ts'
 
 const FENCE_LOCK = 1
 const SCHEMA = `
@@ -8,8 +7,8 @@ const SCHEMA = `
     day date not null, recipient text);
   create index on orders (customer);
   create table fence as select 0 as epoch`
-await waitForDatabase(() => db.migrate(SCHEMA))
-state.orders = (await waitForDatabase(() => db.query('select count(*) from orders'))).rows[0].count
+await db.migrate(SCHEMA)
+state.orders = (await db.query('select count(*) from orders')).rows[0].count
 
 function checkEpoch(epoch: number, minimum: number) {
   if (epoch < minimum) throw new Error(`Epoch ${epoch} is older than ${minimum}`)

@@ -1,5 +1,4 @@
 import { db, instances, knob } from 'orrery'
-import { waitForDatabase } from './startup.ts'
 
 /** Only range-based sharding uses `splitAt`, the shard's first key. */
 export type Shard = { name: string; splitAt: string | null }
@@ -12,7 +11,7 @@ const SCHEMA = `
     split_at text, ready boolean not null default false);
   insert into shards (name, ready)
     select 'shard#' || n, true from generate_series(1, ${knob('shards')}) n`
-await waitForDatabase(() => db.migrate(SCHEMA))
+await db.migrate(SCHEMA)
 
 /** New shards join one at a time, and each raises the epoch by one. */
 export async function loadShardMap(): Promise<ShardMap> {
