@@ -31,7 +31,7 @@ interface Product {
 }
 
 const limits = { p95Ms: 2_000, utilization: 85, stalenessMs: 4_000 }
-const tiers = ['small', '12k', '80k', '300k']
+const tiers = ['small', '12k', '80k', '200k', '300k']
 
 const getService = (instance: string): string => instance.split('#')[0]!
 const listInstances = (run: Run): string[] =>
@@ -203,7 +203,7 @@ function findStaleLists(run: Run): Witness[] {
 /** A request that fails counts as too slow. */
 const isLate = ({ outcome, latencyMs }: CallView): boolean =>
   outcome !== 'ok' || latencyMs! > limits.p95Ms
-const listCustomerRequests = (run: Run): CallView[] =>
+export const listCustomerRequests = (run: Run): CallView[] =>
   run.requests().filter(({ from }) => from === 'customers')
 const getLatePercent = (requests: readonly CallView[]): number =>
   (100 * requests.filter(isLate).length) / requests.length
@@ -213,7 +213,7 @@ function findSlowRequestTypes(run: Run): Witness[] {
     .filter(([, requests]) => getLatePercent(requests) > 5)
     .map(([method, requests]) => {
       const { event, endEvent } = requests.find(isLate)!
-      const because = `${Math.round(getLatePercent(requests))}% of the \`${method}\` requests failed or took more than 2 s. The limit is 5%.`
+      const because = `${Math.round(getLatePercent(requests))}% of the \`${method}\` requests failed or took more than 2 s. The limit is 5%. ${describeBottleneck(run)}`
       return { event: Math.max(event, endEvent), because }
     })
     .sort((a, b) => a.event - b.event)
@@ -247,6 +247,11 @@ function measureDemand(run: Run): { resource: string; percent: number }[] {
   })
 }
 
+export function describeBottleneck(run: Run): string {
+  const { resource, percent } = measureDemand(run).sort((a, b) => b.percent - a.percent)[0]!
+  return `The busiest resource is the ${resource}, with a demand of ${Math.round(percent)}% of capacity.`
+}
+
 const getHighestDemand = (run: Run): number =>
   Math.max(...measureDemand(run).map(({ percent }) => percent))
 const getLateShare = (run: Run): number => getLatePercent(listCustomerRequests(run))
@@ -276,7 +281,7 @@ export default [
         .filter(({ percent }) => percent > limits.utilization)
         .map(({ resource, percent }) => ({
           event: listCustomerRequests(run).at(-1)!.event,
-          because: `The load needs ${Math.round(percent)}% of the capacity of the ${resource}. The limit is ${limits.utilization}%.`,
+          because: `The load needs ${Math.ceil(10 * percent) / 10}% of the capacity of the ${resource}. The limit is ${limits.utilization}%.`,
         })),
     {
       id: 'waits-not-grow-while',
@@ -353,6 +358,13 @@ export default [
     unit: '% of the busiest resource',
     holds: ({ uncached, cached }) => uncached > 100 && cached <= limits.utilization,
   }),
+  compare('the monolith with a cache handles 80,000 requests/s (scale 1:1,000)', {
+    id: 'cached-monolith-suffices',
+    runs: { uncached: { variant: 'copies' }, cached: { variant: 'cached' } },
+    measure: getHighestDemand,
+    unit: '% of the busiest resource',
+    holds: ({ uncached, cached }) => uncached > 100 && cached <= limits.utilization,
+  }),
   compare('the same servers handle 300,000 requests/s only with shards (scale 1:1,000)', {
     id: 'shards-scale-writes',
     runs: { oneDatabase: { scenario: '300k', variant: 'split' }, sharded: { scenario: '300k' } },
@@ -370,7 +382,7 @@ export default [
   compare('every design keeps its data correct through the outages', {
     id: 'every-design-correct',
     runs: Object.fromEntries(
-      ['monolith', 'copies', 'microservices', 'split', 'pattern'].map((variant) => [
+      ['monolith', 'copies', 'cached', 'microservices', 'split', 'pattern'].map((variant) => [
         variant,
         { scenario: 'outage', variant },
       ]),

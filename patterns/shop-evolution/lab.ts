@@ -211,6 +211,14 @@ export default lab({
       knobs: { tier: 12_000 },
       variant: 'monolith',
     }),
+    '200k': scenario({
+      title: '200,000 requests/s (scale 1:1,000)',
+      about: 'The monolith has a cache for product lists. Watch which requests reach the database.',
+      endMs,
+      load,
+      knobs: { tier: 200_000 },
+      variant: 'cached',
+    }),
     '300k': scenario({
       title: '300,000 requests/s (scale 1:1,000)',
       about:

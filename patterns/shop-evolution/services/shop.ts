@@ -4,7 +4,7 @@ import { db } from './lib/database.ts'
 import { countSale, listProducts } from './lib/products.ts'
 import type { AddRequest, CheckoutRequest } from './lib/types.ts'
 
-// Only the variants monolith and copies deploy this service.
+// Only the variants of the monolith deploy this service.
 handle('browse', listProducts)
 handle('cart', getCart)
 handle('orders', listOrders)

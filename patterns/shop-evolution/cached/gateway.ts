@@ -1,0 +1,30 @@
+import { LRUCache } from 'lru-cache'
+import { handle } from 'orrery'
+import { send } from './lib/remote.ts'
+import type { AddRequest, Filter, Product } from './lib/types.ts'
+
+// A list is cached for 2 s, and concurrent misses share one
+// call. If the call fails, the gateway serves the expired list.
+const cache = new LRUCache<string, Product[]>({
+  max: 1_000,
+  ttl: 2_000,
+  allowStaleOnFetchRejection: true,
+  fetchMethod: (key) => send('shop', 'browse', JSON.parse(key)),
+})
+
+function browse({ brand, category }: Filter): Promise<Product[]> {
+  return cache.forceFetch(JSON.stringify({ brand, category }))
+}
+
+handle('browse', browse)
+
+// The price comes from a cached list and never from the client.
+handle('add', async (request: AddRequest) => {
+  const product = (await browse({})).find(({ id }) => id === request.product)
+  if (product === undefined) throw new Error(`Unknown product: ${request.product}`)
+  await send('shop', 'add', { ...request, cents: product.cents })
+})
+
+for (const method of ['cart', 'checkout', 'orders']) {
+  handle(method, (request: unknown) => send('shop', method, request))
+}
