@@ -1,5 +1,7 @@
 import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
+import { shortMonthDownShare } from './lab.ts'
 
+const shortMonth = 'thirty-days'
 const monthScenarios = ['month', 'chain', 'alone']
 
 /** A server counts as healthy this long after it recovers. */
@@ -130,10 +132,15 @@ function findAvoidableFailure(run: Run): Witness | undefined {
     if (!isHealthyDuring(run, 'shop', request)) continue
     const healthy = servers.filter((server) => isHealthyDuring(run, server, request))
     if (healthy.length < neededServers) continue
+    const tried = run
+      .calls('server')
+      .filter((call) => call.request === request.request)
+      .map(({ to, outcome }) => `${to || 'a server'} (${outcome})`)
     return {
       event: getLastEvent(request),
       because:
         `A request failed although ${healthy.join(' and ')} stayed healthy. Expected a page. ` +
+        `The shop called ${tried.slice(0, 4).join(', then ') || 'no server'}. ` +
         `Availability in this run is ${formatPercent(measureAvailability(run))}.`,
     }
   }
@@ -155,9 +162,9 @@ export function findLateResponse(run: Run, limitMs: number): Witness | undefined
 }
 
 /** Applies the parallel or series formula to the time outside the shared outages. */
-function predictAvailability({ knobs }: Run): number {
+function predictAvailability({ knobs, scenario }: Run): number {
   const { upMs, repairMs, servers, needs, sharedPercent } = knobs
-  const single = upMs / (upMs + repairMs)
+  const single = scenario === shortMonth ? 1 - shortMonthDownShare : upMs / (upMs + repairMs)
   const shared = 1 - ((1 - single) * sharedPercent) / 100
   const own = single / shared
   return shared * (needs === 'both' ? own ** servers : 1 - (1 - own) ** servers)
@@ -165,6 +172,8 @@ function predictAvailability({ knobs }: Run): number {
 
 /** Allows 4.5 standard deviations and two requests. Both outages and requests are samples. */
 function getSamplingMargin(run: Run): number {
+  // The outages of the short month are planned, so only its requests are a sample.
+  if (run.scenario === shortMonth) return 3 / run.knobs.visitors
   const share = predictAvailability(run)
   const { repairMs, visitors } = run.knobs
   const variance = share * (1 - share) * ((2 * repairMs) / run.endMs + 1 / visitors)
@@ -191,7 +200,7 @@ export default [
     {
       id: 'slo-met',
       role: 'performance',
-      scenarios: monthScenarios,
+      scenarios: [shortMonth, ...monthScenarios],
       // The check applies only if failover can reliably reach the SLO with these servers.
       when: (run) => predictAvailability(run) - getSamplingMargin(run) > run.knobs.promise / 100,
     },
@@ -263,7 +272,11 @@ export default [
       const because = `A call to ${call.to || 'a server'} failed, but the visitor received a page.`
       return { event: getLastEvent(call), because }
     },
-    { id: 'failover-hides-failure', role: 'demonstration', scenarios: ['month', 'hang'] },
+    {
+      id: 'failover-hides-failure',
+      role: 'demonstration',
+      scenarios: [shortMonth, 'month', 'hang'],
+    },
   ),
 
   sometimes(
@@ -295,7 +308,7 @@ export default [
           `and the formula predicts ${formatPercent(predicted)}.`,
       }
     },
-    { id: 'near-prediction', role: 'demonstration', scenarios: ['month'] },
+    { id: 'near-prediction', role: 'demonstration', scenarios: [shortMonth, 'month'] },
   ),
 
   compare('failover raises availability, and dependencies in series lower it', {

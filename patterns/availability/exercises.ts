@@ -8,6 +8,7 @@ import {
   getLastEvent,
   groupCalls,
   isHealthyDuring,
+  listFailures,
   listOutages,
   listPageRequests,
   listServers,
@@ -24,6 +25,7 @@ const budgetRule =
   '`getBudget` still counts each valid request once, as a success or as a failure. An invalid request still fails and is not counted.'
 
 const coveredByTrial = 'A trial runs this scenario with parameters that suit the task.'
+const coveredByMonth = 'The 20-minute scenarios contain the same kinds of outage.'
 const checkedPerRequest = 'The task defines which requests may fail, and each one is checked.'
 
 /** A duplicated request runs its handler twice. */
@@ -197,19 +199,77 @@ function findWrongAlert(run: Run): Witness | undefined {
   return undefined
 }
 
+const accountingFailures = ['`getBudget` returned', 'invalid show']
+
+function findExceededBudget(run: Run): Witness | undefined {
+  const [failures, allowed] = [listFailures(run), countAllowedFailures(run)]
+  const excess = failures[allowed]
+  if (!excess) return undefined
+  const calls = groupCalls(run, ({ request }) => request)
+  const unspread = failures.filter(
+    ({ request }) => new Set(calls.get(request)?.map(({ to }) => to)).size < 2,
+  )
+  const because = `${failures.length} requests failed, and ${unspread.length} of them tried only one server. Expected at most ${allowed} failures.`
+  return { event: getLastEvent(excess), because }
+}
+
 export default [
   exercise({
+    id: 'try-the-other-server',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Make the second attempt count',
+    task: 'The shop repeats each failed call, but its availability is still 90%. Correct the second attempt in `renderOnAnyServer`.',
+    checklist: [
+      { text: 'A request fails only if both servers are down.', checks: ['no-avoidable-failure'] },
+      { text: 'The month stays within its error budget.', checks: ['within-budget', 'slo-met'] },
+    ],
+    hint: 'The second attempt follows the first within milliseconds, and an outage lasts much longer.',
+    success: 'This is failover. A request now fails only while the outages overlap.',
+    question: 'When would a second call to the same server help?',
+    answer:
+      'It helps if the failure is over by then, as it is after one dropped connection or after a delay that outlasts the outage. Otherwise, both attempts meet the same outage, so their failures are correlated.',
+    scenario: 'thirty-days',
+    variant: 'naive',
+    editable: ['shop.ts'],
+    check: always('the month stays within its error budget', findExceededBudget, {
+      id: 'within-budget',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'fail-over',
+    level: 'rebuild',
+    section: 'a-server-that-hangs',
     title: 'Fail over from crashed and unresponsive servers',
-    task: `The shop sends each request to one server and waits without a timeout. Change \`renderOnAnyServer\` so that it meets these requirements with one to four servers, which can crash, hang, or become unreachable. ${healthRule}
-
-1. A request succeeds if any one server stays healthy for its whole duration.
-2. Each page is the \`{ seats, offers }\` that a server returned for that show during the request. Without such a response, the request fails with an error.
-3. Each request receives a page or an error within 1 s.
-4. A request causes at most ${maxCalls} calls, and only one while all servers are healthy. Until the first outage, every server receives some of the requests.
-5. ${budgetRule}
-
-Do not change \`renderFromParts\`. Why does a server that hangs cost more than one that crashes?`,
+    task: 'The shop sends each request to one server and waits without a timeout. Change `renderOnAnyServer` so that it fails over among one to four servers, which can crash, hang, or become unreachable.',
+    checklist: [
+      {
+        text: 'A request succeeds if any one server stays healthy for its whole duration.',
+        checks: ['no-avoidable-failure'],
+      },
+      { text: 'Each request receives a page or an error within 1 s.' },
+      {
+        text: `A request causes at most ${maxCalls} calls, and only one while all servers are healthy.`,
+        told: ['calls for one request', 'while all servers were healthy'],
+      },
+    ],
+    constraints: [
+      healthRule,
+      {
+        text: 'Each page is the `{ seats, offers }` that a server returned for that show during the request. Without such a response, the request fails with an error.',
+        checks: ['correct-pages'],
+      },
+      {
+        text: 'Until the first outage, every server receives some of the requests.',
+        told: ['received none'],
+      },
+      { text: budgetRule, told: accountingFailures },
+      'Do not change `renderFromParts`.',
+    ],
+    success: 'The shop now hides any outage that leaves one server healthy, within a bounded time.',
+    question: 'Why does a server that hangs cost more than one that crashes?',
     hint: 'Give each call a `timeoutMs` that is short enough for four attempts. Choose the order of the servers once per request, because concurrent requests also advance `nextServer`.',
     answer:
       'A crashed process refuses the connection, so the shop can try the next server almost immediately. A hung server sends nothing, so the shop learns of the failure only when the timeout expires. Each request that reaches that server waits for the timeout, and a timeout that is too short abandons healthy servers.',
@@ -218,7 +278,7 @@ Do not change \`renderFromParts\`. Why does a server that hangs cost more than o
     editable: ['shop.ts'],
     suspends: referenceChecks,
     skip: {
-      scenarios: { incidents: coveredByTrial },
+      scenarios: { 'thirty-days': coveredByMonth, incidents: coveredByTrial },
       failedRequests: checkedPerRequest,
     },
     trials: [
@@ -279,16 +339,32 @@ Do not change \`renderFromParts\`. Why does a server that hangs cost more than o
 
   exercise({
     id: 'later',
+    alias: 'retry-later',
+    level: 'extension',
+    section: 'recover-faster',
     title: 'Reach 99% availability with one server',
-    task: `In *Single server*, the shop fails a request after one failed call, so availability is about 90%. Visitors are willing to wait for 8 s. Add retries that meet these requirements. The server can crash or hang for any length of time, and it responds within 100 ms while it is up.
-
-1. If the server is up for one uninterrupted second within the first 7 s of a request, the request receives its page by the end of that second.
-2. Each page is the \`{ seats, offers }\` that the server returned for that show during the request. Without such a response, the request fails with an error.
-3. Each request receives a page or an error within 8 s.
-4. The shop makes at most ${maxCalls} calls per request.
-5. ${budgetRule}
-
-Why do immediate retries barely improve availability?`,
+    task: 'In *Single server*, the shop fails a request after one failed call, so availability is about 90%. Visitors are willing to wait for 8 s. Add retries that outlast short outages.',
+    checklist: [
+      {
+        text: 'If the server is up for one uninterrupted second within the first 7 s of a request, the request receives its page by the end of that second.',
+      },
+      { text: 'Each request receives a page or an error within 8 s.', told: ['A visitor waited'] },
+      {
+        text: `The shop makes at most ${maxCalls} calls per request.`,
+        told: ['calls for one request'],
+      },
+    ],
+    constraints: [
+      'The server can crash or hang for any length of time, and it responds within 100 ms while it is up.',
+      {
+        text: 'Each page is the `{ seats, offers }` that the server returned for that show during the request. Without such a response, the request fails with an error.',
+        checks: ['bounded-retries', 'correct-pages'],
+        told: ['The page has'],
+      },
+      { text: budgetRule, told: accountingFailures },
+    ],
+    success: 'This is time redundancy: a short outage now causes a slow page instead of an error.',
+    question: 'Why do immediate retries barely improve availability?',
     hint: 'Compute a deadline when the request arrives, and call `sleep` between attempts. Both the delay and the timeout of a call count toward the deadline and toward the time until the next attempt.',
     answer:
       'Attempts that are a few milliseconds apart meet the same outage, so their failures are correlated. A retry helps only if the server has had time to recover. Delayed retries turn errors into latency, so they improve the SLI only if it counts a slow response as a success.',
@@ -297,6 +373,7 @@ Why do immediate retries barely improve availability?`,
     suspends: referenceChecks,
     skip: {
       scenarios: {
+        'thirty-days': 'The task has one server.',
         month: 'The task has one server.',
         chain: 'The task has one server.',
         hang: 'A trial with one server covers hangs.',
@@ -359,16 +436,32 @@ Why do immediate retries barely improve availability?`,
 
   exercise({
     id: 'less-is-enough',
+    alias: 'optional-offers',
+    level: 'extension',
+    section: 'dependencies-in-series',
     title: 'Serve the page when the offers are unavailable',
-    task: `In *Dependencies in series*, \`server#1\` provides the seats and \`server#2\` provides the offers. A request fails if either server is down. Make the offers optional, and return each page as \`{ seats, offers }\`. In this exercise, there are two servers, and they fail only by crashing. ${healthRule}
-
-1. A request succeeds if \`server#1\` stays healthy for its whole duration.
-2. \`seats\` is what \`server#1\` returned for that show during the request. Without such a response, the request fails with an error.
-3. \`offers\` is what \`server#2\` returned for that show during the request, or \`null\`. It is not \`null\` if \`server#2\` stays healthy for the whole request.
-4. Each request receives a page or an error within 500 ms.
-5. A page without offers is a success. ${budgetRule}
-
-What is the availability of the page now, and why?`,
+    task: 'In *Dependencies in series*, `server#1` provides the seats and `server#2` provides the offers, so a request fails if either is down. Make the offers optional, and return each page as `{ seats, offers }`.',
+    checklist: [
+      { text: 'A request succeeds if `server#1` stays healthy for its whole duration.' },
+      {
+        text: '`offers` is what `server#2` returned for that show during the request. It can be `null` unless `server#2` stays healthy for the whole request.',
+        told: ['for its offers', 'The offers are null'],
+      },
+      {
+        text: 'Each request receives a page or an error within 500 ms.',
+        told: ['A visitor waited'],
+      },
+    ],
+    constraints: [
+      `There are two servers, and they fail only by crashing. ${healthRule}`,
+      {
+        text: '`seats` is what `server#1` returned for that show during the request. Without such a response, the request fails with an error.',
+        told: ['for its seats'],
+      },
+      { text: `A page without offers is a success. ${budgetRule}`, told: accountingFailures },
+    ],
+    success: 'An outage of the offers now degrades the page instead of failing it.',
+    question: 'What is the availability of the page now, and why?',
     hint: '`Promise.all` in `renderFromParts` rejects as soon as one call fails. Handle the failure of the offers call before it reaches `Promise.all`.',
     answer:
       'Availability rises from about 81% to about 90%, because the page now requires only the server that provides the seats. The offers fail as often as before, but they are no longer a factor in the product. This is graceful degradation. In production, keep the timeout on the optional call, because a dependency that hangs would otherwise still block the page.',
@@ -377,6 +470,7 @@ What is the availability of the page now, and why?`,
     suspends: [...referenceChecks, 'correct-pages'],
     skip: {
       scenarios: {
+        'thirty-days': 'The task concerns only pages that consist of parts.',
         month: 'The task concerns only pages that consist of parts.',
         alone: 'The task has two servers.',
         hang: 'In this task, servers fail only by crashing.',
@@ -417,15 +511,29 @@ What is the availability of the page now, and why?`,
 
   exercise({
     id: 'at-this-rate',
+    alias: 'burn-rate-alert',
+    level: 'extension',
+    section: 'objectives-and-burn-rate',
     title: 'Alert on the burn rate',
-    task: `The alert in \`lib/slo.ts\` fires only when the error budget is already exhausted, and it keeps firing after the incident. Replace it with a burn rate alert. The burn rate of a window is the fraction of its page requests that failed, divided by the fraction that the SLO allows to fail. The parameter \`promise\` is the SLO in percent.
-
-1. \`getAlert\` returns \`{ firing: true }\` if the burn rate exceeds ${burnRateThreshold} over both the last 20 s and the last 5 s. It returns \`{ firing: false }\` if either rate is below ${burnRateThreshold}. If the lower rate is exactly ${burnRateThreshold}, both results are accepted.
-2. A request belongs to a window if it completed in that window. A window without requests has a burn rate of 0.
-3. Both windows end at the time of the \`getAlert\` call. Their starts may be off by up to 1 s, so you can count in one-second buckets.
-4. \`getBudget\` returns the same counts as before.
-
-Why does the alert need two windows?`,
+    task: 'The alert in `lib/slo.ts` fires only when the error budget is already exhausted, and it keeps firing after the incident. Replace it with a burn rate alert. The burn rate of a window is the fraction of its page requests that failed, divided by the fraction that the SLO allows to fail.',
+    checklist: [
+      {
+        text: `\`getAlert\` returns \`{ firing: true }\` if the burn rate exceeds ${burnRateThreshold} over both the last 20 s and the last 5 s.`,
+        told: ['to be true'],
+      },
+      {
+        text: `It returns \`{ firing: false }\` if either rate is below ${burnRateThreshold}. A window without requests has a burn rate of 0.`,
+      },
+    ],
+    constraints: [
+      'The parameter `promise` is the SLO in percent.',
+      `If the lower rate is exactly ${burnRateThreshold}, both results are accepted.`,
+      'A request belongs to a window if it completed in that window.',
+      'Both windows end at the time of the `getAlert` call. Their starts may be off by up to 1 s, so you can count in one-second buckets.',
+      { text: '`getBudget` returns the same counts as before.', told: ['`getBudget` returned'] },
+    ],
+    success: 'The alert now fires while budget remains, and it stops soon after the incident.',
+    question: 'Why does the alert need two windows?',
     hint: 'Count the requests and failures of each second in `recordOutcome`, and compute the two rates in the `getAlert` handler. Time passes even when no page requests arrive.',
     answer:
       'The long window keeps a brief spike of errors from paging an engineer, because the spike consumes little of the budget. The short window confirms that the errors are still occurring, so the alert stops soon after the incident ends instead of continuing until the errors leave the long window. Neither window helps when traffic is very low, because a single failed request can then exceed both thresholds.',
@@ -434,7 +542,7 @@ Why does the alert need two windows?`,
     suspends: referenceChecks,
     skip: {
       scenarios: Object.fromEntries(
-        ['month', 'chain', 'alone', 'hang'].map((id) => [
+        ['thirty-days', 'month', 'chain', 'alone', 'hang'].map((id) => [
           id,
           'This scenario does not poll the alert.',
         ]),

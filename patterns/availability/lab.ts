@@ -77,6 +77,34 @@ const month = {
   faults: drawCrashes,
 }
 
+/** In the scenario `thirty-days`, one second represents one day. */
+const shortMonthMs = 30_000
+export const shortMonthDownShare = 0.1
+
+/**
+ * Gives each server three outages. A sample this small would rarely match the formulas, so the
+ * last outages overlap for exactly as long as the servers are expected to be down together.
+ */
+function planCrashes(knobs: Knobs, chance: Chance): Fault[] {
+  const servers = listServers(knobs)
+  const sharedShare = (shortMonthDownShare * knobs.sharedPercent) / 100
+  const ownShare = 1 - (1 - shortMonthDownShare) / (1 - sharedShare)
+  const overlapShare = sharedShare + (1 - sharedShare) * ownShare ** servers.length
+  const overlapMs = Math.round(shortMonthMs * overlapShare)
+  const ownMs = Math.round((shortMonthMs * shortMonthDownShare - overlapMs) / 3)
+  const overlapFromMs = 500 * chance.integer(42, 46)
+  return servers.flatMap((server, index) => {
+    const outage = (fromMs: number, restartAfterMs: number) =>
+      restartAfterMs > 0 ? [crash(server).at(fromMs, { restartAfterMs })] : []
+    const firstMs = 2_000 + Math.round((8_000 * index) / servers.length)
+    return [
+      ...outage(firstMs + 100 * chance.integer(0, 9), ownMs),
+      ...outage(firstMs + 8_000 + 100 * chance.integer(0, 9), ownMs),
+      ...outage(overlapFromMs - (index % 2 === 0 ? ownMs : 0), ownMs + overlapMs),
+    ]
+  })
+}
+
 /** Each server is the only responsive one for a while. At the end, all servers hang. */
 function drawHangs(knobs: Knobs, chance: Chance): Fault[] {
   const servers = listServers(knobs)
@@ -133,7 +161,7 @@ export default lab({
       default: 'either',
     },
     upMs: {
-      about: 'Mean time between failures (MTBF) in the month-long scenarios',
+      about: 'Mean time between failures (MTBF) in the 20-minute scenarios',
       unit: 'ms',
       min: 3_000,
       max: 60_000,
@@ -141,7 +169,7 @@ export default lab({
       default: 9_000,
     },
     repairMs: {
-      about: 'Mean time to recovery (MTTR) in the month-long scenarios',
+      about: 'Mean time to recovery (MTTR) in the 20-minute scenarios',
       unit: 'ms',
       min: 250,
       max: 4_000,
@@ -149,7 +177,7 @@ export default lab({
       default: 1_000,
     },
     sharedPercent: {
-      about: 'Share of downtime that has a common cause in the month-long scenarios',
+      about: 'Share of downtime that has a common cause',
       unit: '%',
       min: 0,
       max: 100,
@@ -175,6 +203,21 @@ export default lab({
     },
   },
   scenarios: {
+    'thirty-days': scenario({
+      title: 'Three outages per server',
+      about: 'One second represents one day, and each server is down for three of the 30 days.',
+      endMs: shortMonthMs + 100,
+      load: ({ visitors }) => [
+        constant({
+          ...pageRequests,
+          rate: (1_000 * visitors) / shortMonthMs,
+          count: visitors,
+          startMs: 5,
+        }),
+      ],
+      faults: planCrashes,
+      variant: 'naive',
+    }),
     month: scenario({
       ...month,
       title: 'Independent server crashes',
@@ -236,21 +279,4 @@ export default lab({
     },
   ],
   charts: [{ title: 'Error budget', unit: 'requests', series: ['shop.budget'] }],
-  views: [
-    {
-      kind: 'windows',
-      title: 'Successful and failed calls',
-      data: (run) => ({
-        events: [...run.calls('shop', 'open'), ...run.calls('server', 'make')]
-          .filter(({ outcome }) => outcome !== 'pending')
-          .slice(0, 20_000)
-          .map(({ endEvent, service, to, sentMs, outcome }) => ({
-            event: endEvent,
-            lane: to || service,
-            atMs: sentMs,
-            isRejected: outcome !== 'ok',
-          })),
-      }),
-    },
-  ],
 })

@@ -19,6 +19,10 @@ export interface WindowsData extends ViewData {
   fromMs?: number
   /** The end of the time axis, in milliseconds. Defaults to the end of the run. */
   toMs?: number
+  /** Up to four instances whose outages appear above the lanes. */
+  instances?: readonly string[]
+  /** The number of failed events that the run may have. It is drawn as a draining error budget. */
+  budget?: number
 }
 /** An event on the time axis. */
 export interface WindowEvent extends ViewRecord {
@@ -30,6 +34,10 @@ export interface WindowEvent extends ViewRecord {
   isRejected?: boolean
   /** If true, the event arrived late. */
   isLate?: boolean
+  /** If true, the event is a request that failed, which spends the `budget`. */
+  isFailure?: boolean
+  /** If true, the event is a request that succeeded after a failed attempt. */
+  isRetried?: boolean
 }
 /** A window in one lane. A later record with the same lane and start replaces it. */
 export interface WindowRange extends ViewRecord {

@@ -3,6 +3,7 @@ import {
   figure,
   flag,
   label,
+  list,
   nonNegative,
   number,
   optional,
@@ -12,14 +13,18 @@ import {
   type ViewKind,
 } from '../view-parsers.ts'
 
+const flags = { isRejected: flag, isLate: flag, isFailure: flag, isRetried: flag }
+
 const parseFields = figure({
-  events: records({ lane: label, atMs: number, isRejected: flag, isLate: flag }, 'lane'),
+  events: records({ lane: label, atMs: number, ...flags }, 'lane'),
   windowMs: optional(positive),
   limit: optional(nonNegative),
   windows: optional(records({ lane: label, fromMs: number, toMs: number, count: number }, 'lane')),
   watermarks: optional(records({ atMs: number })),
   fromMs: optional(number),
   toMs: optional(number),
+  instances: optional(list(label, 4)),
+  budget: optional(nonNegative),
 })
 
 export const windows: ViewKind = {
@@ -29,5 +34,5 @@ export const windows: ViewKind = {
       throw new ViewDataError('data.limit requires data.windowMs, the period to which it applies.')
     return data
   },
-  parts: [],
+  parts: ['outages', 'budget'],
 }
