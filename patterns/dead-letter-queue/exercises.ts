@@ -135,12 +135,131 @@ function findUnlimitedRetries(run: Run): Witness[] {
   })
 }
 
+function findMissingDeadLetters(run: Run): Witness[] {
+  return listAcceptedOrders(run).flatMap(({ payload, request }) => {
+    if (isValid(payload) || findDeadLetter(run, payload.id)) return []
+    const ack = run.events('ack').find((event) => event.request === request)
+    const attempts = listAttempts(run, payload.id)
+    const cause = ack
+      ? 'the handler returned, so the broker deleted it'
+      : 'the broker was still delivering it'
+    const because = `${payload.id} failed ${attempts.length} times, and ${cause}; expected a dead letter`
+    return { event: ack?.event ?? attempts.at(-1)?.event, because }
+  })
+}
+
 export default [
   exercise({
+    id: 'keep-failed-orders',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep an order that cannot be shipped',
+    task: 'After the last attempt, this consumer logs the error, and the order is lost. Change the end of `fulfilment.ts` so that the broker keeps it.',
+    checklist: [
+      { text: 'The bad order reaches the dead-letter queue after `maxAttempts` deliveries.' },
+      { text: 'The other orders are shipped.', checks: ['every-accepted-order-parcel'] },
+    ],
+    hint: 'The broker needs to know the limit, and it needs to see the last attempt fail.',
+    success:
+      'The order now waits in the dead-letter queue until an operator corrects and redrives it.',
+    question: 'Why is the log line not enough?',
+    answer:
+      'The broker has deleted the message, and the log line contains only its ID and the error. A dead letter keeps the whole message, so it can be processed after the cause is fixed.',
+    scenario: 'poison',
+    variant: 'pattern',
+    editable: ['fulfilment.ts'],
+    check: always('the poison message is dead-lettered', findMissingDeadLetters, {
+      id: 'poison-message-is-kept',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'one-label-per-order',
+    level: 'rebuild',
+    section: 'redrive-messages-safely',
+    title: 'Make retries and redrives idempotent',
+    task: 'In this version of `fulfilment.ts`, every delivery buys a shipping label, so timeouts, redrives, and duplicates cost money. Make the consumer idempotent.',
+    checklist: [
+      {
+        text: 'The carrier creates exactly one label per order, even if the consumer crashes or its database is down.',
+        checks: ['shipping-is-idempotent', 'one-label-per-order'],
+      },
+      {
+        text: 'A message for an order that already has a parcel causes no call to the carrier, also after those faults.',
+        told: ['already shipped'],
+      },
+      {
+        text: 'No order is lost, and `parcels` has the tracking number of each label.',
+        checks: ['every-accepted-order-parcel', 'parcels-match-labels'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The attempts, the backoff, and the dead letters stay as they are.',
+        told: ['dead-lettered', 'came after'],
+      },
+    ],
+    hint: 'Read the request fields in `carrier.ts`. Consider what the consumer knows after a timeout, and which identifier stays the same when `support.ts` redrives an order.',
+    success:
+      'An order can now be retried or redriven any number of times for the price of one label.',
+    question: 'Why is a lookup in `parcels` not enough?',
+    answer:
+      'The call and the insert are not atomic. After a timeout or a crash, the carrier can have a label for which no parcel exists, so the lookup finds nothing. Only the carrier can recognize the repeated request, and it needs an idempotency key that stays the same across retries and redrives. The lookup is still useful, because it saves calls and because real providers keep keys only for a limited time.',
+    scenario: 'carrier-outage',
+    editable: ['fulfilment.ts'],
+    trials: [
+      consumerCrashes,
+      databaseOutages,
+      withFaults(longOutage('database/fulfilment')),
+      withFaults(crash('fulfilment').before('query', 4), crash('fulfilment').before('query', 7)),
+      withFaults(longOutage('carrier')),
+      crashDuringRetries,
+      otherLimits,
+    ],
+    check: always(
+      'each order buys one label, duplicates do not reach the carrier, and retries stay limited',
+      (run) => [
+        ...findExtraLabels(run),
+        ...findRedundantCalls(run),
+        ...findLateRetries(run),
+        ...findExtraAttempts(run),
+        ...findUnlimitedRetries(run),
+      ],
+      { id: 'shipping-is-idempotent', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
     id: 'no-hope-no-retry',
+    alias: 'skip-hopeless-retries',
+    level: 'extension',
+    section: 'outages-also-fill-the-queue',
     title: 'Dead-letter permanent failures immediately',
-    task: "The consumer retries an order even after the carrier has rejected its address. Change `fulfilment.ts` so that such an order is dead-lettered after the first rejection. The dead letter must contain the order, the number of attempts, and the carrier's error message, so that a redrive ships it. After any other failure, including a crash or a database outage at either service or a lost message, an order must still get `maxAttempts` attempts with the current backoff, and no more. No order may be lost or get two labels, and a duplicate of a shipped order must not reach the carrier. How do you decide whether an error is permanent?",
+    task: 'The consumer retries an order even after the carrier has rejected its address. Change `fulfilment.ts` so that it skips those retries.',
+    checklist: [
+      {
+        text: 'An order with an invalid address is dead-lettered after the first rejection.',
+        told: ['the invalid order', 'has 0 dead letters'],
+      },
+      {
+        text: "The dead letter contains the order, the number of attempts, and the carrier's error message, so that a redrive ships it.",
+        checks: ['dead-letter-says-often', 'replayed-order-becomes-parcel'],
+      },
+      {
+        text: 'After any other failure, an order still gets `maxAttempts` attempts with the current backoff, and no more.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'No order is lost or gets two labels, and a duplicate of a shipped order does not reach the carrier.',
+        checks: ['every-accepted-order-parcel', 'one-label-per-order', 'duplicates-skip-carrier'],
+      },
+      'Other failures include a crash or a database outage at either service, and a lost message.',
+    ],
     hint: 'Read what `carrier.ts` throws, and look up `CallError.cause` and `Nack`. The code `failed` means only that the remote handler threw an error.',
+    success: 'The consumer now retries only the failures that a retry can fix.',
+    question: 'How do you decide whether an error is permanent?',
     answer:
       'An error is permanent if the same request would fail again however long you wait. The dependency must identify such errors with a documented type or code, such as `InvalidAddress`. Treat unknown errors as transient, because the maximum delivery count limits the cost of that mistake.',
     scenario: 'poison',
@@ -177,9 +296,35 @@ export default [
 
   exercise({
     id: 'let-others-pass',
+    level: 'extension',
+    section: 'retries-and-the-delivery-count',
     title: 'Keep retries from delaying valid orders',
-    task: "While the consumer retries a poison message, all later orders wait. Change `fulfilment.ts` so that, in a run without faults and with up to three poison messages, every valid order gets its label within 150 ms of its request. An order that keeps failing for any reason must still get exactly `maxAttempts` attempts, with at least the current backoff for any `retryDelayMs`. Only a crash or a lost message may change that number. The order must then reach `orders.dead` with its attempt count and its error message before the redrive starts. Even if the consumer or the broker crashes, the consumer's database is down, or a message to the broker is lost, no order may be lost or get two labels, and a duplicate of a shipped order must not reach the carrier. Which guarantee of the queue do you give up?",
+    task: 'While the consumer retries a poison message, all later orders wait. Change `fulfilment.ts` so that they no longer do.',
+    checklist: [
+      {
+        text: 'Without faults and with up to three poison messages, every valid order gets its label within 150 ms of its request.',
+        told: ['for its label'],
+      },
+      {
+        text: 'An order that keeps failing for any reason still gets exactly `maxAttempts` attempts, with at least the current backoff for any `retryDelayMs`.',
+        checks: ['valid-orders-do-not-wait', 'order-cannot-packed-tried', 'retries-are-bounded'],
+      },
+      {
+        text: 'That order then reaches `orders.dead` with its attempt count and its error message before the redrive starts.',
+        checks: ['dead-letter-says-often', 'replayed-order-becomes-parcel'],
+      },
+      {
+        text: 'No order is lost or gets two labels, and a duplicate of a shipped order does not reach the carrier.',
+        checks: ['every-accepted-order-parcel', 'one-label-per-order', 'duplicates-skip-carrier'],
+      },
+    ],
+    constraints: [
+      "The consumer or the broker can crash, the consumer's database can be down, and a message to the broker can be lost.",
+      'Only a crash or a lost message may change the number of attempts.',
+    ],
     hint: 'A message that waits for a retry occupies the only slot of the consumer. Look at the options of `consume`, or let the message wait somewhere else that survives a crash.',
+    success: 'A poison message no longer causes head-of-line blocking, even during its retries.',
+    question: 'Which guarantee of the queue do you give up?',
     answer:
       "You give up ordering, because later messages finish before the one that is being retried. That is harmless for independent orders, but a cancellation could overtake the order that it cancels. If messages about one entity must stay in order, process each key sequentially and different keys concurrently. More concurrency only raises the limit: if every slot holds a waiting message, the queue is blocked again. A separate retry queue keeps those messages out of the main consumer's slots.",
     scenario: 'several',
@@ -209,37 +354,6 @@ export default [
       'valid orders get their labels within 150 ms, and retries stay limited',
       (run) => (hasFaults(run) ? findUnlimitedRetries(run) : findSlowOrders(run, maxWaitMs)),
       { id: 'valid-orders-do-not-wait', role: 'performance' },
-    ),
-  }),
-
-  exercise({
-    id: 'one-label-per-order',
-    title: 'Make retries and redrives idempotent',
-    task: 'In this version of `fulfilment.ts`, every delivery buys a shipping label, so timeouts, redrives, and duplicates cost money. Make the carrier create exactly one label per order, and store its tracking number in `parcels`. A message for an order that already has a parcel must not cause a call to the carrier. Both rules must hold if the consumer crashes or its database is down. No order may be lost, and the attempts, the backoff, and the dead letters must stay as they are. Why is a lookup in `parcels` not enough?',
-    hint: 'Read the request fields in `carrier.ts`. Consider what the consumer knows after a timeout, and which identifier stays the same when `support.ts` redrives an order.',
-    answer:
-      'The call and the insert are not atomic. After a timeout or a crash, the carrier can have a label for which no parcel exists, so the lookup finds nothing. Only the carrier can recognize the repeated request, and it needs an idempotency key that stays the same across retries and redrives. The lookup is still useful, because it saves calls and because real providers keep keys only for a limited time.',
-    scenario: 'carrier-outage',
-    editable: ['fulfilment.ts'],
-    trials: [
-      consumerCrashes,
-      databaseOutages,
-      withFaults(longOutage('database/fulfilment')),
-      withFaults(crash('fulfilment').before('query', 4), crash('fulfilment').before('query', 7)),
-      withFaults(longOutage('carrier')),
-      crashDuringRetries,
-      otherLimits,
-    ],
-    check: always(
-      'each order buys one label, duplicates do not reach the carrier, and retries stay limited',
-      (run) => [
-        ...findExtraLabels(run),
-        ...findRedundantCalls(run),
-        ...findLateRetries(run),
-        ...findExtraAttempts(run),
-        ...findUnlimitedRetries(run),
-      ],
-      { id: 'shipping-is-idempotent', role: 'invariant' },
     ),
   }),
 ]

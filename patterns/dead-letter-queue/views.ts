@@ -1,0 +1,206 @@
+import type { MessagePlace, MessagesData, ViewRun, ViewSpec } from 'orrery'
+import { listAcceptedOrders } from './checks.ts'
+
+/** An order is labeled with its position, so that a reader sees which orders overtake it. */
+function createLabeler(run: ViewRun): (id: unknown) => string {
+  const ids = run.requests('placeOrder').map(({ payload }) => payload.id)
+  return (id) => `#${ids.indexOf(id) + 1}`
+}
+
+const listParcels = (run: ViewRun) =>
+  run.hasTable('fulfilment', 'parcels') ? run.rowChanges('fulfilment', 'parcels') : []
+const listAttempts = (run: ViewRun) =>
+  run.calls('carrier', 'createLabel').filter(({ endEvent }) => endEvent > 0)
+const findRedrive = (run: ViewRun, id: unknown, after: number) =>
+  run
+    .published('orders')
+    .find(({ from, event, payload }) => from === 'support' && event > after && payload?.id === id)
+
+/** Lists the messages that the broker has dead-lettered or that the consumer has moved itself. */
+function listDeadLetters(run: ViewRun) {
+  const accepts = run.events('accept')
+  const moved = run.events('deadLetter').filter(({ name }) => !name.endsWith('.dead'))
+  return [
+    ...moved.map(({ event }) => {
+      const accept = accepts.find((other) => other.event === run.parentOf(event))
+      return { event, id: accept?.payload.payload?.id }
+    }),
+    ...run.published('orders.dead').map(({ event, payload }) => ({ event, id: payload?.id })),
+  ]
+}
+
+/** Lists the orders that were acknowledged but have no parcel and no dead letter. */
+function listLostOrders(run: ViewRun) {
+  const kept = [
+    ...listParcels(run).map(({ row }) => row.order_id),
+    ...listDeadLetters(run).map(({ id }) => id),
+  ]
+  return run.deliveries('orders').flatMap(({ event, payload }) => {
+    const ack = run.events('ack').find(({ value }) => value === event)
+    return ack && !kept.includes(payload?.id) ? { event: ack.event, id: payload?.id } : []
+  })
+}
+
+const places: MessagePlace[] = [
+  { name: 'shop', shape: 'service', box: [27, 0, 17, 21], detail: 'producer' },
+  { name: 'orders', title: 'Queue of orders', rows: 1, shape: 'queue', box: [0, 43, 57, 15] },
+  { name: 'fulfilment', shape: 'service', box: [61, 35, 22, 31], detail: 'consumer' },
+  { name: 'carrier', shape: 'service', box: [68, 0, 32, 21], detail: 'sells shipping labels' },
+  { name: 'parcels', shape: 'table', box: [88, 24, 12, 76] },
+]
+const deadLetterPlace: MessagePlace = {
+  name: 'dead',
+  title: 'Dead-letter queue',
+  rows: 1,
+  shape: 'queue',
+  box: [0, 84, 57, 15],
+}
+
+function describeOrders(run: ViewRun): MessagesData {
+  const getLabel = createLabeler(run)
+  const attempts = listAttempts(run)
+  const failed = attempts.filter((call) => call.failed)
+  const [parcels, deadLetters, lost] = [listParcels(run), listDeadLetters(run), listLostOrders(run)]
+  const toEvents = (records: readonly { event: number }[]) =>
+    records.map(({ event }) => ({ event }))
+  const hasDeadLetters = deadLetters.length > 0
+  const redrives = run.published('orders').filter(({ from }) => from === 'support')
+  const lastMs = Math.max(
+    run.requests('redrive')[0]?.sentMs ?? 0,
+    run.timeOf(parcels.at(-1)?.event ?? 0),
+  )
+  return {
+    places: hasDeadLetters ? [...places, deadLetterPlace] : places,
+    routes: [
+      { from: 'shop', to: 'orders' },
+      { from: 'orders', to: 'fulfilment' },
+      { from: 'fulfilment', to: 'orders', label: 'retry' },
+      { from: 'fulfilment', to: 'carrier' },
+      { from: 'fulfilment', to: 'parcels' },
+      { from: 'fulfilment', to: 'dead', label: 'last attempt' },
+      { from: 'dead', to: 'orders', label: 'redrive by an operator' },
+    ],
+    messages: run
+      .published('orders')
+      .map(({ event, payload }) => ({ event, id: getLabel(payload?.id) })),
+    stays: [
+      ...[
+        ...parcels.map(({ event, row }) => ({
+          event,
+          id: row.order_id,
+          place: 'parcels',
+          from: 'fulfilment',
+        })),
+        ...lost.map((order) => ({
+          ...order,
+          place: 'parcels',
+          status: 'missing' as const,
+          note: `${getLabel(order.id)} lost`,
+        })),
+        ...deadLetters.map(({ event, id }) => {
+          const endEvent = findRedrive(run, id, event)?.event
+          return { event, id, place: 'dead', from: 'fulfilment', endEvent }
+        }),
+        ...redrives.map(({ event, payload }) => ({
+          event,
+          id: payload?.id,
+          place: 'orders',
+          from: 'dead',
+          endEvent: event,
+        })),
+      ].map((stay) => ({ ...stay, id: getLabel(stay.id) })),
+    ],
+    failures: failed.map(({ endEvent: event, payload }) => {
+      const id = payload?.orderId
+      const success = attempts.find(
+        (call) => !call.failed && call.event > event && call.payload?.orderId === id,
+      )
+      return {
+        event,
+        id: getLabel(id),
+        endEvent: findRedrive(run, id, event)?.event ?? success?.endEvent,
+      }
+    }),
+    notes: attempts.map(({ endEvent, failed: isFailure, outcome, error = '', payload }) => {
+      const problem = outcome === 'failed' ? error.replace(/^.*: | \d+$/g, '') : outcome
+      const text = `${getLabel(payload?.orderId)}: ${isFailure ? problem : 'label created'}`
+      return { event: endEvent, place: 'carrier', text, isFailure }
+    }),
+    counters: [
+      {
+        label: 'accepted',
+        events: listAcceptedOrders(run).map(({ endEvent }) => ({ event: endEvent })),
+      },
+      { label: 'shipped', events: toEvents(parcels) },
+      ...(hasDeadLetters ? [{ label: 'dead-lettered', events: toEvents(deadLetters) }] : []),
+      { label: 'lost', events: toEvents(lost), isFailure: true },
+    ],
+    tracks: [
+      {
+        title: 'Label requests',
+        instance: 'carrier',
+        marks: attempts.map(({ endEvent, failed: isFailure }) => ({ event: endEvent, isFailure })),
+      },
+      { title: 'Waiting orders', backlog: 'orders' },
+    ],
+    featured: lost.length > 0 ? getLabel(lost[1]?.id ?? lost[0]!.id) : undefined,
+    period: { fromMs: 0, toMs: lastMs + 500 },
+  }
+}
+
+const findFailure = (run: ViewRun, index: number) =>
+  listAttempts(run).filter(({ failed }) => failed)[index]!.endEvent
+const shipping = { event: 0, text: 'The consumer buys a label for one order at a time.' }
+
+export default [
+  {
+    kind: 'messages',
+    title: 'Orders',
+    knob: 'maxAttempts',
+    variants: { naive: 'Retry forever', swallow: 'Discard', pattern: 'Dead-letter queue' },
+    data: describeOrders,
+    captions: {
+      'poison/naive': (run) => [
+        shipping,
+        { event: findFailure(run, 0), text: 'The carrier rejects the address of the fifth order.' },
+        {
+          event: findFailure(run, 3),
+          text: 'The fifth order fails again and again, and every later order waits behind it.',
+        },
+      ],
+      'several/swallow': (run) => [
+        shipping,
+        {
+          event: listLostOrders(run)[0]!.event,
+          text: 'The consumer gives up and acknowledges each bad order, so the broker deletes it.',
+        },
+      ],
+      'poison/pattern': (run) => [
+        shipping,
+        {
+          event: findFailure(run, 0),
+          text: 'The fifth order fails, and the broker counts its deliveries.',
+        },
+        {
+          event: listDeadLetters(run)[0]!.event,
+          text: 'After five attempts, the broker moves the order aside, and the others continue.',
+        },
+        {
+          event: run.requests('redrive')[0]!.event,
+          text: 'An operator corrects the address and redrives the fifth order, which ships last.',
+        },
+      ],
+      'carrier-outage/pattern': (run) => [
+        shipping,
+        {
+          event: findFailure(run, 0),
+          text: 'The carrier does not respond, so valid orders use up their attempts.',
+        },
+        {
+          event: run.requests('redrive')[0]!.event,
+          text: 'The carrier has recovered, and an operator redrives the valid orders.',
+        },
+      ],
+    },
+  },
+] satisfies ViewSpec[]
