@@ -107,54 +107,139 @@ function findUndeliveredOutcomes(run: Run): Witness[] {
   })
 }
 
+function findMissingFiles(run: Run): Witness[] {
+  const parts = run.published('parts').filter(({ from }) => from.startsWith('encode'))
+  return run.deliveries('video.transcoded').flatMap(({ event, request, payload: { videoId } }) => {
+    const part = parts.find((message) => message.request === request)
+    if (!part)
+      return {
+        event,
+        because: `the encoder sent nothing to \`parts\` for ${videoId}; expected its result`,
+      }
+    if (part.payload?.result?.files === undefined) {
+      const because = `the encoder sent ${videoId} to \`parts\` without its files; expected the result of \`encode\``
+      return { event: part.event, because }
+    }
+    // The value of an acknowledgment is the event of its delivery.
+    const ack = run.events('ack').find(({ value }) => value === event)
+    if (!ack || ack.event > part.event) return []
+    const because = `the encoder acknowledged ${videoId} before the broker had its result, so a crash could lose it; expected the handler to wait`
+    return { event: ack.event, because }
+  })
+}
+
 export default [
   exercise({
-    id: 'the-next-narrow-place',
-    title: 'Remove the next bottleneck',
-    task: 'With two transcoders, the burst takes more than 700 ms, because videos queue up in front of the subtitles filter. Change `subtitles.ts` so that every video is completed within 600 ms of its upload, with the subtitles that the translator returns for it. Videos may be late but must still be completed if the filter or the broker crashes, if a message that the filter sends does not reach the broker, or if translations take up to 150 ms. If the translator keeps failing, hangs, or is down, the filter must still retry each video for 3 to 8 s after its first call, even across brief restarts, and the broker must then dead-letter the video. Why would the same change not help the transcoder?',
-    hint: 'Find out what the CPU does while the filter waits for the translator, and then look at the options of `subscribe`.',
+    id: 'connect-the-encoder',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Connect the encoder to the next pipe',
+    task: 'The encoder does its work, but no video is ever completed. Finish the filter in `encode.ts`.',
+    checklist: [
+      { text: 'The publisher receives the files of every video.', told: ['`parts`'] },
+      {
+        text: 'The encoder acknowledges a video only after the broker has stored its result.',
+        told: ['acknowledged'],
+      },
+    ],
+    hint: 'A filter reads a message, transforms it, and waits until the next pipe has the result.',
+    success:
+      'The encoder is now a complete filter. It knows only its two pipes, and not the services behind them.',
+    question: 'You make the encoder twice as fast. What happens to the throughput of the pipeline?',
     answer:
-      'The subtitles filter uses its CPU for only 20 of the 30 ms that it spends on a video, so it can transcribe one video while it waits for the translation of another. The transcoder computes for all of its 40 ms. Two concurrent videos would share one processor, and throughput would not change.',
-    scenario: 'premiere',
+      'It stays the same, because the transcoder is the bottleneck. Each video finishes about 7 ms sooner, and the encoder is idle for longer.',
+    scenario: 'steady-uploads',
     variant: 'pattern',
-    knobs: { transcoders: 2 },
+    editable: ['encode.ts'],
+    check: eventually('the encoder sends each result to the publisher', findMissingFiles, {
+      id: 'encoder-sends-results',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'bound-retries',
+    level: 'rebuild',
+    section: 'limit-the-retries',
+    title: 'Limit the retries of a filter',
+    task: 'In this version, the subtitles filter retries a corrupt video forever. Change `subtitles.ts` so that the broker dead-letters a video whose translation keeps failing. The translator reports permanent and temporary failures in the same way, and it can also crash or hang.',
+    checklist: [
+      {
+        text: 'A video causes at most 20 calls, all of which end within 8 s of the first.',
+        told: ['translation calls', 'after its first call'],
+      },
+      {
+        text: 'A video is dead-lettered only after at least 3 s of retries, and every other video is completed with its translated subtitles.',
+        checks: ['retries-are-bounded', 'every-film-published-flagged', 'complete-outcomes'],
+      },
+    ],
+    constraints: [
+      'The limits also apply if the filter restarts briefly between attempts.',
+      'The filter or the broker can crash, a message that the filter sends can fail to reach the broker, and translations can take up to 150 ms.',
+    ],
+    hint: 'The options of `subscribe` control how often and how soon the broker redelivers a message.',
+    success:
+      'One bad video now delays the subtitles filter for a few seconds instead of stopping it.',
+    question:
+      'What happens to the results that the other branches produced for a dead-lettered video?',
+    answer:
+      "They remain in the publisher's table, and the video has no outcome. Alert on the dead-letter queue and on old incomplete rows. After you fix the cause, replay the message to the subtitles filter's queue, which repeats only that branch and completes the video. Otherwise, notify the creator and delete the partial results.",
+    scenario: 'failures',
+    variant: 'pattern',
     editable: ['subtitles.ts'],
     trials: [
-      {
-        scenario: 'steady-uploads',
-        faults: [crash('subtitles').at(250), crash('subtitles').at(620)],
-        seeds: 1,
-      },
-      {
-        scenario: 'steady-uploads',
-        faults: [crash('broker').at(290, { restartAfterMs: 300 })],
-        seeds: 1,
-      },
-      slowTranslatorAndLostPart,
-      { scenario: 'steady-uploads', faults: [crash('subtitles').before('enqueue', 1)], seeds: 1 },
-      brokerCrashWithBacklog,
-      translatorHang,
+      { faults: [crash('translator').at(240, { restartAfterMs: 2_500 })], seeds: 1 },
       translatorOutage,
+      translatorHang,
       lateFirstCall,
+      slowTranslatorAndLostPart,
+      {
+        scenario: 'steady-uploads',
+        faults: [crash('subtitles').at(260), crash('broker').at(585, { restartAfterMs: 300 })],
+        seeds: 1,
+      },
+      brokerCrashWithBacklog,
       restartsBetweenAttempts,
     ],
     check: eventually(
-      'the burst takes at most 600 ms, retries end within 8 s, and no valid video is abandoned',
-      (run) => [
-        ...(run.scenario === 'premiere' ? findLateVideos(run, deadlineMs) : []),
-        ...findLateCalls(run),
-        ...findAbandonedVideos(run),
-      ],
-      { id: 'burst-within-600-ms', role: 'performance' },
+      'each video causes at most 20 calls within 8 s, and no valid video is abandoned',
+      (run) => [...findExcessiveCalls(run), ...findLateCalls(run), ...findAbandonedVideos(run)],
+      {
+        id: 'retries-are-bounded',
+        role: 'performance',
+      },
     ),
-    targets: [{ title: 'maximum latency', unit: 'ms', atMost: deadlineMs, measure: maxLatencyMs }],
   }),
 
   exercise({
     id: 'durable-join',
+    level: 'rebuild',
+    section: 'crashes-and-the-join',
     title: 'Make the join survive crashes',
-    task: 'This version of `publisher.ts` acknowledges parts that it holds only in memory, so a crash loses videos. Change it so that every video with all three results is published or flagged with the same payload as in the starting code, and the studio receives that outcome. This must hold if the publisher or the broker crashes, if the database is slow or unavailable for 2 s, if a message that the publisher sends does not reach the broker, if some or all parts of a video arrive again later, and if two publishers run. A repeated subtitles part can contain a different URL, because the video was translated again. Do not send an outcome before all three results exist. You may repeat an outcome, but only with the same content and the same message ID, which must be unique to the video. Your SQL must also be correct when transactions overlap. Why can an outcome still be sent twice?',
+    task: 'This version of `publisher.ts` acknowledges parts that it holds only in memory, so a crash loses videos. Change it so that the join survives crashes.',
+    checklist: [
+      {
+        text: 'Every video with all three results is published or flagged, and the studio receives that outcome, even if the publisher or the broker crashes.',
+        checks: ['join-loses-no-video', 'every-film-published-flagged'],
+      },
+      {
+        text: 'An outcome is sent only after all three results exist. You may repeat it, but only with the same content and the same message ID, which is unique to the video.',
+        checks: ['complete-outcomes'],
+      },
+      {
+        text: 'No video is lost if two publishers run and their transactions overlap.',
+        trials: ['races'],
+      },
+    ],
+    constraints: [
+      'Each outcome has the same payload as in the starting code.',
+      'Some or all parts of a video can arrive again later. A repeated subtitles part can contain a different URL, because the video was translated again.',
+      'The database can be slow or unavailable for 2 s, and a message that the publisher sends can fail to reach the broker.',
+    ],
     hint: 'The broker does not redeliver an acknowledged part. The publisher has a database, which you can use through `db`. Consider two parts of one video that are processed at the same time.',
+    success:
+      'The publisher is now a durable aggregator: it stores each part before it acknowledges it.',
+    question: 'Why can an outcome still be sent twice?',
     answer:
       'The database and the broker do not share a transaction. If the publisher crashes after it sends the outcome and before it acknowledges the last part, the broker redelivers that part. Marking the video as finished first would lose the outcome instead, so the publisher repeats it, and consumers deduplicate by message ID. The row must outlive the outcome, or a second set of parts would produce an outcome with a different URL. A single upsert that returns the row is also safe when transactions overlap. At READ COMMITTED, a transaction that reads the row and then overwrites it can lose a concurrent part. Two transactions that each insert a part and then select all parts can also miss each other, so neither sends the outcome.',
     scenario: 'failures',
@@ -220,36 +305,70 @@ export default [
   }),
 
   exercise({
-    id: 'bound-retries',
-    title: 'Limit the retries of a filter',
-    task: 'In this version, the subtitles filter retries a corrupt video forever. The translator reports permanent and temporary failures in the same way, and it can also crash or hang. Change `subtitles.ts` so that the broker dead-letters a video whose translation keeps failing. Keep retrying for at least 3 s after the first call for that video. Make at most 20 calls for it, all of which must end within 8 s of the first. These limits also apply if the filter restarts briefly between attempts. Every other video must be completed with its translated subtitles, even if the filter or the broker crashes, if a message that the filter sends does not reach the broker, or if translations take up to 150 ms. What happens to the results that the other branches produced for a dead-lettered video?',
-    hint: 'The options of `subscribe` control how often and how soon the broker redelivers a message.',
+    id: 'the-next-narrow-place',
+    alias: 'remove-the-next-bottleneck',
+    level: 'extension',
+    section: 'the-bottleneck-moves',
+    title: 'Remove the next bottleneck',
+    task: 'With two transcoders, the burst takes more than 700 ms, because videos queue up in front of the subtitles filter. Change `subtitles.ts` so that the filter keeps up without another machine.',
+    checklist: [
+      {
+        text: 'Every video of the burst is completed within 600 ms of its upload.',
+        told: ['expected at most 600 ms'],
+      },
+      {
+        text: 'Videos may be late but are still completed if the filter or the broker crashes, if a message that the filter sends does not reach the broker, or if translations take up to 150 ms.',
+        checks: ['burst-within-600-ms', 'every-film-published-flagged'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each video has the subtitles that the translator returns for it.',
+        checks: ['complete-outcomes'],
+      },
+      {
+        text: 'If the translator keeps failing, hangs, or is down, the filter retries each video for 3 to 8 s after its first call, even across brief restarts, and the broker then dead-letters the video.',
+        told: ['after its first call'],
+      },
+    ],
+    hint: 'Find out what the CPU does while the filter waits for the translator, and then look at the options of `subscribe`.',
+    success:
+      'The subtitles filter is no longer the slowest stage, and it still runs on one machine.',
+    question: 'Why would the same change not help the transcoder?',
     answer:
-      "They remain in the publisher's table, and the video has no outcome. Alert on the dead-letter queue and on old incomplete rows. After you fix the cause, replay the message to the subtitles filter's queue, which repeats only that branch and completes the video. Otherwise, notify the creator and delete the partial results.",
-    scenario: 'failures',
+      'The subtitles filter uses its CPU for only 20 of the 30 ms that it spends on a video, so it can transcribe one video while it waits for the translation of another. The transcoder computes for all of its 40 ms. Two concurrent videos would share one processor, and throughput would not change.',
+    scenario: 'premiere',
     variant: 'pattern',
+    knobs: { transcoders: 2 },
     editable: ['subtitles.ts'],
     trials: [
-      { faults: [crash('translator').at(240, { restartAfterMs: 2_500 })], seeds: 1 },
-      translatorOutage,
-      translatorHang,
-      lateFirstCall,
-      slowTranslatorAndLostPart,
       {
         scenario: 'steady-uploads',
-        faults: [crash('subtitles').at(260), crash('broker').at(585, { restartAfterMs: 300 })],
+        faults: [crash('subtitles').at(250), crash('subtitles').at(620)],
         seeds: 1,
       },
+      {
+        scenario: 'steady-uploads',
+        faults: [crash('broker').at(290, { restartAfterMs: 300 })],
+        seeds: 1,
+      },
+      slowTranslatorAndLostPart,
+      { scenario: 'steady-uploads', faults: [crash('subtitles').before('enqueue', 1)], seeds: 1 },
       brokerCrashWithBacklog,
+      translatorHang,
+      translatorOutage,
+      lateFirstCall,
       restartsBetweenAttempts,
     ],
     check: eventually(
-      'each video causes at most 20 calls within 8 s, and no valid video is abandoned',
-      (run) => [...findExcessiveCalls(run), ...findLateCalls(run), ...findAbandonedVideos(run)],
-      {
-        id: 'retries-are-bounded',
-        role: 'performance',
-      },
+      'the burst takes at most 600 ms, retries end within 8 s, and no valid video is abandoned',
+      (run) => [
+        ...(run.scenario === 'premiere' ? findLateVideos(run, deadlineMs) : []),
+        ...findLateCalls(run),
+        ...findAbandonedVideos(run),
+      ],
+      { id: 'burst-within-600-ms', role: 'performance' },
     ),
+    targets: [{ title: 'maximum latency', unit: 'ms', atMost: deadlineMs, measure: maxLatencyMs }],
   }),
 ]
