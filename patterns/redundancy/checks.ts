@@ -43,7 +43,7 @@ function findDoubleSales(run: Run) {
       `${first.term === write.term ? '' : 'split brain: '}${write.call?.from} (term ` +
       `${write.term}) sold seat ${write.seat}, which ${first.call?.from} (term ${first.term}) ` +
       'had already sold; expected one buyer per seat'
-    return [{ ...at(write.call), because }]
+    return [{ ...(write.call && { event: write.call.lastEvent }), because }]
   })
 }
 

@@ -294,24 +294,72 @@ function checkPurchases(run: Run): Witness[] {
   })
 }
 
+/** Finds the false positives, and reports how recent the candidate's last heartbeat was. */
+const findNeedlessElections = (run: Run): Witness[] =>
+  findFalsePositives(run).map(({ event, because }) => {
+    const { from, sentMs } = listElections(run).find(({ endEvent }) => endEvent === event)!
+    const lastMs = run
+      .calls('node', 'heartbeat')
+      .findLast(({ to, startedMs = Infinity }) => to === from && startedMs <= sentMs)?.startedMs
+    if (lastMs === undefined) return { event, because }
+    const ageMs = Math.round(sentMs - lastMs)
+    return { event, because: `${because}. Its timer expired only ${ageMs} ms after a heartbeat` }
+  })
+
 export default [
   exercise({
+    id: 'restart-the-timer',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep a healthy leader',
+    task: 'The standbys keep replacing a leader that works, although its heartbeats arrive. Finish the `heartbeat` handler in `node.ts`.',
+    checklist: [
+      { text: 'A leader that sends heartbeats is not replaced.' },
+      {
+        text: 'A standby still takes over after a crash.',
+        checks: ['dead-leader-found-within', 'leader-elected'],
+      },
+    ],
+    hint: 'The timer should measure the silence since the last heartbeat, so every valid heartbeat matters.',
+    success: 'This is a failure detector: only an unbroken silence now starts an election.',
+    question: 'Why must a heartbeat from an older term not restart the timer?',
+    answer:
+      'Its sender has been replaced and can no longer write, so the heartbeat says nothing about the current leader. If it restarted the timer, a former leader could hide the crash of its successor.',
+    scenario: 'crash',
+    editable: ['node.ts'],
+    check: always('only a leader that has crashed is replaced', findNeedlessElections, {
+      id: 'healthy-leader-stays',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'fence',
+    level: 'rebuild',
+    section: 'fence-in-one-atomic-step',
     title: 'Prevent a former leader from selling seats',
-    task: [
-      'The ledger stores every ticket that it receives, so a leader that resumes after a pause ' +
-        'sells seats twice. Change `write` in `ledger.ts`, and keep the `tickets` table and the ' +
-        'behavior of `elect`.',
-      '1. Once a newer term has been granted, a write from an older term stores nothing and ' +
-        'returns `{ ok: false }`, even if the new leader has not written yet.\n' +
-        '2. A write from the current term returns `{ ok: true, seat }` with the stored seat. A ' +
-        'buyer who already has a ticket keeps it.\n' +
-        '3. Both rules hold after the ledger restarts, and if a write runs concurrently with an ' +
-        'election.\n' +
-        '4. A write locks the `leadership` row against updates until it commits, because ' +
-        'transactions can overlap.',
-      'Why is it not enough for a node to confirm that it is the leader before it writes?',
-    ].join('\n\n'),
+    task: 'The ledger stores every ticket that it receives, so a leader that resumes after a pause sells seats twice. Change `write` in `ledger.ts` so that it fences former leaders.',
+    checklist: [
+      {
+        text: 'Once a newer term has been granted, a write from an older term stores nothing and returns `{ ok: false }`, even if the new leader has not written yet.',
+        checks: ['fenced-writes', 'no-seat-sold-twice', 'nothing-written-under-term'],
+      },
+      {
+        text: 'A write from the current term returns `{ ok: true, seat }` with the stored seat. A buyer who already has a ticket keeps it.',
+        checks: ['fenced-writes', 'stored-seat'],
+        told: ['had not ended', 'stored seat is', 'threw', 'the ledger stores', 'tickets, but'],
+      },
+      {
+        text: 'A write locks the `leadership` row against updates until it commits, because transactions can overlap.',
+        told: ['did not lock'],
+      },
+    ],
+    constraints: [
+      'The rules also hold after the ledger restarts, and if a write runs concurrently with an election.',
+      'Keep the `tickets` table and the behavior of `elect`.',
+    ],
+    success: 'The ledger now fences former leaders, so a false positive cannot corrupt the data.',
+    question: 'Why is it not enough for a node to confirm that it is the leader before it writes?',
     hint: 'The `leadership` table holds the current term. What can happen between two statements?',
     answer:
       'The node can pause between the confirmation and the write, and a standby can be elected ' +
@@ -350,75 +398,40 @@ export default [
   }),
 
   exercise({
-    id: 'patience',
-    title: 'Detect a crash sooner without false positives',
-    task: [
-      'A standby needs up to 400 ms to detect that the leader has crashed. Change ' +
-        '`lib/failure-detector.ts`. You can replace the parameters with your own values.',
-      `1. A standby starts an election within ${maxDetectionMs} ms of each crash of a leader.\n` +
-        `2. A leader that pauses for up to ${maxPauseMs} ms is not replaced, whenever the pause ` +
-        `begins. Messages take 1 to ${maxLatencyMs} ms.\n` +
-        `3. The leader sends at most ${maxHeartbeats} heartbeats per second to each recipient.`,
-      'Why must the detection time be longer than the longest pause that is tolerated?',
-    ].join('\n\n'),
-    hint: 'The timeout starts at the last heartbeat. How old can that be when the pause begins?',
-    answer:
-      'A pause can begin just before a heartbeat is due, so the standbys receive nothing for one ' +
-      'interval plus the pause. A crash can happen just after a heartbeat, so detection can ' +
-      'take the whole timeout. The two limits therefore differ by at least one interval. A ' +
-      '50 ms interval and a 300 ms timeout meet both, at the cost of twice as many heartbeats.',
-    scenario: 'crash',
-    editable: ['lib/failure-detector.ts'],
-    skip: { scenarios: { pause: 'Its pause is longer than the one that must be tolerated.' } },
-    trials: [
-      // The pauses begin at different points between two heartbeats.
-      ...[400, 412, 424, 436, 448].map((fromMs) => ({
-        faults: [
-          pause('node#1')
-            .from(fromMs)
-            .until(fromMs + maxPauseMs),
-        ],
-        seeds: 1,
-      })),
-      // One of these two nodes is the second leader.
-      ...['node#2', 'node#3'].map((node) => ({
-        faults: [crash(node).at(1_700, { restartAfterMs: 1_000 })],
-        seeds: 3,
-      })),
-      // The first leader has restarted and is the only node that can detect this crash.
-      { faults: ['node#2', 'node#3'].map((node) => crash(node).at(2_900)), seeds: 2 },
-    ],
-    targets: [
-      { title: 'Detection time', unit: 'ms', atMost: maxDetectionMs, measure: getDetectionMs },
-      { title: 'Heartbeat rate', unit: '1/s', atMost: maxHeartbeats, measure: countHeartbeats },
-    ],
-    check: always('standbys detect crashes in time and tolerate short pauses', checkDetector, {
-      id: 'tuned-detector',
-      role: 'performance',
-    }),
-    equivalentMutants: {
-      'lib/failure-detector.ts remove-write deadlineMs = Infinity':
-        'The election attempt resets the deadline, and a repeated attempt cannot win a term twice.',
-    },
-  }),
-
-  exercise({
     id: 'hold-the-line',
+    alias: 'retry-purchases',
+    level: 'rebuild',
+    section: 'what-buyers-see-during-a-failover',
     title: 'Complete purchases during a failover',
-    task: [
-      'The gateway tries each purchase once, so purchases fail during a failover. Change ' +
-        '`door.ts` and `ledger.ts`. Keep the columns of `tickets`, the fencing with its row ' +
-        'lock, the input validation, and the price requests.',
-      '1. Each purchase returns `{ seat }` with its stored seat within 2 s, even if the leader ' +
-        'crashes, pauses, or is cut off from all other services, or if the ledger or its ' +
-        'database is down for up to 1.2 s.\n' +
-        '2. `tickets` has at most one row per buyer, even if two writes arrive together. ' +
-        'Enforce this with a unique constraint or an exclusive database lock, because ' +
-        'transactions overlap on a PostgreSQL server.\n' +
-        '3. If the ledger stays down or unresponsive, a purchase fails with an error within 3 s.\n' +
-        `4. The gateway makes at most ${maxAttempts} attempts per purchase.`,
-      'Why is a change to the gateway alone not enough?',
-    ].join('\n\n'),
+    task: 'The gateway tries each purchase once, so purchases fail during a failover. Change `door.ts` and `ledger.ts` so that they succeed, without selling a buyer two seats.',
+    checklist: [
+      {
+        text: 'Each purchase returns `{ seat }` with its stored seat within 2 s, even if the leader crashes, pauses, or is cut off from all other services, or if the ledger or its database is down for up to 1.2 s.',
+        checks: ['completed-purchases', 'stored-seat'],
+      },
+      {
+        text: '`tickets` has at most one row per buyer, even if two writes arrive together. Enforce this with a unique constraint or an exclusive database lock, because transactions overlap on a PostgreSQL server.',
+        checks: ['completed-purchases', 'stored-seat'],
+        told: ['tickets, but', 'both insert'],
+      },
+      {
+        text: 'If the ledger stays down or unresponsive, a purchase fails with an error within 3 s.',
+        told: [`limit is ${maxErrorMs} ms`],
+      },
+      {
+        text: `The gateway makes at most ${maxAttempts} attempts per purchase.`,
+        told: ['attempts, but'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Keep the fencing with its row lock, and the input validation.',
+        told: ['did not lock', 'validation error'],
+      },
+      'Keep the columns of `tickets` and the price requests.',
+    ],
+    success: 'A failover now delays purchases instead of failing them, and a retry is safe.',
+    question: 'Why is a change to the gateway alone not enough?',
     hint:
       'A leader can crash after its write and before its response. What does the ledger do when ' +
       'the next leader sends another seat for the same buyer?',
@@ -475,5 +488,71 @@ export default [
       { id: 'completed-purchases', role: 'performance' },
     ),
     equivalentMutants: ignoredElectionError,
+  }),
+
+  exercise({
+    id: 'patience',
+    alias: 'tune-the-detector',
+    level: 'extension',
+    section: 'how-it-works',
+    title: 'Detect a crash sooner without false positives',
+    task: 'A standby needs up to 400 ms to detect that the leader has crashed. Change `lib/failure-detector.ts` so that it needs less time but still tolerates short pauses. You can replace the parameters with your own values.',
+    checklist: [
+      {
+        text: `A standby starts an election within ${maxDetectionMs} ms of each crash of a leader.`,
+        told: [`limit is ${maxDetectionMs} ms`],
+      },
+      {
+        text: `A leader that pauses for up to ${maxPauseMs} ms is not replaced, whenever the pause begins.`,
+        told: ['had not crashed'],
+      },
+      {
+        text: `The leader sends at most ${maxHeartbeats} heartbeats per second to each recipient.`,
+        told: ['heartbeats per second'],
+      },
+    ],
+    constraints: [`Messages take 1 to ${maxLatencyMs} ms.`],
+    success:
+      'More frequent heartbeats have narrowed the gap between a tolerated pause and a detected crash.',
+    question: 'Why must the detection time be longer than the longest pause that is tolerated?',
+    hint: 'The timeout starts at the last heartbeat. How old can that be when the pause begins?',
+    answer:
+      'A pause can begin just before a heartbeat is due, so the standbys receive nothing for one ' +
+      'interval plus the pause. A crash can happen just after a heartbeat, so detection can ' +
+      'take the whole timeout. The two limits therefore differ by at least one interval. A ' +
+      '50 ms interval and a 300 ms timeout meet both, at the cost of twice as many heartbeats.',
+    scenario: 'crash',
+    editable: ['lib/failure-detector.ts'],
+    skip: { scenarios: { pause: 'Its pause is longer than the one that must be tolerated.' } },
+    trials: [
+      // The pauses begin at different points between two heartbeats.
+      ...[400, 412, 424, 436, 448].map((fromMs) => ({
+        faults: [
+          pause('node#1')
+            .from(fromMs)
+            .until(fromMs + maxPauseMs),
+        ],
+        seeds: 1,
+      })),
+      // One of these two nodes is the second leader.
+      ...['node#2', 'node#3'].map((node) => ({
+        faults: [crash(node).at(1_700, { restartAfterMs: 1_000 })],
+        seeds: 3,
+      })),
+      // The first leader has restarted and is the only node that can detect this crash.
+      { faults: ['node#2', 'node#3'].map((node) => crash(node).at(2_900)), seeds: 2 },
+    ],
+    targets: [
+      { title: 'Detection time', unit: 'ms', atMost: maxDetectionMs, measure: getDetectionMs },
+      { title: 'Heartbeat rate', unit: '1/s', atMost: maxHeartbeats, measure: countHeartbeats },
+    ],
+    check: always('standbys detect crashes in time and tolerate short pauses', checkDetector, {
+      id: 'tuned-detector',
+      role: 'performance',
+    }),
+    equivalentMutants: {
+      'lib/failure-detector.ts remove-write deadlineMs = Infinity':
+        'The election attempt resets the deadline, and a repeated attempt cannot win a term twice.',
+    },
   }),
 ]
