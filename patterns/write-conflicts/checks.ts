@@ -12,7 +12,7 @@ import { formatOperation, formatValue, type Operation, type Value } from './lab.
 type Version = Record<string, number>
 
 /** A committed write. Its version identifies the writes that its leader had processed. */
-type Write = { request: CallView; leader: string; operation: Operation; version: Version }
+export type Write = { request: CallView; leader: string; operation: Operation; version: Version }
 
 export const listLeaders = (run: Run) =>
   Array.from({ length: run.knobs.leaders }, (_, index) => `leader#${index + 1}`)
@@ -24,7 +24,7 @@ const listResponses = (run: Run) =>
     .sort((a, b) => a.endEvent - b.endEvent)
 
 /** Lists the committed writes, including those whose response did not reach the client. */
-function listWrites(run: Run): Write[] {
+export function listWrites(run: Run): Write[] {
   const requests = new Map(run.requests().map((request) => [request.payload.requestId, request]))
   return listLeaders(run).flatMap((leader) =>
     run.table<{ id: string; version: Version }>(leader, 'requests').flatMap(({ id, version }) => {
@@ -34,7 +34,7 @@ function listWrites(run: Run): Write[] {
   )
 }
 
-const isIncluded = ({ leader, version }: Write, other: Version) =>
+export const isIncluded = ({ leader, version }: Write, other: Version) =>
   version[leader]! <= (other[leader] ?? 0)
 
 const happenedBefore = (a: Write, b: Write) => a !== b && isIncluded(a, b.version)
@@ -53,7 +53,7 @@ function listSurvivors(writes: readonly Write[]): Write[] {
 const getName = ({ operation }: Write) => operation.item ?? operation.address ?? ''
 
 /** Computes the correct value from the writes alone, without the data types of the service. */
-function computeValue(key: string, writes: readonly Write[]): Value {
+export function computeValue(key: string, writes: readonly Write[]): Value {
   if (key.startsWith('counter/')) {
     return writes.reduce((total, { operation }) => total + (operation.amount ?? 0), 0)
   }
@@ -66,10 +66,27 @@ const normalize = (value: unknown) =>
 const describeWrite = ({ operation, leader, request }: Write) =>
   `"${formatOperation(operation)}" on ${leader} at ${Math.round(request.sentMs)} ms`
 
+/** Looks for consecutive changes of one leader that add up to the error of a counter. */
+function explainDifference(difference: number, writes: readonly Write[]): string {
+  for (const [index, first] of writes.entries()) {
+    const following = writes.slice(index).filter(({ leader }) => leader === first.leader)
+    let sum = 0
+    for (const [others, { operation }] of following.entries()) {
+      sum += operation.amount ?? 0
+      if (Math.abs(sum) !== Math.abs(difference)) continue
+      const later = others > 0 ? `, together with the next ${others} on that leader` : ''
+      const result = sum === difference ? 'counted twice' : 'lost'
+      return ` The write ${describeWrite(first)} is ${result}${later}.`
+    }
+  }
+  return ''
+}
+
 /** Names one write that the wrong value fails to reflect. */
 function explain(actual: unknown, expected: Value, writes: readonly Write[]): string {
   if (!Array.isArray(expected)) {
-    return 'That is the sum of the amounts that the leader has accepted or received.'
+    const cause = explainDifference(Number(actual) - expected, writes)
+    return `That is the sum of the amounts that the leader has accepted or received.${cause}`
   }
   if (!Array.isArray(actual)) return 'The value must be an array.'
   const lost = listSurvivors(writes).find((write) => !actual.includes(getName(write)))

@@ -208,11 +208,11 @@ export default lab({
       default: 400,
     },
     skewMs: {
-      about: "How far one leader's clock is ahead (clock skew and random writes scenarios)",
+      about: "How far one leader's clock is ahead",
       unit: 'ms',
       min: 0,
       max: 2_000,
-      step: 1_000,
+      step: 100,
       default: 2_000,
     },
     extraAdditions: {
@@ -245,7 +245,11 @@ export default lab({
           [eu, 700, { action: 'add', item: 'lamp' }],
           [us, 1_100, { action: 'add', item: 'kettle' }],
         ]),
-      faults: [partitionLeaders(600, 1_500)],
+      knobs: { skewMs: 0 },
+      faults: ({ skewMs }) => [
+        ...(skewMs > 0 ? [skew(getLeader(eu), { stepMs: skewMs }).at(0)] : []),
+        partitionLeaders(600, 1_500),
+      ],
       variant: 'naive',
     }),
     'removed-item': scenario({

@@ -1,4 +1,4 @@
-import { handle, metric, self, state } from 'orrery'
+import { handle, metric, self } from 'orrery'
 import { startAntiEntropy } from './lib/anti-entropy.ts'
 import { findType } from './lib/registry.ts'
 import { pushToPeers } from './lib/replication.ts'
@@ -8,8 +8,7 @@ type Write = { requestId: string; key: string; operation: unknown }
 
 function toResponse(object: StoredObject) {
   const value = findType(object.key).read(object.state)
-  // The map and the chart show the value that was last returned.
-  state.lastResponse = Array.isArray(value) ? value.join(', ') : value
+  // The chart shows the value that was last returned.
   if (typeof value === 'number') metric.gauge(`counter-${self.place}`, value)
   return { value, version: object.version }
 }

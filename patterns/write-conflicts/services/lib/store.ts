@@ -1,23 +1,13 @@
-import { DatabaseError, db, self, sleep } from 'orrery'
+import { DatabaseError, db, state as displayed, self } from 'orrery'
 import { findType } from './registry.ts'
 import { increment, mergeVectors, type VersionVector } from './version-vector.ts'
 
 /** `version` counts the writes that this copy has processed. */
 export type StoredObject = { key: string; version: VersionVector; state: unknown }
 
-// The database can still be down when the leader restarts.
-for (;;) {
-  try {
-    await db.migrate(`
-      create table objects (key text primary key, version jsonb not null, state jsonb not null);
-      create table requests (id text primary key, version jsonb not null)`)
-    break
-  } catch (error) {
-    const isConnectionError = error instanceof DatabaseError && /^(08|57P03)/.test(error.code)
-    if (!isConnectionError) throw error
-    await sleep(100)
-  }
-}
+await db.migrate(`
+  create table objects (key text primary key, version jsonb not null, state jsonb not null);
+  create table requests (id text primary key, version jsonb not null)`)
 
 export async function load(key: string): Promise<StoredObject> {
   const { initial } = findType(key)
@@ -53,7 +43,10 @@ async function modify(
        select version from saved`,
       [key, requestId, ...json],
     )
-    if (rowCount === 1) return next
+    if (rowCount !== 1) continue
+    // The map and the figure show the value of this leader's copy.
+    displayed[key] = findType(key).read(next.state)
+    return next
   }
 }
 
