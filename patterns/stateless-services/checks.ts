@@ -8,6 +8,22 @@ const listItems = ({ result }: CallView): number[] =>
 
 const countItems = (count: number) => `${count} ${count === 1 ? 'item' : 'items'}`
 
+const names = ['Ana', 'Ben', 'Cleo', 'Dev', 'Eva', 'Finn', 'Gus', 'Hana', 'Ivo']
+
+/** Replaces a generated ID with the name that the figure shows. */
+export function getShopperName(run: Run, id: string): string {
+  if (names.includes(id)) return id
+  const ids = [...new Set(listRequests(run, 'add').map(({ payload }) => payload.shopper))]
+  return names[ids.indexOf(id)] ?? id
+}
+
+function explainLostCart(run: Run, { request }: CallView): string {
+  const calls = run.calls('shop').filter((call) => call.request === request)
+  const rejection = calls.find(({ http }) => http?.status === 401)
+  if (rejection) return `${rejection.to} rejected the session, so the browser started a new one.`
+  return `${calls.at(-1)?.to ?? 'The shop'} responded with a cart that lacks a confirmed addition.`
+}
+
 /**
  * Returns the successful additions that belong to each session. A session ends when the shopper
  * signs out, and when the simulated browser crashes, because it then loses its cookies.
@@ -35,7 +51,7 @@ export function findLostCarts(run: Run): Witness[] {
         .map(({ payload }) => payload.productId)
       const found = expected.filter((productId) => listItems(request).includes(productId))
       if (found.length === expected.length) continue
-      const because = `The cart of ${request.payload.shopper} has ${countItems(found.length)} that the shopper added; expected ${expected.length}.`
+      const because = `The cart of ${getShopperName(run, request.payload.shopper)} has ${countItems(found.length)} that the shopper added; expected ${expected.length}. ${explainLostCart(run, request)}`
       return [{ event: request.endEvent, because }]
     }
     return []
@@ -54,7 +70,7 @@ export function findWrongCarts(run: Run, isPremium = (_items: number[]) => false
       const added = additions
         .filter((other) => other.payload.shopper === payload.shopper && other.event < event)
         .map((other) => other.payload.productId)
-      const cart = `The cart of ${payload.shopper}`
+      const cart = `The cart of ${getShopperName(run, payload.shopper)}`
       if (new Set(items).size < items.length || items.some((item) => !added.includes(item))) {
         const because = `${cart} contains [${items}]; expected only [${added}], each at most once.`
         return [{ event, because }]
@@ -85,14 +101,24 @@ export const findAcceptedTampering = (run: Run) =>
   findAccepted(listAttacks(run).filter((attack) => !isReplay(attack)))
 
 /** Finds accepted cookies whose sign-out had been confirmed before the request was sent. */
-function findAcceptedReplays(run: Run): Witness[] {
+export function findAcceptedReplays(run: Run): Witness[] {
   const signOuts = listRequests(run, 'signOut').filter(({ outcome }) => outcome === 'ok')
   const isRevoked = (attack: CallView) =>
     signOuts.some(
       ({ payload, endEvent }) =>
         payload.shopper === attack.payload.shopper && endEvent < attack.event,
     )
-  return findAccepted(listAttacks(run).filter((attack) => isReplay(attack) && isRevoked(attack)))
+  const findInstance = (action: CallView | undefined) =>
+    run.calls('shop').findLast(({ request }) => request === action?.request)?.to
+  const replays = listAttacks(run).filter((attack) => isReplay(attack) && isRevoked(attack))
+  return replays.flatMap((attack) => {
+    const signOut = signOuts.find(({ payload }) => payload.shopper === attack.payload.shopper)
+    const cause = `${findInstance(signOut)} had confirmed the sign-out, but the session was still valid for ${findInstance(attack)}.`
+    return findAccepted([attack]).map(({ event, because }) => ({
+      event,
+      because: `${because} ${cause}`,
+    }))
+  })
 }
 
 function findFailedRequests(run: Run): Witness[] {
@@ -158,6 +184,8 @@ export default [
   always('no request fails after its retries', findFailedRequests, {
     id: 'no-failed-requests',
     role: 'performance',
+    // The browser's retries cover an outage of about 700 ms.
+    when: (run) => run.scenario !== 'store-dies' || run.knobs.storeDownMs <= 600,
   }),
   always('a restarted instance receives at least 20% of the requests', findIdleInstances, {
     id: 'server-back-share-work',
@@ -179,10 +207,10 @@ export default [
   compare('an instance restart loses carts only if the sessions are in its memory', {
     id: 'carts-lost-by-design',
     runs: {
-      roundRobin: { variant: 'in-turns' },
-      sticky: { variant: 'naive' },
-      store: { variant: 'pattern' },
-      token: { variant: 'signed' },
+      roundRobin: { scenario: 'update', variant: 'in-turns' },
+      sticky: { scenario: 'update', variant: 'naive' },
+      store: { scenario: 'update', variant: 'pattern' },
+      token: { scenario: 'update', variant: 'signed' },
     },
     measure: (run) => findLostCarts(run).length,
     unit: 'carts',
@@ -191,7 +219,10 @@ export default [
   }),
   compare('sticky sessions leave the load uneven after a restart', {
     id: 'sticky-load-skew',
-    runs: { sticky: { variant: 'naive' }, store: { variant: 'pattern' } },
+    runs: {
+      sticky: { scenario: 'update', variant: 'naive' },
+      store: { scenario: 'update', variant: 'pattern' },
+    },
     measure: measureBusiestShare,
     unit: '% of requests at the busiest instance',
     holds: ({ sticky, store }) => sticky >= 50 && store <= 40,

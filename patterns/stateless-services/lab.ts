@@ -49,6 +49,31 @@ function sequence(from: string, method: string, startMs: number, actions: object
   })
 }
 
+/** Three shoppers each add three products. Their order changes, so round robin moves them. */
+function createNamedShoppers() {
+  const names = ['Ana', 'Ben', 'Cleo']
+  const rounds = [
+    ['Ben', 'Cleo', 'Ana'],
+    ['Ana', 'Ben', 'Cleo'],
+    ['Ana', 'Cleo', 'Ben'],
+  ]
+  return rounds.map((order, round) =>
+    burst({
+      from: 'shoppers',
+      to: 'browser',
+      method: 'add',
+      size: 1,
+      everyMs: 125,
+      startMs: 40 + 540 * round,
+      count: order.length,
+      payload: (n) => {
+        const shopper = order[n - 1]!
+        return { shopper, productId: 3 * names.indexOf(shopper) + round + 1 }
+      },
+    }),
+  )
+}
+
 function attacks(startMs: number, shoppers: string[], tamperings: string[]) {
   const actions = tamperings.map((tampering, index) => {
     return { shopper: shoppers[index % shoppers.length], productId: 100, tampering }
@@ -122,6 +147,14 @@ export default lab({
       step: 1,
       default: 1,
     },
+    storeDownMs: {
+      about: 'Outage of the session store',
+      unit: 'ms',
+      min: 100,
+      max: 1_500,
+      step: 100,
+      default: 200,
+    },
     ttlSeconds: {
       about: 'Idle time after which a session expires',
       unit: 's',
@@ -132,6 +165,15 @@ export default lab({
     },
   },
   scenarios: {
+    deployment: scenario({
+      title: 'Deployment',
+      about:
+        'Three shoppers fill their carts while a deployment restarts the second instance. Watch where each cart is stored.',
+      variant: 'naive',
+      endMs: 1_900,
+      load: createNamedShoppers,
+      faults: [crash('shop#2').at(980, { restartAfterMs: 620 })],
+    }),
     update: scenario({
       title: 'Instance restart',
       about:
@@ -184,12 +226,12 @@ export default lab({
     'store-dies': scenario({
       title: 'Session store restart',
       about:
-        'The session store crashes and restarts 200 ms later. Watch the retries and the carts.',
+        'The session store crashes and restarts, by default 200 ms later. Watch the retries and the carts.',
       variant: 'volatile-store',
-      endMs: 1_800,
+      endMs: ({ storeDownMs }) => 1_600 + storeDownMs,
       load: (knobs, chance) => shopping(createShoppers(4, chance), 5, knobs, chance),
-      faults: (_knobs, chance) => [
-        crash('store').at(chance.integer(380, 440), { restartAfterMs: 200 }),
+      faults: ({ storeDownMs }, chance) => [
+        crash('store').at(chance.integer(380, 440), { restartAfterMs: storeDownMs }),
       ],
     }),
     'sign-out': scenario({

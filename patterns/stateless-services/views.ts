@@ -1,0 +1,231 @@
+import type { CallView, ReplicaRequest, ReplicaRow, ReplicasData, ViewRun, ViewSpec } from 'orrery'
+import { findLostCarts, getShopperName } from './checks.ts'
+
+const instances = ['shop#1', 'shop#2', 'shop#3']
+const products = ['book', 'lamp', 'mug', 'tent', 'pen', 'hat', 'rug', 'vase', 'cup']
+const tones = ['subject', 'other', 'third'] as const
+const getEnd = ({ endEvent }: CallView) => (endEvent < 0 ? {} : { endEvent })
+
+/** In the exercise `sign-it`, a cart has a count instead of a list. */
+function formatCount(cart: { items?: number[]; things?: number } | undefined): string {
+  const count = cart?.items?.length ?? cart?.things ?? 0
+  return `${count} ${count === 1 ? 'item' : 'items'}`
+}
+
+function formatCart(run: ViewRun, cart: { items?: number[] } | undefined): string {
+  if (run.scenario !== 'deployment' || !Array.isArray(cart?.items)) return formatCount(cart)
+  return cart.items.map((id) => products[id - 1] ?? id).join(', ')
+}
+
+/** Returns a function that finds the shopper on whose behalf a call is made. */
+function indexShoppers(run: ViewRun) {
+  const actions = run.requests().filter(({ payload }) => payload?.shopper !== undefined)
+  const names = actions.map(({ payload }) => getShopperName(run, payload.shopper))
+  const sorted = [...new Set(names)].sort()
+  const shoppers = new Map(
+    actions.map((action, i) => {
+      const name = names[i]!
+      return [action.request, { name, action, tone: tones[sorted.indexOf(name) % 3]! }]
+    }),
+  )
+  return { sorted, find: ({ request }: CallView) => shoppers.get(request) }
+}
+
+/** A crash erases the rows of a holder that keeps them in memory. */
+function addLosses(run: ViewRun, rows: ReplicaRow[], isVolatile: (holder: string) => boolean) {
+  rows.sort((a, b) => a.event - b.event)
+  for (const { event, instance } of run.events('crash')) {
+    if (!isVolatile(instance)) continue
+    const earlier = rows.filter((row) => row.holder === instance && row.event < event)
+    for (const row of new Map(earlier.map((row) => [row.key, row])).values())
+      if (row.state === undefined) rows.push({ ...row, event, text: 'lost', state: 'lost' })
+    rows.sort((a, b) => a.event - b.event)
+  }
+  return rows
+}
+
+function describeSessions(run: ViewRun): ReplicasData {
+  const shoppers = indexShoppers(run)
+  // The variants that keep sessions in memory record their number in `state`.
+  const inMemory = new Set(
+    run.events('state').flatMap(({ name, instance }) => (name === 'sessions' ? instance : [])),
+  )
+  const isStateful = instances.some((name) => inMemory.has(name))
+  const storeCalls = run.calls('store')
+  const hasStore = storeCalls.length > 0
+  const isDurable = !inMemory.has('store') && run.events('query').length > 0
+  const visits = [...run.visits('store'), ...(isStateful ? run.visits('shop') : [])]
+  const rows = visits.flatMap(({ call, endEvent: event }): ReplicaRow[] => {
+    const shopper = shoppers.find(call)
+    if (shopper === undefined || event === undefined || call.failed) return []
+    const row = { event, holder: call.to, key: shopper.name, tone: shopper.tone }
+    if (call.method === 'destroy' || call.http?.status === 204)
+      return [{ ...row, text: '', state: 'deleted' }]
+    const cart = call.http ? call.http.response?.json : call.result
+    return Array.isArray(cart?.items) ? [{ ...row, text: formatCart(run, cart) }] : []
+  })
+
+  const lostCarts = findLostCarts(run).map(({ event }) => event!)
+  const shopCalls = run.calls('shop')
+  const attempts = run.calls('balancer').filter(({ from }) => from === 'browser')
+  const requests = attempts.flatMap((call): ReplicaRequest[] => {
+    const shopper = shoppers.find(call)
+    const holder = shopCalls.findLast(({ parent }) => parent?.event === call.event)?.to
+    if (shopper === undefined || !holder) return []
+    const { name, action, tone } = shopper
+    const status = call.http?.status
+    const request = {
+      event: call.event,
+      ...getEnd(call),
+      client: name,
+      key: name,
+      holder,
+      tone,
+      text: action.method,
+    }
+    const isAttack = action.method === 'tamper'
+    if (call.failed) {
+      const outcome = action.failed ? 'failed' : 'rejected'
+      return [
+        {
+          ...request,
+          client: isAttack ? 'Attacker' : name,
+          reply: `error ${status ?? ''}`.trim(),
+          outcome,
+        },
+      ]
+    }
+    if (isAttack) {
+      const isAccepted = status !== 401 && action.result !== null && action.result?.status !== 401
+      const { tampering } = action.payload
+      const reply = `${tampering === 'signed out' ? 'copied cookie' : tampering}: ${status}`
+      return [
+        {
+          ...request,
+          client: 'Attacker',
+          tone: 'context',
+          reply,
+          outcome: isAccepted ? 'wrong' : 'rejected',
+        },
+      ]
+    }
+    if (status === 401) return [{ ...request, reply: 'status 401', outcome: 'rejected' }]
+    if (status === 204) return [{ ...request, reply: 'signed out' }]
+    const isWrong = lostCarts.includes(action.endEvent)
+    const reply = `${isWrong ? 'only ' : ''}${formatCount(call.http?.response?.json)}`
+    return [{ ...request, reply, outcome: isWrong ? 'wrong' : undefined }]
+  })
+
+  const attacks = requests.filter(({ client }) => client === 'Attacker')
+  const harms =
+    attacks.length > 0
+      ? attacks.flatMap(({ outcome, endEvent }) => (outcome === 'wrong' ? endEvent! : []))
+      : lostCarts
+  const [noun, verb] = attacks.length > 0 ? ['cookie', 'misused'] : ['cart', 'lost']
+  const isSticky = attempts.some(({ http }) => http?.request.headers.cookie?.includes('instance='))
+  const emptyText = isStateful
+    ? 'no carts in memory'
+    : hasStore
+      ? 'keeps no carts'
+      : 'carts are in cookies'
+  return {
+    layout: 'separate',
+    router: `Load balancer: ${isSticky ? 'same instance for each shopper' : 'any instance for each request'}`,
+    holders: instances.map((name) => ({
+      name,
+      title: name.replace('#', ' '),
+      note: isStateful ? 'carts in memory' : '',
+      emptyText,
+    })),
+    store: hasStore
+      ? {
+          name: 'store',
+          title: 'Session store',
+          note: isDurable ? 'carts in a database' : 'carts in memory',
+        }
+      : { name: 'store', title: 'no shared store', isMissing: true },
+    clients: [...(attacks.length > 0 ? ['Attacker'] : []), ...shoppers.sorted],
+    rows: addLosses(run, rows, (holder) => holder !== 'store' || !isDurable),
+    transfers: storeCalls.map((call) => ({
+      event: call.event,
+      ...getEnd(call),
+      from: call.from,
+      to: 'store',
+      text: call.method,
+      tone: shoppers.find(call)?.tone,
+      isFailure: call.failed,
+    })),
+    requests,
+    totals: [0, ...harms.sort((a, b) => a - b)].map((event, value) => ({
+      event,
+      value,
+      label: `${noun}${value === 1 ? '' : 's'} ${verb}`,
+      isFailure: value > 0,
+    })),
+  }
+}
+
+function captionDeployment(run: ViewRun, before: string, stopped: string, after: string) {
+  const ben = run.requests('add').at(-1)!
+  const response = run.calls('balancer').find(({ request }) => request === ben.request)!
+  return [
+    { event: 0, text: before },
+    { event: run.events('crash')[0]!.event, text: stopped },
+    { event: response.endEvent, text: after },
+  ]
+}
+
+export default [
+  {
+    kind: 'replicas',
+    title: 'Carts',
+    scenarios: ['deployment', 'update', 'quiet'],
+    knob: 'clickMs',
+    variants: { naive: 'Carts in memory', pattern: 'Session store' },
+    data: describeSessions,
+    captions: {
+      'deployment/naive': (run) =>
+        captionDeployment(
+          run,
+          'Each instance keeps the cart of one shopper, who always returns to it.',
+          'Instance 2 stops, and its memory held the only copy of Ben’s cart.',
+          'Another instance gets Ben’s request, but it has never seen his session.',
+        ),
+      'deployment/pattern': (run) =>
+        captionDeployment(
+          run,
+          'The carts are in the session store, so any instance can serve any shopper.',
+          'Instance 2 stops, but it held nothing that a shopper needs.',
+          'The other instances serve all three shoppers, and every cart is complete.',
+        ),
+    },
+  },
+  {
+    kind: 'replicas',
+    title: 'Store outage',
+    scenarios: ['store-dies'],
+    knob: 'storeDownMs',
+    variants: { 'volatile-store': 'Store in memory', pattern: 'Durable store' },
+    data: describeSessions,
+    captions: {
+      'store-dies/pattern': (run) => [
+        {
+          event: run.events('crash')[0]!.event,
+          text: 'While the store is down, no instance can serve a cart.',
+        },
+        {
+          event: run.events('restart')[0]!.event,
+          text: 'The store is back with every cart, and the browsers’ retries succeed.',
+        },
+      ],
+    },
+  },
+  {
+    kind: 'replicas',
+    title: 'Cookies',
+    scenarios: ['cheats', 'sign-out'],
+    knob: 'ttlSeconds',
+    variants: { unsigned: 'Plain cookie', signed: 'Signed cookie', pattern: 'Session store' },
+    data: describeSessions,
+  },
+] satisfies ViewSpec[]
