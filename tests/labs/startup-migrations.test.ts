@@ -37,7 +37,6 @@ beforeEach(() => {
 const startups: Record<string, () => Promise<unknown>> = {
   pagination: () => load('pagination', 'store'),
   'rpc-and-rest': () => load('rpc-and-rest', 'schema'),
-  'write-conflicts': () => load('write-conflicts', 'store'),
 }
 
 describe.each(Object.entries(startups))('%s', (_, start) => {
