@@ -26,7 +26,9 @@ export interface ChallengeStage {
   readonly trials: readonly string[]
   /** The maximum bill, in dollars per month. */
   readonly budget: number
-  /** How the reference design in `designs/stage-<n>` works. It is shown after a pass. */
+  /** A question, a direction, and an outline of a solution, in Markdown. */
+  readonly hints: readonly [string, string, string]
+  /** How the reference design in `designs/stage-<n>` works. */
   readonly explanation: string
 }
 

@@ -1,6 +1,7 @@
 /** Generates the text of a brief. Every judged number comes from the data that the judge uses. */
-import type { Challenge } from './challenge-library.ts'
+import { type Challenge, listStageTrials } from './challenge-library.ts'
 import type { ChallengeSpec, ChallengeTrial, FaultRole } from './challenge-types.ts'
+import { findEstimatedTrial } from './design-workspace.ts'
 import { challengePlatform as platform } from './platform.ts'
 
 const seconds = (ms: number): string => `${ms / 1000} s`
@@ -13,36 +14,70 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
   partition: `one instance cannot reach the other machines for ${seconds(platform.partitionMs)}`,
 }
 
-function describeTrial(trial: ChallengeTrial): string {
-  const { title, rate, streams = {}, faults = [], stall, success, p99Ms } = trial
-  const load = [`${rate} user actions`, ...Object.entries(streams).map(([n, r]) => `${r} ${n}`)]
+const formatShare = (share: number): string => `${Math.round(share * 1000) / 10}%`
+
+const describeLoad = ({ rate, streams = {} }: ChallengeTrial): string =>
+  [`${rate} user actions`, ...Object.entries(streams).map(([n, r]) => `${r} ${n}`)].join(' and ')
+
+function describeFaults({ faults = [], stall }: ChallengeTrial): string {
   const events = faults.map((role) => faultDescriptions[role])
   if (stall) events.push(`\`${stall.service}\` stalls for ${seconds(stall.ms)}`)
+  return events.join('; ')
+}
+
+function describeTrial(trial: ChallengeTrial): string {
+  const { title, success, p99Ms } = trial
+  const faults = describeFaults(trial)
   const latency = trial.overlappingTransactions
     ? 'Transactions overlap on a PostgreSQL server, and latency is not judged.'
     : `P99 latency must be at most ${p99Ms} ms.`
   const ending = trial.ending === 'restart' ? 'a restart' : 'a power cut'
   return [
-    `- **${title}.** The load is ${load.join(' and ')} per second.`,
-    ...(events.length > 0 ? [`Faults: ${events.join('; ')}.`] : []),
-    `${Math.round(success * 1000) / 10}% of requests must succeed.`,
+    `- **${title}.** The load is ${describeLoad(trial)} per second.`,
+    ...(faults === '' ? [] : [`Faults: ${faults}.`]),
+    `${formatShare(success)} of requests must succeed.`,
     latency,
     `The audit starts ${trial.settleSeconds ?? 4} s after ${ending} and must finish within ${trial.auditSeconds ?? 20} s.`,
   ].join(' ')
 }
 
 /** Returns the Markdown that describes a stage, without a heading. Stages are numbered from 1. */
-export function formatStage({ stages, trials }: ChallengeSpec, stage: number): string {
+function formatStage({ stages, trials }: ChallengeSpec, stage: number): string {
   const { about, budget, trials: ids } = stages[stage - 1]!
   const earlier = stage > 1 ? ' The trials of all earlier stages also apply.' : ''
   const list = ids.map((id) => describeTrial(trials[id]!)).join('\n')
   return `${about} The budget is $${budget} per month.${earlier}\n\n${list}`
 }
 
-/** Returns the Markdown list of the trials that a stage inherits from earlier stages. */
-export function formatEarlierTrials({ stages, trials }: ChallengeSpec, stage: number): string {
-  const ids = stages.slice(0, stage - 1).flatMap((earlier) => earlier.trials)
-  return ids.map((id) => describeTrial(trials[id]!)).join('\n')
+/** Returns the load, the limits, and the budget of a stage's busiest trial, in Markdown. */
+export function formatStageOverview(spec: ChallengeSpec, stage: number): string {
+  const { about, budget } = spec.stages[stage - 1]!
+  const trial = spec.trials[findEstimatedTrial(spec, stage)]!
+  const faults = describeFaults(trial)
+  return [
+    `${about}\n`,
+    `- **Load:** ${describeLoad(trial)} per second`,
+    ...(faults === '' ? [] : [`- **Faults:** ${faults}`]),
+    `- **Limits:** ${formatShare(trial.success)} of requests succeed, with a P99 latency of at most ${trial.p99Ms} ms`,
+    `- **Budget:** $${budget} per month`,
+  ].join('\n')
+}
+
+/** Returns the Markdown list of all trials that a stage requires. */
+export function formatTrials(spec: ChallengeSpec, stage: number): string {
+  return listStageTrials(spec, stage)
+    .map((id) => describeTrial(spec.trials[id]!))
+    .join('\n')
+}
+
+/** Splits the requirements into the description of the product and the titled sections. */
+export function splitRequirements(markdown: string) {
+  const [product = '', ...sections] = markdown.split(/^## /m)
+  const parts = sections.map((section) => {
+    const [title = '', ...lines] = section.split('\n')
+    return { title: title.trim(), markdown: lines.join('\n') }
+  })
+  return { product, sections: parts }
 }
 
 /** Returns the Markdown that describes the machines, the costs, and the judge. */

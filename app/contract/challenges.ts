@@ -38,6 +38,8 @@ export const challengeContentsSchema = createTitledObjectSchema('ChallengeConten
   platformRules: z.string(),
   /** The building blocks, by their path in a design. */
   blocks: files,
+  /** The reference design of each stage. */
+  references: z.array(files),
 })
 export type ChallengeContents = z.infer<typeof challengeContentsSchema>
 
@@ -135,7 +137,7 @@ export const challengeMethods = {
   referenceDesign: {
     params: z.strictObject(stageKey),
     result: z.object({ files, ...capacity }),
-    says: 'Returns the files of a stage’s reference design, with its bill and its usage in a practice run. The user must have passed the stage.',
+    says: 'Returns the files of a stage’s reference design, with its bill and its usage in a practice run.',
   },
 }
 

@@ -127,8 +127,6 @@ export function createChallengeHandlers(
     },
     referenceDesign: ({ challenge: id, stage }) => {
       const challenge = requireStage(id, stage)
-      if (records.read(id).passedStages < stage)
-        throw createOrreryError('invalid', `Pass stage ${stage} to see its reference design.`)
       const key = `${id}/${stage}`
       const reference = references.get(key) ?? measureReference(supervisor, challenge, stage)
       references.set(key, reference)

@@ -1,12 +1,20 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import { formatEarlierTrials, formatStage } from '../../app/challenge/format-brief.ts'
+import {
+  formatStageOverview,
+  formatTrials,
+  splitRequirements,
+} from '../../app/challenge/format-brief.ts'
 import type { ChallengeContents } from '../../app/contract/challenges.ts'
+import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
+import { showError } from '../store/rpc-client-and-notices.ts'
 import { BriefText } from './BriefText.tsx'
 import type { ChallengeProgress } from './challenge-store.ts'
+import { replaceDesign } from './design-edits.ts'
 import { EstimateForm } from './EstimateForm.tsx'
+import { StageHelp } from './StageHelp.tsx'
 
-/** Shows the requirements, the clarifying questions, the current stage, and the platform rules. */
+/** Opens with the product and the current stage. The details are in collapsed sections. */
 export function Brief(props: {
   challenge: ChallengeContents
   stage: number
@@ -15,10 +23,10 @@ export function Brief(props: {
 }) {
   const { challenge, stage, progress, stagePicker } = props
   const { spec } = challenge
+  const { product, sections } = splitRequirements(challenge.requirements)
+  const previous = challenge.references[stage - 2]
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
-    // After the first stage, the user already knows the text above the heading.
-    if (stage > 1) heading.current?.scrollIntoView({ block: 'start' })
     // The button that continues to the next stage disappears with its tab.
     if (stage > 1 && document.activeElement === document.body) heading.current?.focus()
   }, [stage])
@@ -26,9 +34,36 @@ export function Brief(props: {
     <>
       <p className="eyebrow">{t('challenge.challenge')}</p>
       <h1 lang="en">{spec.title}</h1>
-      <div className="brief-requirements">
-        <BriefText markdown={challenge.requirements} />
-      </div>
+      <BriefText markdown={product} />
+      {stagePicker}
+      <h2 ref={heading} tabIndex={-1}>
+        {t('challenge.stageTitle', { stage, title: spec.stages[stage - 1]!.title })}
+      </h2>
+      <BriefText markdown={formatStageOverview(spec, stage)} />
+      {previous && (
+        <p>
+          <Button onClick={() => void replaceDesign(previous).catch(showError)}>
+            {t('challenge.startFromReference', { stage: stage - 1 })}
+          </Button>
+        </p>
+      )}
+      <StageHelp key={stage} challenge={challenge} stage={stage} />
+      <h2>{t('challenge.specification')}</h2>
+      {sections.map(({ title, markdown }) => (
+        <details key={title} className="brief-requirements">
+          <summary lang="en">{title}</summary>
+          <BriefText markdown={markdown} />
+        </details>
+      ))}
+      <details>
+        <summary>{t('challenge.trials')}</summary>
+        <BriefText markdown={formatTrials(spec, stage)} />
+      </details>
+      <details>
+        <summary>{t('challenge.platformRules')}</summary>
+        <BriefText markdown={challenge.platformRules} />
+      </details>
+      <p className="slow-machines">{t('challenge.slowMachines')}</p>
       <h2>{t('challenge.questions')}</h2>
       {spec.questions.map(({ question, answer }) => (
         <details key={question}>
@@ -36,25 +71,9 @@ export function Brief(props: {
           <BriefText markdown={answer} />
         </details>
       ))}
-      <h2 ref={heading} tabIndex={-1}>
-        {t('challenge.stageTitle', { stage, title: spec.stages[stage - 1]!.title })}
-      </h2>
-      {stagePicker}
-      <BriefText markdown={formatStage(spec, stage)} />
-      {stage > 1 && (
-        <details>
-          <summary>{t('challenge.earlierTrials')}</summary>
-          <BriefText markdown={formatEarlierTrials(spec, stage)} />
-        </details>
-      )}
-      <p className="slow-machines">{t('challenge.slowMachines')}</p>
-      <details>
-        <summary>{t('challenge.platformRules')}</summary>
-        <BriefText markdown={challenge.platformRules} />
-      </details>
       {progress && (
         <EstimateForm
-          key={stage}
+          key={`estimate-${stage}`}
           challenge={challenge}
           stage={stage}
           saved={progress.estimates.findLast((estimate) => estimate.stage === stage)}

@@ -9,8 +9,8 @@ import type {
 import { toApiFailure } from '../../app/contract/errors.ts'
 import { t } from '../i18n/translate.ts'
 import { getRpcClient } from '../store/rpc-client-and-notices.ts'
-import { BriefText } from './BriefText.tsx'
 import { estimatedQuantities } from './EstimateForm.tsx'
+import { ReferenceDesign } from './ReferenceDesign.tsx'
 
 /** Compares the estimate, the user's passing design, and the reference design. */
 export function ReferenceComparison(props: {
@@ -63,17 +63,7 @@ export function ReferenceComparison(props: {
             : t('challenge.measuringReference'))}
       </p>
       <h3>{t('challenge.reference')}</h3>
-      <BriefText markdown={spec.stages[stage - 1]!.explanation} />
-      {Object.entries(reference?.files ?? {}).map(([file, text]) => (
-        <details key={file}>
-          <summary>
-            <code>{file}</code>
-          </summary>
-          <pre>
-            <code>{text}</code>
-          </pre>
-        </details>
-      ))}
+      <ReferenceDesign challenge={challenge} stage={stage} />
     </section>
   )
 }

@@ -1,4 +1,5 @@
 import type { ChallengeSpec } from '../../app/challenge/challenge-types.ts'
+import { findFirstViolation, isMarginal } from '../../app/challenge/format-requirement.ts'
 import type { DesignRequirement, DesignResult } from '../../app/contract/challenges.ts'
 import { runCommand } from '../commands/command-registry.ts'
 import { Button } from '../controls/Button.tsx'
@@ -18,7 +19,7 @@ interface JudgedDesign {
 const statusIcons = { passed: 'check', failed: 'cross', 'not-evaluated': 'minus' } as const
 const maxListedMachines = 3
 
-/** Lists the requirements by trial. Failures come first. */
+/** Lists the requirements by trial. Failures come first, starting with the earliest. */
 export function RequirementList({
   spec,
   result,
@@ -26,7 +27,8 @@ export function RequirementList({
 }: JudgedDesign & { spec: ChallengeSpec; result: DesignResult }) {
   const { requirements, usage } = result
   const failures = requirements.filter(({ status }) => status === 'failed')
-  const sorted = [...new Set([...failures, ...requirements])]
+  const first = findFirstViolation(requirements)
+  const sorted = [...new Set([...(first ? [first] : []), ...failures, ...requirements])]
   const trials = [...new Set(sorted.map(({ trial }) => trial))]
   return trials.map((trial) => {
     const title = trial === null ? t('challenge.budget') : (spec.trials[trial]?.title ?? trial)
@@ -84,6 +86,7 @@ function Requirement(props: JudgedDesign & { requirement: DesignRequirement; tit
         )}
         {name !== title && <span lang="en">{name}</span>}
         <p className="num dim">{formatValues(requirement)}</p>
+        {isMarginal(requirement) && <p className="dim">{t('challenge.marginal')}</p>}
         {reason !== undefined && !needsPostgres && (
           <p lang="en">
             <CodeText text={reason} />

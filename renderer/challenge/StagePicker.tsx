@@ -3,7 +3,7 @@ import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { selectStage, useSelectedStage } from './challenge-store.ts'
 
-/** Selects one of the stages that the user has reached. */
+/** Selects a stage, and marks those that the user has passed. */
 export function StagePicker(props: { challenge: ChallengeContents; passedStages: number }) {
   const { challenge, passedStages } = props
   const selected = useSelectedStage(challenge.id)
@@ -12,13 +12,10 @@ export function StagePicker(props: { challenge: ChallengeContents; passedStages:
       {challenge.spec.stages.map((_, index) => {
         const stage = index + 1
         const isPassed = stage <= passedStages
-        const isLocked = index > passedStages
         return (
           <Button
             key={stage}
             {...(isPassed && { icon: 'check', 'aria-label': t('challenge.passed', { stage }) })}
-            {...(isLocked && { icon: 'lock', title: t('challenge.locked', { stage: index }) })}
-            disabled={isLocked}
             aria-pressed={stage === selected}
             onClick={() => selectStage(stage)}
           >

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { hashDesign } from '../../app/challenge/design-workspace.ts'
+import { findFirstViolation } from '../../app/challenge/format-requirement.ts'
 import { challengePlatform } from '../../app/challenge/platform.ts'
 import type { JudgingProgress } from '../../app/challenge/verdict-types.ts'
 import type { LabContents } from '../../app/contract/api.ts'
@@ -110,10 +111,9 @@ function Progress({ progress }: { progress: JudgingProgress | null }) {
 function Summary({ result, files }: { result: DesignResult; files: FileTextsByName }) {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const { error, bottleneck, requirements } = result
+  const first = findFirstViolation(requirements)
   // A stored result can name a lab that this version lacks.
-  const labs = (catalogue?.labs ?? []).filter(({ id }) =>
-    requirements.some(({ lab }) => lab === id),
-  )
+  const lab = catalogue?.labs.find(({ id }) => id === first?.lab)
   const { file = '', line = 1 } = error ?? {}
   return (
     <>
@@ -136,20 +136,20 @@ function Summary({ result, files }: { result: DesignResult; files: FileTextsByNa
           )}
         </p>
       )}
+      {first && (
+        <p>
+          <b>{t('challenge.firstViolation')}</b> <span lang="en">{first.name}</span>
+        </p>
+      )}
       {bottleneck !== null && (
         <p>
           <b>{t('challenge.bottleneck')}</b> <span lang="en">{bottleneck}</span>
         </p>
       )}
-      {labs.length > 0 && (
+      {lab && (
         <p>
-          <b>{t('challenge.remedyLabs', { count: labs.length })}</b>{' '}
-          {labs.map(({ id, title }, index) => (
-            <span key={id}>
-              {index > 0 && ', '}
-              <a href={formatLabUrlHash({ lab: id })}>{title}</a>
-            </span>
-          ))}
+          <b>{t('challenge.remedyLab')}</b>{' '}
+          <a href={formatLabUrlHash({ lab: lab.id })}>{lab.title}</a>
         </p>
       )}
     </>

@@ -2,12 +2,17 @@
 import { analyzeSystem, createServiceTemplate } from '../../app/challenge/design-workspace.ts'
 import { editSystem, type SystemEdit } from '../../app/challenge/edit-system.ts'
 import { systemFile } from '../../app/challenge/parse-system.ts'
+import { saveTypedCode, showCodeBackups } from '../backups/code-backups.ts'
+import { t } from '../i18n/translate.ts'
 import { getDesignFiles } from '../store/design-files.ts'
-import { showLabFile } from '../store/displayed-code.ts'
+import { showLabFile, showVariant } from '../store/displayed-code.ts'
 import { replaceUserFiles } from '../store/edit-code.ts'
 import { revealSourceLocation } from '../store/editor-position.ts'
-import { labStore } from '../store/lab.ts'
+import { labNoticeTopic, labStore } from '../store/lab.ts'
+import { resetUserEdits } from '../store/reset-edits.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from '../store/save-code.ts'
+import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
 
 /** Edits `system.ts`, and creates the file of each service that has none. */
 export function changeSystem(...changes: readonly SystemEdit[]): void {
@@ -40,4 +45,19 @@ export function openServiceFile(name: string): void {
 export function addBlock(file: string, text: string): void {
   if (!(file in labStore.get().edits)) replaceUserFiles({ [file]: text })
   revealSourceLocation({ file, line: 1 })
+}
+
+/** Replaces the whole design. The reset keeps the previous files as a backup. */
+export async function replaceDesign(files: FileTextsByName): Promise<void> {
+  const { id, edits } = labStore.get()
+  if (!(await saveTypedCode())) return showNotice(t('backups.hasUnsavedChanges'))
+  const hasEdits = Object.keys(edits).length > 0
+  if (hasEdits) await resetUserEdits()
+  if (labStore.get().id !== id) return
+  showVariant(userVariant)
+  replaceUserFiles(files)
+  showLabFile(systemFile)
+  await flushPendingCodeEdits()
+  const action = { label: t('challenge.showBackups'), run: () => showCodeBackups() }
+  if (hasEdits) showNotice(t('challenge.designReplaced'), { topic: labNoticeTopic, action })
 }

@@ -44,7 +44,7 @@ test('starts a design that fails with an explanation, and never overwrites an ed
   expect(status).toBe(0)
   expect(stderr).not.toContain('ignored')
   expect(stdout).toContain('Write the handler for shorten.')
-  expect(stdout).not.toContain('Labs that teach')
+  expect(stdout).not.toContain('Lab that teaches')
   expect(stdout).toContain('Stage 1 failed')
   const [, trial, seed] = /--trial (\S+) --seed (\d+)/.exec(stdout)!
   const practice = run('run', 'url-shortener', 'new design', '--trial', trial!, '--seed', seed!)

@@ -2,7 +2,12 @@ import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { prepareDesign } from '../../app/challenge/assemble-lab.ts'
 import { getStartingDesign, listStageTrials } from '../../app/challenge/challenge-library.ts'
-import { formatBrief } from '../../app/challenge/format-brief.ts'
+import {
+  formatBrief,
+  formatRequirements,
+  formatStageOverview,
+  splitRequirements,
+} from '../../app/challenge/format-brief.ts'
 import { judgeDesign } from '../../app/challenge/judge-design.ts'
 import type { RunDoneReport } from '../../app/protocol/run-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
@@ -23,6 +28,14 @@ describe.each(readChallenges(folder))('$id', (challenge) => {
     expect(listStageTrials(spec, 4).sort()).toEqual(Object.keys(spec.trials).sort())
     const { bill } = prepareDesign(challenge, getStartingDesign(challenge)).system
     expect(bill).toBeLessThanOrEqual(spec.stages[0]!.budget)
+  })
+
+  test.each([1, 2, 3, 4])('opens stage %i with at most 250 words', (stage) => {
+    const { product, sections } = splitRequirements(formatRequirements(challenge))
+    const opening = `${product} ${formatStageOverview(spec, stage)}`
+    expect(opening.split(/\s+/).length).toBeLessThanOrEqual(250)
+    expect(opening).toMatch(/Load:.* \d+ user[^$]*Limits:.* \d+ ms\n.*Budget:.* \$\d+/)
+    expect(sections[0]!.title).toBe('API')
   })
 
   test('has a complete brief', () => {

@@ -116,7 +116,6 @@ test('a canceled submission stores nothing, and a failure can be repeated as a r
   const done = await run({ scenario, seed, knobs: { schedule: seed } })
   const { witness } = done.result.checks.find((check) => check.id === id)!
   expect(witness).toMatchObject({ event, because: reason })
-  await expect(client.referenceDesign(firstStage)).rejects.toThrow('Pass stage 1')
 })
 
 test('a pass is exported with its design, which needs consent when it is restored', async () => {

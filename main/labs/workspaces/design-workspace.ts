@@ -7,6 +7,7 @@ import {
   type Challenge,
   type DesignFiles,
   getBuildingBlocks,
+  getReferenceDesign,
   getStartingDesign,
 } from '../../../app/challenge/challenge-library.ts'
 import { DesignError } from '../../../app/challenge/design-error.ts'
@@ -110,6 +111,9 @@ export class DesignWorkspace extends LabWorkspace {
         requirements: formatRequirements(challenge),
         platformRules: formatPlatformRules(challenge),
         blocks: { ...getBuildingBlocks(challenge) },
+        references: challenge.spec.stages.map((_, at) => ({
+          ...getReferenceDesign(challenge, at + 1),
+        })),
       },
     }
   }

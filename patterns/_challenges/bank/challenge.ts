@@ -41,10 +41,10 @@ export default {
     'posted-once': 'idempotency',
     'confirmed-data': 'acid-transactions',
     'credit-deadline': 'transactional-outbox',
-    'money-conserved': 'saga-orchestrated',
+    'money-conserved': 'transactional-outbox',
     'no-overdraft': 'acid-transactions',
     'true-declines': 'acid-transactions',
-    'statement-adds-up': 'event-sourcing',
+    'statement-adds-up': 'acid-transactions',
     'fresh-summaries': 'cqrs-with-materialized-view',
   },
   stages: [
@@ -53,6 +53,11 @@ export default {
       about: 'Four customers transfer money. Some transfers compete for the same savings.',
       trials: ['basic', 'isolation'],
       budget: 60,
+      hints: [
+        'Two transfers read the same savings balance at the same instant. What prevents both from spending it?',
+        'Check the balance and post both entries in one transaction that locks the accounts. Consider two customers who pay each other.',
+        "Lock both accounts with `select … order by id for update`, which avoids a deadlock. Read a statement's balance and entries with one query, so that they come from one snapshot.",
+      ],
       explanation:
         'One transaction locks both accounts, checks the balance, records the outcome, and posts both entries. Locking the accounts in the order of their IDs prevents a deadlock when two customers pay each other. A statement is one query, so its balance and its entries come from the same snapshot.',
     },
@@ -61,6 +66,11 @@ export default {
       about: 'Machines crash, clients retry, and some transfers are sent twice.',
       trials: ['crashes'],
       budget: 70,
+      hints: [
+        'A transfer is declined, money arrives, and the client repeats the request. What must it receive?',
+        'Store the outcome under the idempotency key, including a decline.',
+        'Insert the outcome in the same transaction as the entries, and return the stored one after a conflict on the key. Add a second replica of `api`.',
+      ],
       explanation:
         'The outcome is stored under the idempotency key, in the same transaction as the entries. A repeated request returns the stored outcome, which includes a decline. A second instance covers a crash.',
     },
@@ -70,6 +80,11 @@ export default {
         'Thirty customers keep checking their balances. One database cannot run a transaction for each transfer and a query for each summary.',
       trials: ['peak'],
       budget: 220,
+      hints: [
+        'Estimate the database time for the summaries and for the transfers separately. How old may a summary be?',
+        'Cache the summaries, and shard by customer so that a summary reads one shard. A transfer between shards has 5 s to deliver its credit.',
+        "Debit the sender and write the credit to an outbox in one statement. A relay sends it to the recipient's shard, which ignores a key that it has already posted.",
+      ],
       explanation:
         "Customers are sharded over two databases, so a summary reads one shard, and the API caches it for 2 s. A transfer can span two shards, so it becomes a saga. One statement debits the sender and writes the credit to an outbox. A relay delivers each credit at least once, and the recipient's shard ignores duplicates. A credit cannot be refused, so no compensation is needed.",
     },
@@ -79,6 +94,11 @@ export default {
         'A sale adds transfers, and one merchant receives 70% of them. Machines fail and the network is partitioned under this load.',
       trials: ['merchant'],
       budget: 260,
+      hints: [
+        "Which shard receives the merchant's credits, and how many commits per second does that need?",
+        'One account cannot be sharded, but its credits may wait. Also check that the remaining instances can carry the load if one crashes.',
+        'Let the relay send each shard one batch of credits, which that shard posts with one commit. Keep each transaction to one statement, so that a partitioned instance holds no locks.',
+      ],
       explanation:
         "Sharding cannot spread the credits of one account, and a commit for each credit overloads the merchant's shard. The relay now sends one batch to each shard, which posts it with one commit. Larger API instances leave enough capacity when one of them crashes. No transaction spans several statements, so a partitioned instance holds no locks. With group commit, a single database also passes, for $84.",
     },

@@ -47,6 +47,11 @@ export default {
       about: 'Implement the API. Some customers compete for the last unit of a product.',
       trials: ['basic', 'isolation'],
       budget: 60,
+      hints: [
+        'Two customers check out the last unit at the same instant. Which of them may be charged?',
+        'Take the stock before you charge, and commit before you call the payment provider.',
+        "In one transaction, decrement the stock if enough is left and record a pending order. Then charge with the order's key, and mark the order as paid.",
+      ],
       explanation:
         'One instance uses one database. A stored function takes the stock and records a pending order in one transaction. The charge follows the commit and uses the key of the order, so a retry cannot charge twice, and no charge ever needs a refund.',
     },
@@ -55,6 +60,11 @@ export default {
       about: 'The traffic grows, and the shop must stay open while any one machine is down.',
       trials: ['crashes'],
       budget: 90,
+      hints: [
+        'An instance crashes after it has committed an order but before it has charged for it. Who finishes that order?',
+        'The client may stop retrying, so the system must find unpaid orders itself. A repeated charge with the same key is harmless.',
+        'Add a second replica, and run a background job that charges the orders that are still pending.',
+      ],
       explanation:
         'A second instance covers a crash. A crash between the commit and the charge leaves a pending order, and the client may stop retrying, so a background job pays the orders that are still pending.',
     },
@@ -63,6 +73,11 @@ export default {
       about: 'One database can no longer execute a separate statement for each request.',
       trials: ['peak'],
       budget: 220,
+      hints: [
+        'Which requests are the most frequent, and which of them write? How old may a price be?',
+        'Browsing can come from memory. Carts cause most of the writes, and checkout only needs to read them.',
+        'Cache products for slightly less than the permitted staleness. Move the carts to a service with its own database, and commit their writes in groups with `blocks/batcher.ts`.',
+      ],
       explanation:
         'A cache with a lifetime of 4 s takes most browsing off the database. Carts cause most of the writes, so they move to a service with its own database and group commit. Checkout only reads the cart, and the orders record which items they contain, so no transaction spans the two databases.',
     },
@@ -72,6 +87,11 @@ export default {
         'The payment provider stops responding during the sale. Orders may stay pending, but all requests must stay fast.',
       trials: ['stall'],
       budget: 320,
+      hints: [
+        'Which requests wait for the payment provider, and do they have to?',
+        'An order may stay pending. The pending orders already form a durable list of the charges that are due.',
+        'Return a pending order without calling the provider. Let a background job charge a limited number of orders at a time, with a timeout.',
+      ],
       explanation:
         'Checkout returns a pending order without calling the provider. The pending orders act as a transactional outbox: a background job charges a limited number at a time, with a timeout, and marks them as paid in one commit. A stall delays only that job.',
     },

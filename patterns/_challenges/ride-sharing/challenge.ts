@@ -53,6 +53,11 @@ export default {
       about: 'Match riders with 15 drivers. Some riders compete for the same driver.',
       trials: ['basic', 'isolation'],
       budget: 60,
+      hints: [
+        'Two riders find the same free driver at the same instant. What decides who gets that driver?',
+        'The check that a driver is free must still be true when the ride commits.',
+        'Lock the rows of the nearby drivers, and then look for a free one in a second statement, which sees the rides that committed while you waited.',
+      ],
       explanation:
         'Positions and rides are stored in one database. A request locks the rows of the nearby drivers and then looks for a free one in a second statement, which sees every ride that was committed while it waited for the locks.',
     },
@@ -61,6 +66,11 @@ export default {
       about: 'Machines crash, clients retry, and some requests are sent twice.',
       trials: ['crashes', 'repeats'],
       budget: 90,
+      hints: [
+        'What happens if a request for a ride is sent twice, or if an instance crashes between finishing a ride and charging for it?',
+        'Let constraints enforce one ride per key and one active ride per driver. Record the fare in the transaction that finishes the ride.',
+        "Use the key as the ride's ID, and add a partial unique index on the driver of active rides. Charge fares from an outbox with the ride's ID as the payment key, and add a second replica.",
+      ],
       explanation:
         'The idempotency key is the ID of the ride, and a partial unique index allows one active ride per driver. The statement that finishes a ride also writes the fare to an outbox, from which it is charged with the ride ID as the payment key. Charging inside `finish` also passes, because these clients keep retrying, but the outbox also charges a rider whose phone has gone offline. A second instance covers a crash.',
     },
@@ -70,6 +80,11 @@ export default {
         'There are 60 drivers, and one database cannot commit each of their reports separately.',
       trials: ['peak'],
       budget: 220,
+      hints: [
+        'Compare the position reports per second with the commits that one database can make. How long is a position useful?',
+        'Positions do not need to be durable, but every instance that matches riders needs recent ones. Rides still belong in the database.',
+        'Keep the positions in memory, send new reports to the other instances in batches, and copy the positions from another instance after a restart.',
+      ],
       explanation:
         'A position is replaced after a second, so it does not need a database. Each instance keeps all positions in memory, sends new reports to its peer in batches, and copies the positions of its peer after a restart. Only rides are stored in the database, which still decides who gets a driver.',
     },
@@ -78,6 +93,11 @@ export default {
       about: 'A crowd joins the usual riders, and 80% of all requests come from one square mile.',
       trials: ['stadium'],
       budget: 240,
+      hints: [
+        'The crowd competes for the same few drivers. Would sharding by area spread that load?',
+        'Many requests wait at the same time, and most of them will be refused. A refusal needs no write.',
+        'Match riders in batches with `blocks/batcher.ts`: one read finds the busy drivers, and one insert starts all the rides. Cache the busy drivers briefly for `nearby`.',
+      ],
       explanation:
         'Sharding by area would not spread the crowd, which competes for the same few drivers. Instead, riders are matched in batches: one read finds the busy drivers, and one insert starts all rides of the batch. A refusal needs no write. Finishes share a commit as well, and `nearby` caches the busy drivers for 400 ms.',
     },

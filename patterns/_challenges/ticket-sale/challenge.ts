@@ -42,6 +42,11 @@ export default {
       about: 'Sell the seats of three shows. Some buyers arrive at the same instant.',
       trials: ['basic', 'isolation'],
       budget: 60,
+      hints: [
+        'Two buyers read the number of sold seats at the same instant. What does each of them do next?',
+        'The check for a free seat and its allocation must be one atomic step.',
+        'In one transaction, run `update … set sold = sold + 1 where … and sold < capacity returning sold`, and insert the ticket with the returned number. If no row is returned, the show is sold out.',
+      ],
       explanation:
         'One transaction increments the number of sold seats and inserts the ticket. The update locks the row of the show and checks the capacity again after any wait, so concurrent buyers cannot get the same seat.',
     },
@@ -50,6 +55,11 @@ export default {
       about: 'Machines crash, clients retry, and some buyers click twice.',
       trials: ['crashes', 'double-clicks'],
       budget: 70,
+      hints: [
+        'A purchase commits, but its response is lost. What does the retry do?',
+        "Store the order's key with the ticket, and return the same seat for the same key. Two requests with one key can overlap, so looking the key up first is not enough.",
+        'Make the show and the order key a primary key, and return the existing ticket after a conflict. Add a second replica of `api`.',
+      ],
       explanation:
         'The primary key on the show and the order key makes a purchase idempotent, even if two requests with one key overlap. A second instance covers a crash. One statement does all the work, which also shortens the time for which the row is locked.',
     },
@@ -59,6 +69,11 @@ export default {
         'Ticket sales open for thirty shows. One database cannot commit each purchase separately.',
       trials: ['peak'],
       budget: 220,
+      hints: [
+        'Compare the purchases per second with the commits that one database can make. Does any purchase involve two shows?',
+        'Either spread the commits over several databases, or make fewer commits.',
+        'Move the purchase into a service with three shards, and route by show with `blocks/shard-router.ts`.',
+      ],
       explanation:
         'No purchase involves two shows, so the shows are sharded over three databases. Each shard runs the code of stage 2.',
     },
@@ -67,6 +82,11 @@ export default {
       about: 'The load is the same, but 90% of it is for one show.',
       trials: ['hot'],
       budget: 220,
+      hints: [
+        'Which shard receives the popular show, and would more shards help it?',
+        'The commit is the expensive part of a purchase, and many purchases for that show are waiting at the same time.',
+        'Collect the waiting orders with `blocks/batcher.ts`, and allocate their seats in one statement. Respond only after it has committed.',
+      ],
       explanation:
         'Sharding by show cannot spread a hot key. Group commit can absorb it: all orders that wait at an instance share one statement and one commit. With group commit, a single database also passes, for $60.',
     },

@@ -55,6 +55,11 @@ export default {
         'A video arrives every 5 s, and its deadline is 6 s. In the trial with simultaneous uploads, each arrival is two clips instead, both are sent twice, and only the audit sets a deadline.',
       trials: ['basic', 'isolation'],
       budget: 80,
+      hints: [
+        'Processing takes longer than a client waits. What must be true when you confirm an upload?',
+        'Store the upload and respond. Let another service do the processing, so that it does not delay requests.',
+        'Use the table of videos as the queue. A worker asks for the oldest unfinished video, processes it, and stores the result.',
+      ],
       explanation:
         'The API stores the upload and confirms it without processing it. A separate worker asks for the oldest unfinished video, so transcoding never delays a request. The table is the queue, so a restart loses no job.',
     },
@@ -63,6 +68,11 @@ export default {
       about: 'Machines crash, and some videos are corrupt. The deadline is 12 s.',
       trials: ['crashes'],
       budget: 140,
+      hints: [
+        'A worker crashes halfway through a video. Who notices, and how much work is repeated?',
+        "A worker's claim on a video must expire. A corrupt chunk fails every time, so retrying it does not help.",
+        'Lease each video, and save a checkpoint and renew the lease after each chunk. Reject a video that has a corrupt chunk. Run several workers and two replicas of `api`.',
+      ],
       explanation:
         'Each of three workers leases one video at a time. After each chunk, it saves a checkpoint and renews the lease, so another worker can continue where a crashed one stopped. A corrupt chunk rejects its video instead of being retried. A second API instance covers a crash.',
     },
@@ -72,6 +82,11 @@ export default {
         'Two videos arrive every second, and the deadline is 3 s, which is less than one core needs for a video.',
       trials: ['peak'],
       budget: 220,
+      hints: [
+        'How long does one core need for a video, and how many cores does the load keep busy?',
+        'The deadline is shorter than the work for one video, so several cores must work on the same video.',
+        "Make each chunk a job, and give the workers about twice the cores that the load needs. Derive a video's status from the rows of its chunks.",
+      ],
       explanation:
         'Each chunk is a job, so several cores process one video in parallel. The load needs about six cores, and three workers with four cores each keep the queue short. The status is derived from the rows of the chunks, so there is no counter that concurrent workers could corrupt.',
     },
@@ -81,6 +96,11 @@ export default {
         'A video of 60 chunks arrives during the same load, and its deadline is 15 s. All other videos keep their deadline of 3 s.',
       trials: ['long-video'],
       budget: 220,
+      hints: [
+        'A short video arrives just after the long one. How many jobs are ahead of it?',
+        'The order of the queue is the problem. The long video has a later deadline, so it can use the capacity that remains.',
+        'Order the jobs by their position within their video, so that a new video overtakes the rest of the long one.',
+      ],
       explanation:
         'In a first-in, first-out queue, short videos wait behind all 60 chunks. Ordering the jobs by their position within the video lets a new video overtake the rest of the long one, which still gets every core that would otherwise be idle. Separate queues with separate workers also pass.',
     },

@@ -1,6 +1,10 @@
 /** Formats the verdict on a design. */
 import type { Challenge } from '../../../app/challenge/challenge-library.ts'
-import { formatMeasurement } from '../../../app/challenge/format-requirement.ts'
+import {
+  findFirstViolation,
+  formatMeasurement,
+  isMarginal,
+} from '../../../app/challenge/format-requirement.ts'
 import type { DesignVerdict, RequirementResult } from '../../../app/challenge/verdict-types.ts'
 import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { cliCommandPrefix } from '../program-name.ts'
@@ -26,7 +30,8 @@ export function formatDesignVerdict(
   const formatRequirement = (requirement: RequirementResult): string[] => {
     const { status, name, reason } = requirement
     const [color, mark] = marks[status]
-    const value = formatMeasurement(requirement) || 'not evaluated'
+    const margin = isMarginal(requirement) ? ', marginal' : ''
+    const value = (formatMeasurement(requirement) || 'not evaluated') + margin
     const line = `  ${terminal.style(color, mark)} ${name}: ${terminal.style('dim', value)}`
     return [line, ...(reason === undefined ? [] : indent(toStandardWording(reason)))]
   }
@@ -40,14 +45,13 @@ export function formatDesignVerdict(
     const title = `${terminal.style('bold', spec.trials[trial]!.title)} (${trial})`
     return ['', title, ...rows, terminal.style('dim', `    Utilization: ${busiest.join(', ')}`), '']
   })
-  const failures = requirements.filter(({ status }) => status === 'failed')
-  const labs = [...new Set(failures.flatMap(({ lab }) => lab ?? []))]
-  const moment = failures.find((failure) => failure.moment !== undefined)?.moment
+  const { name: first, lab, moment } = findFirstViolation(requirements) ?? {}
   const command = `${cliCommandPrefix} challenge run ${id} ${quoteShellArg(folder)}`
   return [
     ...lines.filter((line, i) => line !== '' || lines[i - 1] !== ''),
+    ...(first === undefined ? [] : [`First violation: ${first}`]),
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
-    ...(labs.length === 0 ? [] : [`Labs that teach the remedy: ${labs.join(', ')}`]),
+    ...(lab === undefined ? [] : [`Lab that teaches the remedy: ${lab}`]),
     ...(moment === undefined
       ? []
       : [
