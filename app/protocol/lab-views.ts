@@ -1,5 +1,5 @@
 /** The evaluated views of a lab, as plain data. Every list of records is sorted by event. */
-import type { HistoryRecord, ViewAnnotation, ViewData, ViewDataByKind } from '../sdk/orrery.d.ts'
+import type { HistoryData, HistoryRecord, ViewAnnotation, ViewDataByKind } from '../sdk/orrery.d.ts'
 
 export interface HistoryViewOperation extends HistoryRecord {
   /** The position in the list that the lab supplied. */
@@ -10,10 +10,8 @@ export interface HistoryViewOperation extends HistoryRecord {
 }
 
 /** Sorting changes the indexes, so the violation is stored in the operations. */
-export interface HistoryViewData extends ViewData {
+export interface HistoryViewData extends Omit<HistoryData, 'operations' | 'violation'> {
   readonly operations: readonly HistoryViewOperation[]
-  /** The events of the responses. */
-  readonly responses: readonly { readonly event: number }[]
 }
 
 export type DrawnDataByKind = Omit<ViewDataByKind, 'history'> & { history: HistoryViewData }

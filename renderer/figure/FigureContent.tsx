@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { ErrorBoundary } from '../controls/ErrorBoundary.tsx'
 import { useElementSize } from '../controls/use-element-size.ts'
 import { t } from '../i18n/translate.ts'
-import { LabViewDrawing } from '../viewer/lab-views/LabViewDrawing.tsx'
 import { FigureDrawing } from './FigureDrawing.tsx'
 import { FigureTransport } from './FigureTransport.tsx'
 import { clamp, createFrame, drawingSize, type Frame } from './frame.ts'
@@ -31,7 +30,7 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
   const scale = Math.max(isOverview ? minOverviewScale : minReadableScale, fit)
   const frame = getFrame(figure, widthPx / scale, heightPx / scale, isOverview)
   const caption = getFigureCaption(plan, frame)
-  const width = plan.kind ? frame.width * scale : Math.min(widthPx, frame.width)
+  const width = frame.width * scale
   const moments = [...(plan.view?.data.moments ?? plan.view?.captions ?? [])].map(
     ({ event }) => event,
   )
@@ -47,26 +46,17 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
         ref={ref}
         className="figure-body"
         data-outdated={isOutdated}
-        tabIndex={fit < scale || !plan.kind ? 0 : undefined}
+        tabIndex={fit < scale ? 0 : undefined}
       >
         {widthPx > 0 && (
           <ErrorBoundary name={t('figure.choose')} resetKey={plan}>
-            {plan.kind ? (
-              <FigureDrawing
-                kind={plan.kind}
-                data={plan.data}
-                frame={frame}
-                caption={caption}
-                scale={scale}
-              />
-            ) : (
-              <LabViewDrawing
-                view={plan.view!}
-                row={frame.row}
-                widthPx={width}
-                heightPx={heightPx}
-              />
-            )}
+            <FigureDrawing
+              kind={plan.kind}
+              data={plan.data}
+              frame={frame}
+              caption={caption}
+              scale={scale}
+            />
           </ErrorBoundary>
         )}
       </div>

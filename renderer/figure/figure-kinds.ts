@@ -18,7 +18,7 @@ import { tiers } from './kinds/tiers/tiers.tsx'
 import { windows } from './kinds/windows/windows.tsx'
 
 export const figureKinds: {
-  readonly [Kind in keyof DrawnDataByKind]: FigureKind<DrawnDataByKind[Kind]> | undefined
+  readonly [Kind in keyof DrawnDataByKind]: FigureKind<DrawnDataByKind[Kind]>
 } = {
   boundaries,
   clocks,

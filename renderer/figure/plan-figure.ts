@@ -11,8 +11,7 @@ import { flow } from './kinds/flow/flow.tsx'
 export interface FigurePlan {
   /** Null if the figure is the flow of requests. */
   readonly view: DrawnView | null
-  /** Undefined if `LabViewDrawing` draws the view. */
-  readonly kind: FigureKind<unknown> | undefined
+  readonly kind: FigureKind<unknown>
   readonly data: unknown
   /** Sentences about what the figure cannot show. */
   readonly notes: readonly string[]
@@ -30,11 +29,11 @@ export function planFigure(view: LabView | null, run: FigureRun): FigurePlan {
     ...dropped.map((message) => t('figure.dropped', { message })),
     ...(omittedCount > 0 ? [t('figure.omitted', { count: omittedCount })] : []),
   ]
-  return { view, kind: figureKinds[view.kind] as FigureKind<unknown> | undefined, data, notes }
+  return { view, kind: figureKinds[view.kind] as FigureKind<unknown>, data, notes }
 }
 
 export function getFigurePeriod(plan: FigurePlan, run: FigureRun, focusEvent: number): Period {
-  const chosen = plan.kind?.choosePeriod?.(plan.data, run, focusEvent)
+  const chosen = plan.kind.choosePeriod?.(plan.data, run, focusEvent)
   return chosen
     ? choosePeriod(chosen, run, 0)
     : choosePeriod(plan.view?.data.period, run, focusEvent)
@@ -45,5 +44,5 @@ export function getFigureCaption({ view, kind, data }: FigurePlan, frame: Frame)
   const findLatest = (captions: readonly ViewAnnotation[] = []) =>
     captions.findLast(({ event }) => frame.has(event))?.text
   const caption = findLatest(view?.captions) ?? findLatest(view?.data.annotations)
-  return caption ?? kind?.describe(data, frame) ?? view?.title ?? ''
+  return caption ?? kind.describe(data, frame)
 }

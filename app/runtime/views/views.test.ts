@@ -139,7 +139,6 @@ test('a history keeps its violation when its operations are sorted', () => {
         { event: 2, order: 1 },
         { event: 9, isViolation: true },
       ],
-      responses: [{ event: 5 }],
     },
   })
   const problems = [

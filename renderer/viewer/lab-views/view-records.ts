@@ -1,5 +1,4 @@
 /** Finds the records of a view that are in effect at a trace row. */
-import type { LabView } from '../../../app/protocol/lab-views.ts'
 import type { ViewRecord } from '../../../app/sdk/orrery.d.ts'
 
 /** Returns the number of records at or before a row. The records must be sorted by event. */
@@ -20,25 +19,6 @@ export function listUpTo<T extends ViewRecord>(records: readonly T[] | undefined
 
 export function findLatest<T extends ViewRecord>(records: readonly T[] | undefined, row: number) {
   return records?.[countUpTo(records, row) - 1]
-}
-
-/** Returns the lists of records that a view draws. */
-export function listDrawnRecords(view: LabView): readonly (readonly ViewRecord[])[] {
-  switch (view.kind) {
-    case 'ring':
-      return [view.data.tokens ?? [], view.data.keys ?? []]
-    case 'windows':
-      return [view.data.events, view.data.windows ?? [], view.data.watermarks ?? []]
-    case 'history':
-      return [view.data.operations, view.data.responses]
-    default:
-      return []
-  }
-}
-
-/** Returns the last row, up to `row`, at which any of the lists has a record. */
-export function findLastChange(lists: readonly (readonly ViewRecord[])[], row: number): number {
-  return Math.max(0, ...lists.map((records) => findLatest(records, row)?.event ?? 0))
 }
 
 const collator = new Intl.Collator('en', { numeric: true })

@@ -96,10 +96,7 @@ const parse: Parser = (value, path, context): HistoryViewData => {
       index === violation?.index ? { isViolation: true as const } : order ? { order } : {}
     return { ...one, index, ...verdict }
   })
-  const responses = operations.flatMap(({ endEvent: event }) =>
-    event === undefined ? [] : { event },
-  )
-  return { ...data, operations: operations.sort(byEvent), responses: responses.sort(byEvent) }
+  return { ...data, operations: operations.sort(byEvent) }
 }
 
 export const history: ViewKind = { parse, parts: ['values', 'tally'] }

@@ -1,5 +1,5 @@
 /** One row of a history: its bars, with their phases, marks, and outcomes. */
-import type { HistoryViewOperation } from '../../../../app/protocol/lab-views.ts'
+import type { HistoryViewData, HistoryViewOperation } from '../../../../app/protocol/lab-views.ts'
 import type { HistoryMark, HistoryPhase } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
@@ -7,7 +7,7 @@ import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
 import { TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { type DrawnHistory, type HistoryRow, spreadLabels } from './history-state.ts'
+import { type HistoryRow, spreadLabels } from './history-state.ts'
 
 interface LaneLabel extends Pick<HistoryMark, 'label' | 'status'> {
   readonly x: number
@@ -54,7 +54,11 @@ export function PhaseShape({ style, ...box }: Box & { style: HistoryPhase['style
   )
 }
 
-type LaneProps = DrawingProps<DrawnHistory> & { row: HistoryRow; lane: Lane; isViolated: boolean }
+type LaneProps = DrawingProps<HistoryViewData> & {
+  row: HistoryRow
+  lane: Lane
+  isViolated: boolean
+}
 
 export function HistoryLane(props: LaneProps) {
   const { data, frame, row, lane, isViolated } = props

@@ -1,21 +1,21 @@
 /** The stored data of a history: a tally of items, and the values of a few rows over time. */
+import type { HistoryViewData } from '../../../../app/protocol/lab-views.ts'
 import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import type { DrawnHistory } from './history-state.ts'
 
 const itemHeight = 26
 const minSlotPitch = 27
 const valueStyle = { size: 15, isBold: true, isMono: true }
 
 /** A tally without a capacity reserves a second line, for the items that share a slot. */
-export function measureTally({ tally }: DrawnHistory): number {
+export function measureTally({ tally }: HistoryViewData): number {
   if (tally === undefined) return 0
   return tally.capacity === undefined ? 2 * itemHeight + 16 : itemHeight + 10
 }
 
-export function Tally({ data, frame, top }: DrawingProps<DrawnHistory> & { top: number }) {
+export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { top: number }) {
   if (data.tally === undefined) return null
   const { title, capacity = 0, items } = data.tally
   const width = frame.width - marginPx - axisLeftPx
@@ -84,7 +84,7 @@ export function Tally({ data, frame, top }: DrawingProps<DrawnHistory> & { top: 
   )
 }
 
-type TracksProps = DrawingProps<DrawnHistory> & {
+type TracksProps = DrawingProps<HistoryViewData> & {
   names: readonly string[]
   top: number
   pitch: number
@@ -109,7 +109,7 @@ export function ValueTracks({ names, top, pitch, ...props }: TracksProps) {
 }
 
 /** Each write starts a new cell. The current value is always wide enough to read. */
-function Track(props: DrawingProps<DrawnHistory> & { name: string; y: number; height: number }) {
+function Track(props: DrawingProps<HistoryViewData> & { name: string; y: number; height: number }) {
   const { data, frame, name, y, height } = props
   const written = data.values!.filter((value) => value.name === name && frame.has(value.event))
   const first = written.findLastIndex(({ event }) => frame.run.getMs(event) <= frame.period.fromMs)

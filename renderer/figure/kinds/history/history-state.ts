@@ -1,9 +1,6 @@
 /** Decides which rows a history shows, in which period, and where their labels go. */
 import type { HistoryViewData, HistoryViewOperation } from '../../../../app/protocol/lab-views.ts'
-import type { HistoryData } from '../../../../app/sdk/orrery.d.ts'
 import type { Period } from '../../frame.ts'
-
-export type DrawnHistory = HistoryViewData & Omit<HistoryData, 'operations' | 'violation'>
 
 export interface HistoryRow {
   readonly name: string
@@ -47,7 +44,7 @@ export function getPeriodOf(operations: readonly HistoryViewOperation[]): Period
   return { fromMs: fromMs - marginMs, toMs: toMs + 2 * marginMs }
 }
 
-export function listClientRows(data: DrawnHistory, { fromMs, toMs }: Period): HistoryRow[] {
+export function listClientRows(data: HistoryViewData, { fromMs, toMs }: Period): HistoryRow[] {
   const visible = data.operations.filter(
     ({ startMs, endMs = toMs }) => startMs <= toMs && endMs >= fromMs,
   )

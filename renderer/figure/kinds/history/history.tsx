@@ -1,4 +1,5 @@
 /** Operations are bars on a time axis, below the stored data that they read and write. */
+import type { HistoryViewData } from '../../../../app/protocol/lab-views.ts'
 import type { HistoryPhase } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import {
@@ -15,20 +16,14 @@ import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 import { getBar, HistoryLane, PhaseShape } from './HistoryLane.tsx'
 import { measureTally, Tally, ValueTracks } from './HistoryValues.tsx'
-import {
-  type DrawnHistory,
-  getPeriodOf,
-  type HistoryRow,
-  listClientRows,
-  selectOperations,
-} from './history-state.ts'
+import { getPeriodOf, type HistoryRow, listClientRows, selectOperations } from './history-state.ts'
 
 const headerHeight = 46
 const minPitch = 30
 const maxPitch = 200
 const maxTracks = 3
 
-export const history: FigureKind<DrawnHistory> = {
+export const history: FigureKind<HistoryViewData> = {
   Drawing: HistoryDrawing,
   describe(data, frame) {
     const violation = findViolation(data, frame)
@@ -45,11 +40,11 @@ export const history: FigureKind<DrawnHistory> = {
   },
 }
 
-const findViolation = ({ operations }: DrawnHistory, frame: Frame) =>
+const findViolation = ({ operations }: HistoryViewData, frame: Frame) =>
   operations.find(({ isViolation, event, endEvent }) => isViolation && frame.has(endEvent ?? event))
 
 /** Returns the rows, and a frame whose period follows a playhead that has left the given one. */
-function chooseRows(data: DrawnHistory, given: Frame): { rows: HistoryRow[]; frame: Frame } {
+function chooseRows(data: HistoryViewData, given: Frame): { rows: HistoryRow[]; frame: Frame } {
   const { nowMs, period } = given
   const isInside = period.fromMs <= nowMs && nowMs <= period.toMs
   if (data.clients !== undefined) {
@@ -65,7 +60,7 @@ function chooseRows(data: DrawnHistory, given: Frame): { rows: HistoryRow[]; fra
   }
 }
 
-function HistoryDrawing({ data, frame: given }: DrawingProps<DrawnHistory>) {
+function HistoryDrawing({ data, frame: given }: DrawingProps<HistoryViewData>) {
   const { rows: allRows, frame } = chooseRows(data, given)
   const tracks = [...new Set(data.values?.map(({ name }) => name))].slice(0, maxTracks)
   // A history with few rows has room for larger tracks.
@@ -142,7 +137,7 @@ function Transfer(props: {
   )
 }
 
-type HeaderProps = DrawingProps<DrawnHistory> & {
+type HeaderProps = DrawingProps<HistoryViewData> & {
   rows: readonly HistoryRow[]
   hidden: number
   isViolated: boolean
