@@ -1,13 +1,13 @@
 import {
   always,
   type CallView,
+  checkLinearizability,
   compare,
   eventually,
   type Run,
   sometimes,
   type Witness,
 } from 'orrery'
-import { checkHistory } from './lab.ts'
 
 const stores = ['store#1', 'store#2', 'store#3']
 const isOk = ({ outcome }: CallView) => outcome === 'ok'
@@ -42,6 +42,18 @@ function isOlderThan(writes: readonly CallView[], address: string, write: CallVi
     .every((source) => isOk(source) && source.endMs! < write.sentMs)
 }
 
+/** Names the store that served a stale read. */
+function describeSource(run: Run, read: CallView, missed: CallView): string {
+  const source = [...run.calls('store', 'read'), ...run.calls('store', 'get')].find(
+    ({ parent, result }) =>
+      parent?.event === read.event && result?.address === read.result?.address,
+  )
+  if (source === undefined) return ''
+  const position = missed.result?.position
+  const write = position === undefined ? 'that write' : `position ${position}`
+  return ` The old address came from ${source.to}, which had not applied ${write}.`
+}
+
 /** Finds the reads that return something older than a confirmed write that they must reflect. */
 function findStaleReads(
   run: Run,
@@ -61,7 +73,8 @@ function findStaleReads(
     if (missed === undefined) return []
     const because =
       `A stale read of ${read.payload.id} returned "${address}", but "${missed.payload.address}" ` +
-      `had been confirmed ${Math.round(read.sentMs - missed.endMs!)} ms earlier.`
+      `had been confirmed ${Math.round(read.sentMs - missed.endMs!)} ms earlier.` +
+      describeSource(run, read, missed)
     // When the visit ends, the map shows the saved and the displayed address.
     return { event: Math.max(read.endEvent, read.parent?.endEvent ?? 0), because }
   })
@@ -151,6 +164,38 @@ function findDivergentStores(run: Run): Witness[] {
         because: `${id} has "${actual.get(id)}" on ${store}, but "${address}" on ${first}.`,
       }))
   })
+}
+
+/** Tests whether one copy of each order could have given all the responses to the clients. */
+export function checkHistory(run: Run) {
+  const reads = run.calls('shop', 'list').filter(({ outcome }) => outcome === 'ok')
+  const calls = [...run.calls('shop', 'update'), ...reads]
+  const history = calls.map(({ method, payload, result, outcome, sentMs, endMs }) => {
+    const isWrite = method === 'update'
+    const address = String((isWrite ? payload : result)?.address)
+    return {
+      input: { id: String(payload?.id), isWrite, address },
+      startMs: sentMs,
+      // A write that failed may still take effect.
+      endMs: outcome === 'ok' ? endMs : undefined,
+    }
+  })
+  type Input = (typeof history)[number]['input']
+  const order = {
+    initial: '',
+    step: (stored: string, { id, isWrite, address }: Input) => ({
+      valid: isWrite || address === (stored || `${id.replace('order-', '')} Old Road`),
+      state: isWrite ? address : stored,
+    }),
+  }
+  const { linearizable, violation } = checkLinearizability(history, order, { key: ({ id }) => id })
+  if (linearizable === undefined) throw new Error('The history is too large to check.')
+  const operations = history.map(({ input, startMs, endMs }, index) => {
+    const { event, endEvent, from } = calls[index]!
+    const label = `${input.isWrite ? 'write' : 'read'} ${input.address}`
+    return { event, endEvent, client: from, key: input.id, label, startMs, endMs }
+  })
+  return { operations, violation }
 }
 
 /** The time that a message and its statements can add to the shipping interval. */
@@ -272,7 +317,7 @@ export default [
 
   compare('Reading with a log position removes the stale reloads', {
     id: 'position-removes-stale-reads',
-    runs: { naive: { variant: 'naive' }, pattern: {} },
+    runs: { naive: { scenario: 'reload', variant: 'naive' }, pattern: { scenario: 'reload' } },
     measure: (run) => findStaleReloads(run).length,
     unit: 'stale reloads',
     holds: ({ naive, pattern }) => naive > 0 && pattern === 0,
@@ -280,7 +325,10 @@ export default [
 
   compare('Reads from followers are not linearizable, even with read-your-writes', {
     id: 'not-linearizable',
-    runs: { naive: { variant: 'naive' }, pattern: { knobs: { lagMs: 500 } } },
+    runs: {
+      naive: { scenario: 'reload', variant: 'naive' },
+      pattern: { scenario: 'reload', knobs: { lagMs: 500 } },
+    },
     measure: (run) => Number(checkHistory(run).violation !== undefined),
     unit: 'violations per run',
     seeds: 3,
@@ -300,7 +348,10 @@ export default [
 
   compare('Synchronous replication adds a round trip to each write', {
     id: 'synchronous-latency',
-    runs: { asynchronous: { variant: 'asynchronous' }, synchronous: {} },
+    runs: {
+      asynchronous: { scenario: 'reload', variant: 'asynchronous' },
+      synchronous: { scenario: 'reload' },
+    },
     measure: (run) => run.mean(listWrites(run).flatMap(({ latencyMs }) => latencyMs ?? [])),
     unit: 'ms per write',
     holds: ({ asynchronous, synchronous }) => synchronous >= asynchronous + 20,

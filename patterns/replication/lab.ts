@@ -1,18 +1,13 @@
 import {
+  burst,
   type Chance,
-  checkLinearizability,
   constant,
   crash,
   type Knobs,
-  type LogsData,
   lab,
   partition,
   poisson,
-  type ReplicaChange,
-  type Run,
   scenario,
-  type ViewAnnotation,
-  type ViewRun,
 } from 'orrery'
 
 const streets = ['Elm Street', 'Oak Avenue', 'Mill Lane', 'Park Row', 'Bay Drive']
@@ -51,79 +46,6 @@ const traffic = (untilMs: number) => (knobs: Knobs, chance: Chance) => {
 /** Leaves time for the last reload and for two rounds of background shipping. */
 const endAfter = (untilMs: number) => (knobs: Knobs) =>
   untilMs + 600 + Math.max(knobs.reloadMs, 2 * knobs.lagMs)
-
-function describeLogs(run: ViewRun): LogsData {
-  const entries = run.rowChanges('store', 'log').map(({ event, owner, op, row }) => ({
-    event,
-    replica: owner,
-    index: Number(row.position),
-    term: Number(row.epoch),
-    value: row.id ? `${row.id}, ${row.address}` : 'start of an epoch',
-    isRemoved: op === 'delete',
-  }))
-  const listChanges = (key: string) =>
-    run.events('state').filter(({ instance, name }) => instance.startsWith('store') && name === key)
-  // A store reports its role as text, such as 'leader, epoch 2'.
-  const roles = listChanges('role').flatMap(({ event, instance, payload }) => {
-    const [, role, epoch] = /^(\w+), epoch (\d+)$/.exec(String(payload)) ?? []
-    return role
-      ? { event, replica: instance, isLeader: role === 'leader', term: Number(epoch) }
-      : []
-  })
-  const progress = listChanges('applied').map(({ event, instance, payload }) => ({
-    event,
-    replica: instance,
-    applied: payload ?? 0,
-  }))
-  const annotations = listStaleReads(run, progress)
-  return { entries, replicas: [...roles, ...progress], termName: 'epoch', annotations }
-}
-
-/** Finds the reloads that a store served before it had applied the customer's write. */
-function listStaleReads(run: ViewRun, progress: ReplicaChange[]): ViewAnnotation[] {
-  const writes = new Map(run.calls('shop', 'update').map((call) => [call.request, call]))
-  return run.calls('store', 'read').flatMap(({ request, to, event, endEvent, result }) => {
-    const write = writes.get(request)
-    if (!write?.result || !result || result.address === write.payload?.address) return []
-    const { position } = write.result
-    const applied = progress.findLast((item) => item.replica === to && item.event < event)?.applied
-    if (applied === undefined || !(applied < position)) return []
-    const text = `Stale read from ${to}, which had not applied entry ${position}.`
-    return { event: endEvent, text, isFailure: true }
-  })
-}
-
-/** Tests whether one copy of each order could have given all the responses to the clients. */
-export function checkHistory(run: Run) {
-  const reads = run.calls('shop', 'list').filter(({ outcome }) => outcome === 'ok')
-  const calls = [...run.calls('shop', 'update'), ...reads]
-  const history = calls.map(({ method, payload, result, outcome, sentMs, endMs }) => {
-    const isWrite = method === 'update'
-    const address = String((isWrite ? payload : result)?.address)
-    return {
-      input: { id: String(payload?.id), isWrite, address },
-      startMs: sentMs,
-      // A write that failed may still take effect.
-      endMs: outcome === 'ok' ? endMs : undefined,
-    }
-  })
-  type Input = (typeof history)[number]['input']
-  const order = {
-    initial: '',
-    step: (stored: string, { id, isWrite, address }: Input) => ({
-      valid: isWrite || address === (stored || `${id.replace('order-', '')} Old Road`),
-      state: isWrite ? address : stored,
-    }),
-  }
-  const { linearizable, violation } = checkLinearizability(history, order, { key: ({ id }) => id })
-  if (linearizable === undefined) throw new Error('The history is too large to check.')
-  const operations = history.map(({ input, startMs, endMs }, index) => {
-    const { event, endEvent, from } = calls[index]!
-    const label = `${input.isWrite ? 'write' : 'read'} ${input.address}`
-    return { event, endEvent, client: from, key: input.id, label, startMs, endMs }
-  })
-  return { operations, violation }
-}
 
 export default lab({
   services: {
@@ -167,6 +89,23 @@ export default lab({
     r: { about: 'Read quorum R (leaderless only)', unit: 'stores', min: 1, max: 3, default: 2 },
   },
   scenarios: {
+    'one-customer': scenario({
+      title: 'One customer',
+      about: 'One customer changes a delivery address and then reloads the page.',
+      endMs: endAfter(250),
+      load: [
+        burst({
+          from: 'people',
+          to: 'customer',
+          method: 'visit',
+          size: 1,
+          startMs: 240,
+          payload: () => ({ id: 'order-1', address: '12 Elm Street' }),
+        }),
+      ],
+      knobs: { lagMs: 200, reloadMs: 50 },
+      variant: 'any-follower',
+    }),
     reload: scenario({
       title: 'Reload after a write',
       about:
@@ -225,15 +164,6 @@ export default lab({
       reason:
         'Only the coordinator can replace a failed leader. If both are unavailable, writes fail until one of them returns, but no confirmed write is lost.',
     },
-  ],
-  views: [
-    {
-      kind: 'logs',
-      title: 'Logs of the stores',
-      scenarios: ['reload', 'leader-dies', 'partition'],
-      data: describeLogs,
-    },
-    { kind: 'history', title: 'History of reads and writes', data: checkHistory },
   ],
   charts: [
     {

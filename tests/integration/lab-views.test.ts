@@ -60,7 +60,7 @@ test('the sharding lab draws the rule that explains the placement', async () => 
 })
 
 test.each([
-  ['replication', 'reload', 'Stale read from store#'],
+  ['replication', 'one-customer', 'the reload shows 1 Old Road'],
   ['stream-windows', 'burst', 'No alert was raised for press-'],
 ])('the view of %s reports a failure only for the naive variant', async (id, scenario, text) => {
   const listFailures = async (variant: string) => {

@@ -14,6 +14,62 @@ export interface LogsData extends ViewData {
   messages?: readonly ReplicaMessage[]
   /** The requests of clients, with their outcomes. */
   requests?: readonly LogRequest[]
+  /** If set, the figure follows one client that writes a row and reads it back. */
+  readback?: LogReadback
+  /** If set, each `replica` of `entries` is a partition, and the figure shows its consumer. */
+  topic?: LogTopic
+}
+/** Clients that write a row and then read it from any replica. */
+export interface LogReadback {
+  /** The sessions, each at its start. The figure shows the one in focus, or else the latest. */
+  sessions: readonly LogSession[]
+  /** The value that a replica returns for a key from each event on. */
+  rows: readonly (ViewRecord & { replica: string; key: string; value: string })[]
+}
+/** One client's write and the read that follows it. */
+export interface LogSession extends ViewRecord {
+  /** The key of the row. */
+  key: string
+  /** The value that the client writes. */
+  value: string
+  /** The index of the write's entry. */
+  index?: number
+  /** The event at which the client learns that the write has succeeded. */
+  confirmedEvent?: number
+  /** The event at which the client receives `shown`, or an error. */
+  endEvent?: number
+  /** The value that the read returns. Omit it if the session fails. */
+  shown?: string
+  /** Whether that value is older than the client's write. */
+  isStale?: boolean
+  /** Up to twelve calls to replicas. A read has its response as `text`. */
+  calls: readonly (ViewRecord & {
+    replica: string
+    text: string
+    isRead?: boolean
+    endEvent?: number
+  })[]
+}
+/** The partitions of a topic, and one consumer group that reads them. */
+export interface LogTopic {
+  /** The service that appends the records. */
+  producer: string
+  /** How it chooses a partition, such as `round robin`. */
+  policy: string
+  /** The names of the partitions, from top to bottom. */
+  partitions: readonly string[]
+  /** The members of the group, each at the event at which it starts. */
+  consumers: readonly (ViewRecord & { name: string })[]
+  /** The consumer that reads a partition from each event on. */
+  assignments: readonly (ViewRecord & { partition: string; consumer: string })[]
+  /** The group's committed offsets. Each is the index of the next record to read. */
+  offsets: readonly (ViewRecord & { partition: string; index: number })[]
+  /** The deliveries. A `problem` is one or two words, such as `rejected`. */
+  deliveries: readonly (ViewRecord & { partition: string; index: number; problem?: string })[]
+  /** What the group has computed. A later record replaces that of the same key. */
+  totals?: readonly (ViewRecord & { key: string; value: string; problem?: string })[]
+  /** The name of those values, such as `Balances`. */
+  totalsTitle?: string
 }
 /** A message that one replica sends to another at `event`. */
 export interface ReplicaMessage extends ViewRecord {
@@ -51,6 +107,8 @@ export interface LogEntryChange extends ViewRecord {
   term?: number
   /** The content of the entry. Entries are equal if their terms and values are equal. */
   value?: string
+  /** For a `topic`: what the entry is about, such as an account. It determines the color. */
+  key?: string
   /** If true, the entry is removed. */
   isRemoved?: boolean
 }

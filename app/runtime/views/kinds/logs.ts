@@ -4,6 +4,8 @@ import {
   flag,
   integer,
   label,
+  list,
+  object,
   oneOf,
   optional,
   positive,
@@ -16,6 +18,7 @@ const logEntry = {
   index: integer,
   term: optional(integer),
   value: optional(label),
+  key: optional(label),
   isRemoved: flag,
 }
 const replicaChange = {
@@ -43,6 +46,38 @@ const request = {
   outcome: optional(oneOf('ok', 'rejected', 'failed', 'stale', 'wrong')),
 }
 
+const sessionCall = object({
+  event: eventNumber,
+  replica: label,
+  text: label,
+  isRead: flag,
+  endEvent: optional(eventNumber),
+})
+const readback = object({
+  sessions: records({
+    key: label,
+    value: label,
+    index: optional(integer),
+    confirmedEvent: optional(eventNumber),
+    endEvent: optional(eventNumber),
+    shown: optional(label),
+    isStale: flag,
+    calls: list(sessionCall, 12),
+  }),
+  rows: records({ replica: label, key: label, value: label }, 'replica'),
+})
+const topic = object({
+  producer: label,
+  policy: label,
+  partitions: list(label, 8),
+  consumers: records({ name: label }, 'name'),
+  assignments: records({ partition: label, consumer: label }),
+  offsets: records({ partition: label, index: integer }),
+  deliveries: records({ partition: label, index: integer, problem: optional(label) }),
+  totals: optional(records({ key: label, value: label, problem: optional(label) })),
+  totalsTitle: optional(label),
+})
+
 export const logs: ViewKind = {
   parse: figure({
     entries: records(logEntry, 'replica'),
@@ -51,6 +86,8 @@ export const logs: ViewKind = {
     majority: optional(positive),
     messages: optional(records(message)),
     requests: optional(records(request)),
+    readback: optional(readback),
+    topic: optional(topic),
   }),
-  parts: ['majority', 'term', 'commit', 'conflict', 'clients'],
+  parts: ['majority', 'term', 'commit', 'conflict', 'clients', 'lag', 'order'],
 }

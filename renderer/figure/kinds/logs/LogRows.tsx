@@ -5,7 +5,7 @@ import { ease, interpolate } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { getStripes, InstanceBox, MessagePill } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { formatTerm, getTermTone, type LogsProps, replicaWidth } from './lay-out-logs.ts'
+import { formatTerm, getTermTone, type LogsProps } from './lay-out-logs.ts'
 import {
   findWrite,
   getOutcome,
@@ -79,6 +79,7 @@ const hasRival = ({ replicas }: LogsState, { status }: ReplicaLog): boolean =>
 
 function ReplicaBox({ data, frame, layout, log }: RowProps) {
   const { replica, role, isLeader, term, detail } = log.status
+  const { replicaWidth } = layout
   const height = Math.min(detail === undefined ? 56 : 72, layout.pitch - 4)
   const box = { x: layout.replicaX, y: layout.getY(replica) - height / 2, height }
   const isDown = frame.getOutage(replica) === 'crash'

@@ -13,13 +13,14 @@ const rowsTop = 26
 const minCellPx = 24
 /** A short log leaves this much room for the note beside its last entry. */
 const notePx = 190
-export const replicaWidth = 144
+const minReplicaPx = 144
 
 export interface LogsLayout {
   readonly state: LogsState
   /** The replicas that have a row, from top to bottom. */
   readonly names: readonly string[]
   readonly replicaX: number
+  readonly replicaWidth: number
   readonly logX: number
   readonly right: number
   readonly pitch: number
@@ -74,6 +75,9 @@ export function layOutLogs(data: LogsData, frame: Frame): LogsLayout {
   const rowsBottom = rowsTop + pitch * names.length
 
   const replicaX = data.messages ? 118 : marginPx
+  // A box has room for its name and for a word such as "paused".
+  const namePx = Math.max(...names.map((name) => measureText(formatName(name), { size: 14 })))
+  const replicaWidth = clamp(Math.floor(namePx) + 97, minReplicaPx, 180)
   const logX = replicaX + replicaWidth + (data.messages ? 12 : 28)
   const right = frame.width - marginPx
   const { first, count, cellPx } = chooseColumns(data, state, right - logX)
@@ -81,6 +85,7 @@ export function layOutLogs(data: LogsData, frame: Frame): LogsLayout {
     state,
     names,
     replicaX,
+    replicaWidth,
     logX,
     right,
     pitch,

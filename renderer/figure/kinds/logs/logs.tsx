@@ -15,11 +15,24 @@ import {
   type LogsProps,
   layOutLogs,
   listReplicaNames,
-  replicaWidth,
 } from './lay-out-logs.ts'
 import { computeLogsState, findWrite, getOutcome, isConfirmed, listHolders } from './logs-state.ts'
+import { readbackLayout } from './ReadbackLayout.tsx'
+import { topicLayout } from './TopicLayout.tsx'
 
 export const logs: FigureKind<LogsData> = {
+  Drawing(props) {
+    const { Drawing } = chooseLayout(props.data)
+    return <Drawing {...props} />
+  },
+  describe: (data, frame) => chooseLayout(data).describe(data, frame),
+  choosePeriod: (data, run, focusEvent) => chooseLayout(data).choosePeriod?.(data, run, focusEvent),
+}
+
+const chooseLayout = (data: LogsData): FigureKind<LogsData> =>
+  data.topic ? topicLayout : data.readback ? readbackLayout : alignedLayout
+
+const alignedLayout: FigureKind<LogsData> = {
   Drawing: LogsDrawing,
   describe(data, frame) {
     const { replicas, lost } = computeLogsState(data, listReplicaNames(data), frame.row)
@@ -37,7 +50,7 @@ export const logs: FigureKind<LogsData> = {
 
 function LogsDrawing({ data, frame }: DrawingProps<LogsData>) {
   const layout = layOutLogs(data, frame)
-  const { state, names, replicaX, logX, right, rowsTop, rowsBottom } = layout
+  const { state, names, replicaX, replicaWidth, logX, right, rowsTop, rowsBottom } = layout
   const props = { data, frame, layout }
   const lastIndex = Math.max(1, ...state.replicas.map((log) => log.lastIndex ?? 0))
   const usedPx = Math.min(right, layout.getX(lastIndex + 1)) - logX
