@@ -84,6 +84,18 @@ export function listOutages(run: Run) {
   return [...periods, ...messages].sort((a, b) => a.fromMs - b.fromMs)
 }
 
+/** Says what each bank has recorded for a transfer. */
+function describeEntries(entries: Entry[], id: string): string {
+  const describe = (bank: string) => {
+    const entry = entries.find((other) => other.id === id && other.bank === bank)
+    if (entry === undefined) return `${bank} has no record of it`
+    if (entry.status !== 'aborted') return `${bank} has ${entry.status} it`
+    const isPrepared = entry.unlockedMs !== undefined
+    return isPrepared ? `${bank} prepared it and then aborted` : `${bank} could not prepare it`
+  }
+  return banks.map(describe).join(', and ')
+}
+
 export function findPartialTransfers(run: Run): Witness[] {
   const entries = listEntries(run)
   return listTransfers(run).flatMap((request) => {
@@ -98,7 +110,7 @@ export function findPartialTransfers(run: Run): Witness[] {
       event: Math.max(getLastEvent(request), lastState?.event ?? 0),
       because:
         `${id} debited $${-debit! || 0} at ${from.bank} and credited $${credit} at ${to.bank}; ` +
-        `expected $${amount} at both banks or at neither`,
+        `expected $${amount} at both banks or at neither (${describeEntries(entries, id)})`,
       ...(absent && {
         missing: { service: absent.bank, table: 'transactions', column: 'id', value: id },
       }),
@@ -315,14 +327,20 @@ export default [
 
   compare('a coordinator crash loses money with sequential commits and not with 2PC', {
     id: 'no-lost-money',
-    runs: { sequential: { variant: 'naive' }, twoPhase: { variant: 'pattern' } },
+    runs: {
+      sequential: { scenario: 'coordinator-crash', variant: 'naive' },
+      twoPhase: { scenario: 'coordinator-crash', variant: 'pattern' },
+    },
     measure: measureDiscrepancy,
     unit: 'dollars',
     holds: ({ sequential, twoPhase }) => sequential > 0 && twoPhase === 0,
   }),
   compare('a lock lasts as long as the coordinator is down', {
     id: 'lock-outlasts-outage',
-    runs: { short: { knobs: { outageMs: 1_000 } }, long: { knobs: { outageMs: 5_000 } } },
+    runs: {
+      short: { scenario: 'coordinator-crash', knobs: { outageMs: 1_000 } },
+      long: { scenario: 'coordinator-crash', knobs: { outageMs: 5_000 } },
+    },
     measure: measureLongestLockMs,
     unit: 'ms',
     holds: ({ short, long }) => short >= 1_000 && short < 1_500 && long >= 5_000,
@@ -365,7 +383,10 @@ export default [
   }),
   compare('a saga rejects no withdrawals while its coordinator is down', {
     id: 'saga-does-not-block',
-    runs: { saga: { variant: 'saga' }, twoPhase: { variant: 'pattern' } },
+    runs: {
+      saga: { scenario: 'coordinator-crash', variant: 'saga' },
+      twoPhase: { scenario: 'coordinator-crash', variant: 'pattern' },
+    },
     measure: (run) =>
       run.requests().filter((request) => request.method === 'apply' && !isCommitted(request))
         .length,

@@ -85,7 +85,10 @@ const skipDefaults = (...scenarios: string[]) => ({
   crash: 'The declared trials crash this service at specific steps of the protocol.',
   duplicate: 'The task covers client retries, which the conflicts scenario sends.',
   scenarios: Object.fromEntries(
-    scenarios.map((id) => [id, 'A declared trial runs a harder version of it.']),
+    ['two-transfers', ...scenarios].map((id) => [
+      id,
+      'A declared trial runs a harder version of it.',
+    ]),
   ),
 })
 
@@ -145,27 +148,63 @@ function findPrematureAborts(run: Run): Witness[] {
 
 const bankAsksAgain = 'The bank rejects a response without a decision and repeats its inquiry.'
 
-const lines = (...parts: string[]): string => parts.join('\n')
+const validTransfersCommit = {
+  text: 'A valid transfer commits unless it, or an earlier attempt, meets a fault or a lock.',
+  checks: ['no-needless-failures'],
+}
 
 export default [
   exercise({
+    id: 'vote-honestly',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Vote yes only if you can commit',
+    task: 'This bank always votes yes, so a transfer from an account with too little money still credits the other bank. Correct its vote.',
+    checklist: [
+      { text: 'A transfer that either bank cannot prepare changes neither bank.' },
+      { text: 'Valid transfers still commit.', checks: ['no-needless-failures'] },
+    ],
+    hint: 'The coordinator expects `yes` or `no`. A credit can fail too, for example if its account is closed.',
+    success: 'A yes vote is now a promise that the bank can keep, and one no aborts the transfer.',
+    question:
+      'Why does the bank lock the account before it votes, instead of only checking the balance?',
+    answer:
+      'Without the lock, a withdrawal could empty the account between the vote and the decision. The bank could then not commit, although the other bank might already have done so.',
+    scenario: 'conflicts',
+    editable: ['bank.ts'],
+    check: eventually('a rejected change aborts the whole transfer', findInconsistencies, {
+      id: 'honest-votes',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'log-decisions',
+    level: 'rebuild',
+    section: 'recover-from-a-crash',
     title: 'Make the decision survive a crash',
-    task: lines(
-      'This coordinator keeps its decisions in memory, so a crash can leave a transfer committed',
-      'at only one bank. A bank that misses `finish` keeps calling `getDecision({ id })` until it',
-      'receives `{ status }`. Meet these requirements, even if the coordinator, its database, or a',
-      'bank crashes or pauses:',
-      '',
-      '1. Each transfer changes both banks or neither.',
-      "2. `transfer` returns `{ status: 'committed' }` or `{ status: 'aborted' }`, and that",
-      '   status is final, even if the client repeats the request. During a fault, it may throw.',
-      '3. A valid transfer commits unless it, or an earlier attempt, meets a fault or a lock.',
-      '4. With the default parameters, a lock lasts at most 100 ms in a run without faults, and',
-      '   it is released within 700 ms after a fault ends.',
-      '',
-      'At which step does a transfer become irrevocable?',
-    ),
+    task: 'This coordinator keeps its decisions in memory, so a crash can leave a transfer committed at only one bank. Make its decisions durable and final.',
+    checklist: [
+      {
+        text: 'Each transfer changes both banks or neither, even if the coordinator, its database, or a bank crashes or pauses.',
+        checks: ['one-final-decision', 'atomic-transfers'],
+      },
+      {
+        text: '`transfer` returns the status `committed` or `aborted`, which is final even if the client repeats the request. During a fault, it may throw.',
+        checks: ['one-final-decision', 'truthful-responses'],
+        told: ['the response for', 'expected a status'],
+      },
+    ],
+    constraints: [
+      'A bank that misses `finish` keeps calling `getDecision({ id })` until it receives `{ status }`, which is also what `transfer` returns.',
+      validTransfersCommit,
+      {
+        text: 'With the default parameters, a lock lasts at most 100 ms in a run without faults, and it is released within 700 ms after a fault ends.',
+        checks: ['brief-locks', 'locks-released'],
+      },
+    ],
+    success: 'The first decision in the log is now the only one that a bank or a client can learn.',
+    question: 'At which step does a transfer become irrevocable?',
     hint:
       'The coordinator has a database. Two handlers can reach a conclusion about the same ID: ' +
       '`transfer`, possibly twice, and `getDecision`. What must happen if they disagree?',
@@ -194,23 +233,37 @@ export default [
 
   exercise({
     id: 'resolve-in-doubt',
+    level: 'rebuild',
+    section: 'recover-from-a-crash',
     title: 'Resolve in-doubt transactions',
-    task: lines(
-      'If this bank misses `finish`, the account stays locked forever. Add recovery to `bank.ts`.',
-      'Prepared changes are in the `transactions` table, and the coordinator responds to',
-      '`getDecision({ id })` with `{ status }`. If there is no decision yet, that call aborts the',
-      'transfer. Meet these requirements under lost or delayed messages, partitions, and crashes',
-      'of any service or database, which can last up to 10 s:',
-      '',
-      '1. Each transfer changes both banks or neither, as the coordinator has decided.',
-      '2. An account stays locked until its prepared change is committed or aborted.',
-      '3. With the default `timeoutMs`, each lock is released within 700 ms after the faults end.',
-      '4. Recovery does not abort a transfer whose yes votes both arrive within `timeoutMs`,',
-      '   for any value of that parameter.',
-      '5. A valid request commits unless it meets a fault or a lock, even if `latencyMs` is 40.',
-      '',
-      'Why can the bank not simply abort after a long timeout?',
-    ),
+    task: 'If this bank misses `finish`, the account stays locked forever. Add recovery to `bank.ts`. Prepared changes are in the `transactions` table. The coordinator responds to `getDecision({ id })` with `{ status }`, and that call aborts a transfer that has no decision yet.',
+    checklist: [
+      {
+        text: 'Each transfer changes both banks or neither, as the coordinator has decided.',
+        checks: ['atomic-transfers', 'truthful-responses'],
+      },
+      {
+        text: 'With the default `timeoutMs`, each lock is released within 700 ms after the faults end.',
+        checks: ['prompt-recovery', 'brief-locks', 'locks-released'],
+      },
+      {
+        text: 'Recovery does not abort a transfer whose yes votes both arrive within `timeoutMs`, for any value of that parameter.',
+        told: ['voted yes in time'],
+      },
+    ],
+    constraints: [
+      'Messages can be lost or delayed. Partitions and crashes of any service or database can last up to 10 s.',
+      {
+        text: 'An account stays locked until its prepared change is committed or aborted.',
+        checks: ['exclusive-locks'],
+      },
+      {
+        text: 'A valid request commits unless it meets a fault or a lock, even if `latencyMs` is 40.',
+        checks: ['no-needless-failures'],
+      },
+    ],
+    success: 'The bank now keeps asking until it learns the decision, even after its own restart.',
+    question: 'Why can the bank not simply abort after a long timeout?',
     hint:
       'How long can the coordinator still be collecting votes? Your own call can be lost too, a ' +
       'commit that reports an error may have succeeded, and a restarted bank has no timers.',
@@ -283,21 +336,33 @@ export default [
 
   exercise({
     id: 'respond-sooner',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Respond after one round trip',
-    task: lines(
-      'A transfer takes two round trips to the banks. Reduce its latency as follows:',
-      '',
-      '1. In a run without faults, every response and every lock takes at most',
-      '   2.2 × `latencyMs` + 15 ms.',
-      '2. If a bank votes no, a healthy coordinator responds within 15 ms of receiving that',
-      '   vote, even if the other bank is slow.',
-      '3. Each transfer still changes both banks or neither, and the returned status, `committed`',
-      '   or `aborted`, is still final under retries and crashes of any service or database.',
-      '4. A valid transfer still commits unless it, or an earlier attempt, meets a fault or a',
-      '   lock. Locks are still released within 700 ms after a fault ends.',
-      '',
-      'What can a client now observe immediately after a `committed` response?',
-    ),
+    task: 'A transfer takes two round trips to the banks. Change the coordinator so that the client waits for only one.',
+    checklist: [
+      {
+        text: 'In a run without faults, every response and every lock takes at most 2.2 × `latencyMs` + 15 ms.',
+        told: ['the slowest response', 'the longest lock'],
+      },
+      {
+        text: 'If a bank votes no, a healthy coordinator responds within 15 ms of receiving that vote, even if the other bank is slow.',
+        told: ['after a no vote'],
+      },
+      {
+        text: 'Each transfer still changes both banks or neither, and the returned status, `committed` or `aborted`, is still final under retries and crashes of any service or database.',
+        checks: ['one-round-trip', 'atomic-transfers', 'truthful-responses'],
+      },
+    ],
+    constraints: [
+      validTransfersCommit,
+      {
+        text: 'Locks are still released within 700 ms after a fault ends.',
+        checks: ['brief-locks', 'locks-released'],
+      },
+    ],
+    success: 'The coordinator now responds at the commit point, and the second phase follows.',
+    question: 'What can a client now observe immediately after a `committed` response?',
     hint: 'For each `await` in the handler, ask whether its result can still change the outcome.',
     answer:
       'The banks may not have applied the commit yet, so a client can find the old balance, and ' +

@@ -78,6 +78,15 @@ const createTransfersAndWithdrawals = (knobs: Knobs, chance: Chance): Load[] => 
   }),
 ]
 
+/** The second of these two transfers starts at this time. */
+const secondTransferMs = 700
+
+function createTwoTransfers(): Load[] {
+  const [from, to] = banks.map((bank) => ({ bank, account: 'checking' }))
+  const transfers = [200, 300].map((amount, index) => ({ id: `t-${index + 1}`, from, to, amount }))
+  return [send(transfers, secondTransferMs - intervalMs, intervalMs)]
+}
+
 function createConflicts(_knobs: Knobs, chance: Chance): Load[] {
   const transfers = drawTransfers(chance, 5)
   const [contested, overdraft, misdirected, retried, competing] = transfers
@@ -133,6 +142,21 @@ export default lab({
     },
   },
   scenarios: {
+    'two-transfers': scenario({
+      title: 'Two transfers',
+      about:
+        'The first transfer completes, and the coordinator crashes in the middle of the second. ' +
+        'Watch the sum of the two balances.',
+      endMs: ({ outageMs }) => outageMs + 2_000,
+      load: createTwoTransfers,
+      knobs: { latencyMs: 30, outageMs: 500 },
+      faults: ({ latencyMs, outageMs }) => [
+        crash('coordinator').at(getMidTransferMs(secondTransferMs, latencyMs), {
+          restartAfterMs: outageMs,
+        }),
+      ],
+      variant: 'naive',
+    }),
     'coordinator-crash': scenario({
       title: 'Coordinator crash during a transfer',
       about:

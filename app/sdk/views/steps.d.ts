@@ -10,6 +10,60 @@ export interface StepsData extends ViewData {
   attempts: readonly StepAttempt[]
   /** What up to four services have stored. A later fact replaces that of the same owner. */
   facts: readonly StepFact[]
+  /** If set, each workflow is a transfer between two participants, and it needs no steps. */
+  transfers?: TransferProtocol
+}
+/** How a driver moves an amount between two participants that have their own databases. */
+export interface TransferProtocol {
+  /** The two participants, from left to right. */
+  participants: readonly string[]
+  /** The symbol that precedes an amount, such as `$`. */
+  unit: string
+  /** The messages between the driver and the participants. */
+  messages: readonly TransferMessage[]
+  /** The states of the two accounts. Each workflow's first state is at or before its start. */
+  accounts: readonly TransferAccount[]
+  /** What the driver has stored. Omit the list if it stores nothing. */
+  decisions?: readonly (ViewRecord & { workflow: string; text: string })[]
+  /** The requests of other clients for these accounts, each at the event of its response. */
+  requests?: readonly (ViewRecord & {
+    participant: string
+    account: string
+    text: string
+    isRejected?: boolean
+  })[]
+}
+/** A message that is sent at `event`. */
+export interface TransferMessage extends ViewRecord {
+  /** The name of the workflow. */
+  workflow: string
+  /** The participant that receives or sends it. */
+  participant: string
+  /** Whether the participant sends it. Otherwise, the driver does. */
+  isFromParticipant?: boolean
+  /** The content, in about twelve characters. */
+  text: string
+  /** Whether it belongs to the second phase. */
+  isSecondPhase?: boolean
+  /** The event at which it arrives. Omit it if the message never arrives. */
+  endEvent?: number
+}
+/** The state of one account of a transfer from this event on. */
+export interface TransferAccount extends ViewRecord {
+  /** The name of the workflow. */
+  workflow: string
+  /** The participant that stores the account. */
+  participant: string
+  /** The name of the account. */
+  account: string
+  /** The committed balance. */
+  balance: number
+  /** The part of the transfer that has been committed here. A debit is negative. */
+  committed: number
+  /** The participant's record of the transfer, if it has one. */
+  change?: { amount: number; status: 'prepared' | 'committed' | 'aborted' }
+  /** Whether the transfer holds a lock on the account. */
+  isLocked?: boolean
 }
 /** One execution of a workflow, such as a purchase. */
 export interface Workflow extends ViewRecord {

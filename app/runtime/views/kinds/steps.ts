@@ -5,6 +5,7 @@ import {
   label,
   list,
   nonNegative,
+  number,
   object,
   oneOf,
   optional,
@@ -20,6 +21,32 @@ const step = object({
   isUndoMissing: flag,
 })
 const segment = object({ label, amount: nonNegative, isHeld: flag })
+
+const transfers = object({
+  participants: list(label, 2),
+  unit: label,
+  messages: records({
+    workflow: label,
+    participant: label,
+    isFromParticipant: flag,
+    text: label,
+    isSecondPhase: flag,
+    endEvent: optional(eventNumber),
+  }),
+  accounts: records({
+    workflow: label,
+    participant: label,
+    account: label,
+    balance: number,
+    committed: number,
+    change: optional(object({ amount: number, status: oneOf('prepared', 'committed', 'aborted') })),
+    isLocked: flag,
+  }),
+  decisions: optional(records({ workflow: label, text: label })),
+  requests: optional(
+    records({ participant: label, account: label, text: label, isRejected: flag }),
+  ),
+})
 
 export const steps: ViewKind = {
   parse: figure({
@@ -45,6 +72,7 @@ export const steps: ViewKind = {
       text: label,
       isFailure: flag,
     }),
+    transfers: optional(transfers),
   }),
-  parts: ['steps', 'compensations', 'data'],
+  parts: ['steps', 'compensations', 'data', 'locks'],
 }

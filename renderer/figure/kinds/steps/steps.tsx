@@ -9,12 +9,15 @@ import { Label } from '../../parts/text.tsx'
 import { StepFacts } from './StepFacts.tsx'
 import { StepTrack } from './StepTrack.tsx'
 import { chooseWorkflow, getStepState } from './steps-state.ts'
+import { describeTransfer, TransferLayout } from './TransferLayout.tsx'
 
 export const steps: FigureKind<StepsData> = {
-  Drawing: StepsDrawing,
+  Drawing: (props) =>
+    props.data.transfers ? <TransferLayout {...props} /> : <StepsDrawing {...props} />,
   describe(data, frame) {
     const workflow = chooseWorkflow(data, frame.run, frame.focusEvent)
     if (workflow === undefined) return t('stepsFigure.idle')
+    if (data.transfers) return describeTransfer(data.transfers, workflow, frame)
     const attempts = listAttempts(data, workflow)
     const count = (isUndo: boolean) =>
       workflow.steps.filter((_, i) => getStepState(attempts, i, isUndo, frame).status === 'done')
