@@ -45,9 +45,7 @@ function listRequests(run: ViewRun, hasLatency: boolean): BoundaryRequest[] {
     const client = getClient(request)
     const label = ['forged-token', 'expired'].includes(run.scenario)
       ? describeCredentials(request, () => expectedStatuses(request))
-      : request.method === 'watch'
-        ? 'page part'
-        : 'request'
+      : 'call'
     const lastCalls = own.filter(({ event }) => !own.some(({ parent }) => parent?.event === event))
     return lastCalls.map((call): BoundaryRequest => {
       const via = call.parent?.service === 'gateway' ? call.parent : undefined

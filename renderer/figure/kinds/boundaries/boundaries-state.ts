@@ -24,7 +24,7 @@ export function groupOutcomes(ended: readonly BoundaryRequest[], node: string, m
     const isLast = original.path.at(-1) === node
     const verdict = original.verdict === 'violation' ? original.verdict : undefined
     const request = isLast ? original : { ...original, status: undefined, verdict }
-    const id = `${request.label} ${request.status} ${request.verdict}`
+    const id = `${request.label} ${request.status} ${request.verdict} ${request.isContrasted}`
     if (!groups.has(id)) groups.set(id, { id, requests: [] })
     groups.get(id)!.requests.push(request)
   }
