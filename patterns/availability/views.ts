@@ -40,7 +40,7 @@ export default [
         },
         {
           event: listFailures(run)[countAllowedFailures(run)]!.endEvent,
-          text: 'The budget runs out halfway through the month, although one server was always up.',
+          text: 'The budget runs out halfway through the month, although the outages have not overlapped.',
         },
         {
           event: findCrash(run, -1),
@@ -50,7 +50,7 @@ export default [
       'thirty-days/pattern': (run) => [
         {
           event: 0,
-          text: 'The servers have the same outages, but the shop now tries the other one.',
+          text: 'The outages are as before, but the shop now tries the other server.',
         },
         {
           event: run.events('restart')[0]!.event,

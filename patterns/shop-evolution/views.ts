@@ -25,7 +25,7 @@ function listPools(run: ViewRun): TierPool[] {
       name: `database/${name}`,
       tier: 2,
       title: 'database',
-      detail: `${scale / statementMs}k statements/s`,
+      detail: `${scale / statementMs}k queries/s`,
       statementMs,
     })),
   ]

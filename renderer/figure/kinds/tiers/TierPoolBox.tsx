@@ -30,6 +30,7 @@ export function TierPoolBox(props: PoolProps) {
   const title = pool.title ?? pool.name.replace('#', ' ')
   const waiting = load.jobs.filter((job) => frame.has(job.event) && isWaiting(job, frame.nowMs))
   const isFailing = waiting.some((job) => hasFailed(job, frame))
+  const isDown = machines.length === 1 && frame.getOutage(machines[0]!.name) === 'crash'
   const isLow = box.height < 88
   const hasDetail = pool.detail !== undefined && (pool.isProxy || box.height >= 112)
   const top = box.y + (hasDetail ? 52 : isLow ? 27 : 32)
@@ -54,7 +55,12 @@ export function TierPoolBox(props: PoolProps) {
           {pool.detail!}
         </Label>
       )}
-      {!pool.isProxy && cores.height >= 12 && (
+      {isDown && !pool.isProxy && (
+        <Label x={box.x + 12} y={bottom - 12} isBold ink="failure">
+          {t('figure.down')}
+        </Label>
+      )}
+      {!isDown && !pool.isProxy && cores.height >= 12 && (
         <>
           <Machines {...props} machines={machines.slice(0, maxMachines)} area={cores} />
           <Utilization
@@ -167,7 +173,7 @@ function Core(props: PoolProps & { place: Box; title: string; job: Job | undefin
           />
         </>
       )}
-      {isWide && (
+      {isWide && measureText(name, { isBold: true }) <= right - nameX + 8 && (
         <>
           {hasTitle && (
             <Label x={x + r + 8} y={y + 4.5} ink="faint">
@@ -179,7 +185,6 @@ function Core(props: PoolProps & { place: Box; title: string; job: Job | undefin
             y={y + 4.5}
             isBold={job !== undefined}
             ink={tone === 'context' ? 'faint' : tone === 'cost' ? 'strong' : tone}
-            maxWidth={right - nameX + 8}
           >
             {name}
           </Label>

@@ -37,7 +37,6 @@ export function Outages({ data, frame, top, height, bottom }: TrackProps & { bot
   const longest = [...shared].sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))[0]
   const pitch = (height - 18) / instances.length
   const barPx = Math.min(24, pitch - 8)
-  const down = t('figure.down')
   return (
     <>
       <path d={traceBars(frame, shared, top + 18, bottom - top - 18)} fill={tones.failure.fill} />
@@ -56,12 +55,6 @@ export function Outages({ data, frame, top, height, bottom }: TrackProps & { bot
         const y = top + 18 + (i + 0.5) * pitch
         const boxPx = Math.min(36, pitch - 4)
         const run = [{ fromMs: frame.period.fromMs, toMs: frame.nowMs }]
-        // Only the first outage has a label, and only if it is wide enough to be told apart.
-        const labeled = downtimes[i]!.slice(0, 1).filter(
-          ({ fromMs, toMs }) =>
-            frame.getX(toMs) - frame.getX(fromMs) >= 6 &&
-            frame.getX(fromMs) > axisLeftPx + measureText(down) + 6,
-        )
         return (
           <g key={name}>
             <InstanceBox
@@ -74,11 +67,6 @@ export function Outages({ data, frame, top, height, bottom }: TrackProps & { bot
             <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
             <path d={traceBars(frame, run, y - barPx / 2, barPx)} fill="var(--subject-mid)" />
             <path d={traceBars(frame, downtimes[i]!, y - barPx / 2, barPx)} fill="var(--fail)" />
-            {labeled.map(({ fromMs }) => (
-              <Label key={fromMs} x={frame.getX(fromMs) - 4} y={y + 4.5} anchor="end" ink="strong">
-                {down}
-              </Label>
-            ))}
           </g>
         )
       })}
@@ -114,7 +102,7 @@ export function Budget({ data, frame, top, height }: TrackProps) {
     left < 0
       ? t('windowsFigure.exceeded', { count: -left })
       : t('windowsFigure.remaining', { count: left })
-  const isInside = right - axisLeftPx > measureText(text, { size: 17, isBold: true }) + 12
+  const isInside = frame.width - right < measureText(text, { size: 17, isBold: true }) + 16
   return (
     <>
       <TrackLabel

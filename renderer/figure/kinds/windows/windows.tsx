@@ -110,7 +110,9 @@ function Header({ data, frame, hiddenLanes }: DrawingProps<WindowsData> & { hidd
     retried: t('windowsFigure.retried'),
     normal: t(budget === undefined ? 'windowsFigure.normal' : 'windowsFigure.served'),
   }
-  let x = frame.width - marginPx + 30
+  const outage = t('windowsFigure.outage')
+  const outageX = frame.width - marginPx - measureText(outage)
+  let x = data.instances ? outageX : frame.width - marginPx + 30
   return (
     <>
       {budget === undefined ? (
@@ -125,6 +127,14 @@ function Header({ data, frame, hiddenLanes }: DrawingProps<WindowsData> & { hidd
           label={t('windowsFigure.available')}
           isFailure={counts.failed > budget}
         />
+      )}
+      {data.instances && (
+        <>
+          <rect x={outageX - 16} y={12} width={11} height={12} fill="var(--fail)" />
+          <Label x={outageX} y={22}>
+            {outage}
+          </Label>
+        </>
       )}
       {markKinds
         .filter((kind) => counts[kind] > 0)
