@@ -121,8 +121,10 @@ export function Service(props: PlaceProps) {
   const lines = area.height >= 80 ? 3 : area.height >= 56 ? 2 : 1
   const width = Math.max(14, ...present.map(({ id }) => measurePill(id)))
   const isShared = lines < 3
-  const used = lines === 1 ? area.width : lines === 2 ? measureText(detail) : 0
-  const shown = present.slice(0, Math.max(1, Math.floor((area.width - 20 - used) / (width + 3))))
+  const used = [measureText(title, { size: 14 }) + 10, measureText(detail), 0][lines - 1]!
+  const capacity = Math.floor((area.width - 20 - used) / (width + 3))
+  // An item may shorten the detail, but it must not cover the title.
+  const shown = present.slice(0, Math.max(lines === 1 ? 0 : 1, capacity))
   const y = lines === 1 ? area.y + area.height / 2 : area.y + area.height - 18
   const { attempt = 1 } = shown[0] ?? {}
   const remark = shown[0]?.note ?? (attempt > 1 && t('messagesFigure.attempt', { count: attempt }))
