@@ -1,4 +1,4 @@
-import type { QueuesData } from '../../../../app/sdk/orrery.d.ts'
+import type { QueuesData, QueueVisit } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
@@ -8,32 +8,39 @@ import { Label, measureText } from '../../parts/text.tsx'
 const maxPlottedRequests = 800
 
 /** Each request lands on the chart when it ends, above the time at which it was sent. */
-export function QueueLatencies({ data, frame, top }: DrawingProps<QueuesData> & { top: number }) {
+export function QueueLatencies(
+  props: DrawingProps<QueuesData> & { top: number; hasTotal?: boolean },
+) {
+  const { data, frame, top, hasTotal = true } = props
   const { run } = frame
-  const ended = data.requests
+  const requests: readonly Omit<QueueVisit, 'station'>[] =
+    data.layout === 'pool' ? data.visits : data.requests
+  const ended = requests
     .filter(({ endEvent }) => frame.has(endEvent))
     .map((request) => ({ ...request, ms: run.getMs(request.endEvent) - run.getMs(request.event) }))
   const failed = ended.filter(({ isFailure }) => isFailure).length
   const maxMs = data.timeoutMs ?? roundUp(ended.reduce((max, { ms }) => Math.max(max, ms), 1))
   const [ceiling, floor] = [top + 40, frame.height - axisHeightPx - 4]
   const right = frame.width - marginPx
-  const step = Math.ceil(data.requests.length / maxPlottedRequests)
+  const step = Math.ceil(requests.length / maxPlottedRequests)
   const marks = data.marks?.filter(({ event }) => frame.has(event)).slice(-3) ?? []
   return (
     <>
       <Label x={marginPx} y={top + 22} size={14} isBold>
         {t('queuesFigure.latency')}
       </Label>
-      <Label
-        x={right}
-        y={top + 22}
-        size={16}
-        isBold
-        anchor="end"
-        ink={failed > 0 ? 'failure' : 'strong'}
-      >
-        {t('queuesFigure.failed', { count: failed })}
-      </Label>
+      {hasTotal && (
+        <Label
+          x={right}
+          y={top + 22}
+          size={16}
+          isBold
+          anchor="end"
+          ink={failed > 0 ? 'failure' : 'strong'}
+        >
+          {t('queuesFigure.failed', { count: failed })}
+        </Label>
+      )}
       <path d={`M${axisLeftPx} ${ceiling}H${right}`} stroke="var(--line2)" strokeDasharray="4 3" />
       <Label x={axisLeftPx - 10} y={ceiling + 4} anchor="end">
         {data.timeoutMs ? t('queuesFigure.timeout', { time: formatMs(maxMs) }) : formatMs(maxMs)}
@@ -42,14 +49,14 @@ export function QueueLatencies({ data, frame, top }: DrawingProps<QueuesData> & 
         0
       </Label>
       {ended.map(
-        ({ event, ms, isFailure }, i) =>
+        ({ event, ms, isFailure, isRejected }, i) =>
           i % step === 0 && (
             <RequestDot
               key={event}
               x={frame.getX(run.getMs(event))}
               y={floor - (floor - ceiling) * Math.min(1, ms / maxMs)}
-              radius={isFailure ? 4 : 2.5}
-              state={isFailure ? 'failed' : 'normal'}
+              radius={isFailure || isRejected ? 4 : 2.5}
+              state={isFailure ? 'failed' : isRejected ? 'hollow' : 'normal'}
               isFocus={frame.isFocus(event)}
             />
           ),
