@@ -159,7 +159,7 @@ export default [
   always('At twice the capacity, goodput is at least 90% of the capacity', findLowGoodput, {
     id: 'goodput',
     role: 'performance',
-    scenarios: overloadScenarios,
+    scenarios: ['rush', ...overloadScenarios],
   }),
 
   always(
@@ -284,7 +284,7 @@ export default [
       const shed = run.calls('shop').find(({ error }) => error?.includes('overloaded'))
       return shed && { event: shed.endEvent, because: 'The shop rejected a request as overloaded.' }
     },
-    { id: 'request-is-shed', role: 'demonstration', scenarios: overloadScenarios },
+    { id: 'request-is-shed', role: 'demonstration', scenarios: ['rush', ...overloadScenarios] },
   ),
 
   compare(
@@ -304,12 +304,23 @@ export default [
     },
   ),
 
+  compare('A limit on the queue is enough to keep goodput high', {
+    id: 'limit-preserves-goodput',
+    runs: {
+      unbounded: { scenario: 'rush', variant: 'naive' },
+      bounded: { scenario: 'rush', variant: 'bounded-queue' },
+    },
+    measure: measureGoodputPercent,
+    unit: '% of capacity',
+    holds: ({ unbounded, bounded }) => unbounded < 15 && bounded >= minGoodputPercent,
+  }),
+
   compare('After the spike, the naive variant recovers only if the gateway does not retry', {
     id: 'metastable-failure',
     runs: {
-      naive: { variant: 'naive' },
-      noRetries: { variant: 'naive', knobs: { attempts: 1 } },
-      pattern: { variant: 'pattern' },
+      naive: { scenario: 'spike', variant: 'naive' },
+      noRetries: { scenario: 'spike', variant: 'naive', knobs: { attempts: 1 } },
+      pattern: { scenario: 'spike', variant: 'pattern' },
     },
     measure: measureFinalSuccessPercent,
     unit: '% successful in the last second',
@@ -319,7 +330,10 @@ export default [
 
   compare('After the spike, the naive variant keeps the CPU of the catalog busy', {
     id: 'busy-without-goodput',
-    runs: { naive: { variant: 'naive' }, pattern: { variant: 'pattern' } },
+    runs: {
+      naive: { scenario: 'spike', variant: 'naive' },
+      pattern: { scenario: 'spike', variant: 'pattern' },
+    },
     measure: (run) => measureCatalogPercent(run, lastSecond, () => true),
     unit: '% CPU utilization in the last second',
     seeds: 3,

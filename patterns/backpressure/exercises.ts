@@ -11,6 +11,7 @@ import {
   overloadScenarios,
   toleranceMs,
 } from './checks.ts'
+import { queryMs } from './lab.ts'
 
 const maxRetriedPercent = 5
 
@@ -130,7 +131,30 @@ function findExcessRetries(run: Run): Witness | undefined {
   }
 }
 
-/** The first two exercises must hold for either dependency, for errors, and for silence. */
+/** Finds an admitted request that timed out, or a rejected one that had ample time. */
+function findWrongQueueLimit(run: Run): Witness | undefined {
+  const { timeoutMs, connections } = run.knobs
+  const calls = run.calls('shop')
+  for (const { event, endEvent, outcome } of calls) {
+    if (outcome === 'ok' || outcome === 'pending') continue
+    const ahead = calls.filter((other) => {
+      const isAdmitted = other.outcome !== 'failed' && other.event < event
+      return isAdmitted && (other.outcome !== 'ok' || other.endEvent > event)
+    }).length
+    const neededMs = (ahead + 1) * queryMs
+    if (outcome === 'timeout') {
+      const because = `A request timed out behind ${ahead} others, of which ${Math.min(ahead, connections)} held a connection. With its own query, it needed up to ${neededMs} ms plus the network time. Expected a rejection, because the timeout is ${timeoutMs} ms.`
+      return { event: endEvent, because }
+    }
+    if (neededMs <= 0.75 * timeoutMs) {
+      const because = `The shop rejected a request that had ${ahead} others ahead and needed about ${neededMs} ms. Expected it to wait, because the timeout is ${timeoutMs} ms.`
+      return { event: endEvent, because }
+    }
+  }
+  return undefined
+}
+
+/** The exercises on bulkheads and deadlines must hold if either dependency fails. */
 const dependencyTrials: Trial[] = [
   { knobs: { connections: 4, timeoutMs: 300 }, seeds: 1 },
   { knobs: { connections: 16, timeoutMs: 800 }, seeds: 1 },
@@ -150,23 +174,80 @@ const dependencyTrials: Trial[] = [
   },
 ]
 
+const dependencyConditions = 'Either dependency can be slow, paused, or down.'
+const connectionLimit = {
+  text: "The shop never has more than `knob('connections')` queries in flight. The parameter is an even number from 4 to 16.",
+  checks: ['connection-limit'],
+}
+const responseRules = [
+  {
+    text: "The shop neither rejects a request nor abandons its query before the request's `timeoutMs` has elapsed.",
+    told: ['before its deadline'],
+  },
+  {
+    text: "The shop returns the query's response or error within 5 ms. An error that arrives before the deadline keeps its message, and only the gateway retries.",
+    told: ['after its query ended', 'Expected the error'],
+  },
+  "Each query carries the request's `requestId` and `productId`.",
+]
+
+const withoutRush = { rush: 'The scenario `overload` has the same load and adds retries.' }
 const skipWithoutShedding = {
-  scenarios: { spike: 'The task does not ask for load shedding, which this scenario needs.' },
+  scenarios: {
+    ...withoutRush,
+    spike: 'The task does not ask for load shedding, which this scenario needs.',
+  },
   failedRequests: 'The check examines every failed request individually.',
 }
 
 export default [
   exercise({
+    id: 'size-the-queue',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Derive the queue limit from the timeout',
+    task: 'This queue holds 100 requests, so most of them time out. Compute `queueLimit` so that it suits any `timeoutMs` and `connections`.',
+    checklist: [
+      { text: 'No admitted request times out.', told: ['timed out behind'] },
+      {
+        text: 'A request that needs at most 75% of its timeout is admitted.',
+        told: ['Expected it to wait'],
+      },
+    ],
+    hint: 'Count how many queries fit into the timeout. The requests that hold a connection are also ahead of a new request.',
+    success: 'The shop now admits only as much work as it can finish in time.',
+    question: 'What happens to this limit if the catalog becomes three times slower?',
+    answer:
+      'The same number of requests then takes three times as long, so the admitted requests time out again. A limit on the length of a queue assumes a speed. The last exercise removes that assumption.',
+    scenario: 'rush',
+    variant: 'bounded-queue',
+    editable: ['shop.ts'],
+    trials: [{ knobs: { timeoutMs: 300, connections: 4 } }, { knobs: { timeoutMs: 800 } }],
+    // This variant has no deadlines, and the exercise's check explains a loss of goodput.
+    suspends: ['deadline-propagation', 'no-late-work', 'goodput', 'request-is-shed'],
+    skip: { failedRequests: 'The check examines every failed request individually.' },
+    check: always('The queue admits the requests that can finish in time', findWrongQueueLimit, {
+      id: 'queue-fits-timeout',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'isolate-dependencies',
+    level: 'rebuild',
+    section: 'isolate-dependencies-with-bulkheads',
     title: 'Keep a slow dependency from blocking the other',
-    task: `In *Slow reviews service*, product requests time out although the catalog is healthy. Change the shop so that it meets these requirements while either dependency is slow, paused, or down:
-
-- The shop never has more than \`knob('connections')\` queries in flight. The parameter is an even number from 4 to 16.
-- Each dependency can always use half of the connections. A request waits, for more than 5 ms in total, only while that many queries to its own dependency are in flight.
-- The shop neither rejects a request nor abandons its query before the request's \`timeoutMs\` has elapsed.
-- Each query carries the request's \`requestId\` and \`productId\`, and the shop returns the query's response or error within 5 ms. An error that arrives before \`timeoutMs\` has elapsed must keep its message, and only the gateway retries.
-
-What does this isolation cost when only one dependency is busy?`,
+    task: 'While the reviews service is slow, product requests time out although the catalog is healthy. Change the shop so that neither dependency can block the other.',
+    checklist: [
+      {
+        text: 'Each dependency can always use half of the connections. A request waits, for more than 5 ms in total, only while that many queries to its own dependency are in flight.',
+        told: ['A request waited'],
+      },
+      connectionLimit,
+    ],
+    constraints: [...responseRules, dependencyConditions],
+    success: 'These are bulkheads. A slow dependency can now exhaust only its own connections.',
+    question: 'What does this isolation cost when only one dependency is busy?',
     hint: 'Look at which requests hold the connections of the pool while the reviews service is slow, and at which requests wait behind them.',
     answer:
       'The busy dependency cannot borrow the idle connections of the other, so its requests wait while half of the connections are unused. Each share must therefore be large enough for the peak demand of its dependency.',
@@ -193,16 +274,34 @@ What does this isolation cost when only one dependency is busy?`,
 
   exercise({
     id: 'propagate-deadlines',
+    level: 'rebuild',
+    section: 'propagate-deadlines',
     title: 'Stop work for requests that have timed out',
-    task: `In *Slow reviews service*, the reviews service runs queries long after the gateway has stopped waiting for them. A request's deadline is its \`timeoutMs\` after it arrives at the shop. Change the shop so that it meets these requirements, each with a tolerance of 5 ms, while either dependency is slow, paused, or down:
-
-- The shop sends no query after the deadline.
-- Besides \`requestId\` and \`productId\`, the payload of each query has \`timeoutMs\`, which is the time that remains when the query is sent.
-- A call that has no response by the deadline ends at the deadline and releases its connection.
-- The shop does not give up a request before the deadline, and it returns the query's response or error as soon as it arrives. An error that arrives before the deadline must keep its message, and only the gateway retries.
-- Each dependency can still use half of \`knob('connections')\` at any time, and the total stays within that limit.
-
-Why does the query carry a duration instead of a wall-clock timestamp?`,
+    task: "The reviews service runs queries long after the gateway has stopped waiting for them. Make the shop enforce and pass on each request's deadline, which is its `timeoutMs` after it arrives at the shop.",
+    checklist: [
+      { text: 'The shop sends no query after the deadline.', told: ['Expected no query'] },
+      {
+        text: 'The payload of each query has `timeoutMs`, which is the time that remains when the query is sent.',
+        told: ['A query carried'],
+      },
+      {
+        text: 'A call that has no response by the deadline ends then and releases its connection.',
+        told: ['held its connection'],
+      },
+    ],
+    constraints: [
+      ...responseRules,
+      {
+        text: 'Each dependency can still use half of the connections at any time.',
+        told: ['A request waited'],
+      },
+      connectionLimit,
+      'Each requirement has a tolerance of 5 ms.',
+      dependencyConditions,
+    ],
+    success:
+      'This is deadline propagation. A dependency can now skip work that no caller is waiting for.',
+    question: 'Why does the query carry a duration instead of a wall-clock timestamp?',
     hint: 'A request can spend most of its time waiting for a connection. The `timeoutMs` in the payload informs the dependency, whereas the option of `call` limits how long the shop waits.',
     answer:
       'The wall clocks of two machines can differ by more than the timeout, so the dependency could reject every query or none. It can measure a duration with its own monotonic clock. The drawback is that a duration does not include the time that the query spends in the network.',
@@ -222,17 +321,35 @@ Why does the query carry a duration instead of a wall-clock timestamp?`,
 
   exercise({
     id: 'protect-goodput',
+    level: 'extension',
+    section: 'deadlines-do-not-replace-a-limit',
     title: 'Keep goodput high when the capacity changes',
-    task: `In *Sustained overload*, the shop has bulkheads and deadlines, but almost every product request times out. Change the shop so that it meets these requirements:
-
-- From 800 ms after an overload starts until it ends, the catalog spends at least 90% of its time on queries whose results reach a user.
-- In the scenarios with an overload, the gateway retries at most 5% of the product requests. It retries every failure except an \`OverloadedError\` from \`lib/errors.ts\`.
-- No request fails in *Batch job that waits for responses*, where eight requests are in progress at a time.
-- The lab's other checks pass in every scenario. For example, requests for the healthy dependency must succeed, each query must carry at most its remaining time, and the shop must recover after a spike or a slowdown.
-
-Grading makes one change at a time. It sets \`timeoutMs\` from 300 to 800 ms, sets \`connections\` from 4 to 16, or makes the catalog up to three times slower during the overload.
-
-Why does a queue that rejects new requests at a fixed length fail when the catalog slows down?`,
+    task: 'This shop has bulkheads and deadlines, but almost every product request times out under sustained overload. Keep goodput high, even if the catalog becomes up to three times slower.',
+    checklist: [
+      {
+        text: 'From 800 ms after an overload starts until it ends, the catalog spends at least 90% of its time on queries whose results reach a user.',
+        checks: ['goodput-at-any-speed', 'goodput'],
+        told: ['Goodput was'],
+      },
+      {
+        text: 'During an overload, the gateway retries at most 5% of the product requests. It retries every failure except an `OverloadedError` from `lib/errors.ts`.',
+        told: ['The gateway retried'],
+      },
+      {
+        text: 'No request of the batch job fails. It has eight requests in progress at a time.',
+        checks: ['no-failed-requests'],
+      },
+    ],
+    constraints: [
+      { text: 'Requests for the healthy dependency succeed within 300 ms.', checks: ['isolation'] },
+      { text: 'Each query carries at most its remaining time.', checks: ['deadline-propagation'] },
+      { text: 'The shop recovers after a spike or a slowdown.', checks: ['recovers'] },
+      "The lab's other checks also pass in every scenario.",
+      'Grading makes one change at a time. It sets `timeoutMs` from 300 to 800 ms, sets `connections` from 4 to 16, or slows the catalog during the overload.',
+    ],
+    success: 'The shop now sheds load at whatever speed the catalog has.',
+    question:
+      'Why does a queue that rejects new requests at a fixed length fail when the catalog slows down?',
     hint: 'A request that gets a connection still waits behind the other queries at the catalog. Consider how much of its time it must have left at that point, and which property of the queue guarantees that.',
     answer:
       'The wait in a full queue is its length times the time per query. Twelve requests ahead take 240 ms at normal speed but 720 ms when the catalog is three times slower, so requests reach the catalog with too little time left. A limit on the waiting time does not depend on the speed of the catalog.',
@@ -256,6 +373,7 @@ Why does a queue that rejects new requests at a fixed length fail when the catal
       { knobs: { connections: 16 }, seeds: 1 },
     ],
     skip: {
+      scenarios: withoutRush,
       failedRequests:
         'Correct designs shed different requests. The goodput target and the checks of the lab limit the failures instead.',
     },

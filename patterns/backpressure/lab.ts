@@ -78,6 +78,15 @@ export default lab({
     },
   },
   scenarios: {
+    rush: scenario({
+      title: 'Twice the capacity',
+      about:
+        'Product requests arrive at twice the capacity of the catalog, and the gateway does not retry. Watch the queue in the shop and the responses that arrive in time.',
+      endMs: 3_000,
+      load: (knobs) => [poisson({ from: 'crowd', ...getProduct(knobs), rate: 100, startMs: 100 })],
+      knobs: { attempts: 1 },
+      variant: 'naive',
+    }),
     spike: scenario({
       title: 'Short traffic spike',
       about:
