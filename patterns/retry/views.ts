@@ -119,7 +119,7 @@ export default [
         normal,
         {
           event: findFirstFailure(run),
-          text: 'Inventory restarts within 1 ms, but each interrupted call becomes a failed order.',
+          text: 'Inventory is down for only 1 ms, but each interrupted call becomes a failed order.',
         },
       ],
       'blip/naive': (run) => [

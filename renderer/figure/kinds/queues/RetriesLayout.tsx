@@ -45,8 +45,8 @@ function RetriesDrawing({ data, frame }: DrawingProps<QueuesData>) {
   const serverX = frame.width - marginPx - serverWidth
   const callerRight = marginPx + callerWidth
   const x = callerRight + 32
-  const rows = clamp(Math.floor((frame.height - 460) / 36) + 6, 6, 10)
-  const height = 17 * rows + 8
+  const rows = clamp(Math.floor((frame.height - 460) / 70) + 6, 6, 8)
+  const height = clamp(Math.floor(frame.height / 30), 17, 21) * rows + 8
   const lane = { x, y: 58, width: serverX - x + 6, height }
   const middle = lane.y + height / 2
   const chartTop = lane.y + height + 92
