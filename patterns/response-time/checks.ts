@@ -21,7 +21,15 @@ const listLatencies = (calls: readonly CallView[]) => calls.map((call) => call.l
 export const measurePercentile = (run: Run, p: number, from = 'clients') =>
   run.percentile(listLatencies(listServed(run).filter((call) => call.from === from)), p)
 
-const percentiles = { p50: 0.5, p75: 0.75, p90: 0.9, p95: 0.95, p99: 0.99, p999: 0.999, max: 1 }
+export const percentiles = {
+  p50: 0.5,
+  p75: 0.75,
+  p90: 0.9,
+  p95: 0.95,
+  p99: 0.99,
+  p999: 0.999,
+  max: 1,
+}
 
 /** Compares a report with the exact statistics of the given response times. */
 function findWrongStatistic(
@@ -49,6 +57,21 @@ function findWrongStatistic(
     return { event, because }
   }
   return undefined
+}
+
+/** Returns each report with the response times that the gateway had returned since it started. */
+export function listReportSamples(run: Run) {
+  const replies = run.events('reply').filter(({ instance }) => instance === 'gateway')
+  const crashes = run.events('crash').filter(({ instance }) => instance === 'gateway')
+  return replies
+    .filter(({ name }) => name === 'report')
+    .map(({ event: untilEvent, payload: result }) => {
+      const fromEvent = crashes.findLast(({ event }) => event < untilEvent)?.event ?? 0
+      const samples: number[] = replies
+        .filter(({ name, event }) => name === 'get' && event > fromEvent && event < untilEvent)
+        .flatMap(({ payload }) => payload?.responseMs ?? [])
+      return { report: { event: untilEvent, result }, samples }
+    })
 }
 
 export default [
@@ -109,20 +132,10 @@ export default [
 
   always(
     'The report summarizes every page that the gateway has returned since it started',
-    (run) => {
-      const replies = run.events('reply').filter(({ instance }) => instance === 'gateway')
-      const crashes = run.events('crash').filter(({ instance }) => instance === 'gateway')
-      return replies
-        .filter(({ name }) => name === 'report')
-        .flatMap(({ event: untilEvent, payload: result }) => {
-          const fromEvent = crashes.findLast(({ event }) => event < untilEvent)?.event ?? 0
-          const samples = replies
-            .filter(({ name, event }) => name === 'get' && event > fromEvent && event < untilEvent)
-            .flatMap(({ payload }) => payload?.responseMs ?? [])
-          const report = { event: untilEvent, result }
-          return findWrongStatistic(run, report, samples, 'the exact value for its responses') ?? []
-        })
-    },
+    (run) =>
+      listReportSamples(run).flatMap(({ report, samples }) => {
+        return findWrongStatistic(run, report, samples, 'the exact value for its responses') ?? []
+      }),
     { id: 'report-matches-responses', role: 'invariant' },
   ),
 

@@ -16,9 +16,11 @@ import {
   isNear,
   listFinishedBefore,
   listPages,
+  listReportSamples,
   listReports,
   listServed,
   measurePercentile,
+  percentiles,
   toleranceMs,
 } from './checks.ts'
 import { peakEndMs } from './lab.ts'
@@ -255,57 +257,165 @@ function findSheddingProblem(run: Run): Witness | undefined {
   return p95 > maxP95Ms ? { because } : undefined
 }
 
+function findWrongResponseTime(run: Run): Witness | undefined {
+  const slowestFirst = listServed(run).sort((a, b) => b.latencyMs! - a.latencyMs!)
+  const wrong = slowestFirst.find(
+    ({ result, latencyMs }) => !isNear(result?.responseMs, latencyMs!),
+  )
+  if (wrong === undefined) return undefined
+  const { endEvent, result, latencyMs = 0 } = wrong
+  const cause =
+    result?.responseMs > latencyMs
+      ? 'Its timer started before the request arrived.'
+      : `The handler ran for ${formatMs(result?.processingMs)}, and the request spent the rest of the time in the queue and on the network.`
+  const because = `The gateway recorded ${formatMs(result?.responseMs)} for a request whose client waited ${formatMs(latencyMs)}. ${cause}`
+  return { event: endEvent, because }
+}
+
+function findWrongPercentile(run: Run): Witness | undefined {
+  for (const { report, samples } of listReportSamples(run)) {
+    for (const [name, share] of Object.entries(percentiles)) {
+      const value = report.result?.[name]
+      if (samples.length === 0) {
+        if (value === null) continue
+        return {
+          event: report.event,
+          because: `The empty report's ${name} is ${value}. Expected null.`,
+        }
+      }
+      const exactMs = run.percentile(samples, share)
+      if (typeof value === 'number' && Math.abs(value - exactMs) <= 0.01 * exactMs + toleranceMs)
+        continue
+      const below = samples.filter((ms) => ms <= value).length
+      const because = `The report's ${name} is ${formatMs(value)}, and ${below} of the samples are at most that value. Expected ${formatMs(exactMs)}, the smallest value that covers ${Number((100 * share).toFixed(1))}% of the ${samples.length} samples.`
+      return { event: report.event, because }
+    }
+  }
+  return undefined
+}
+
+const correctResults = {
+  text: 'The responses and the other fields of the report stay correct.',
+  checks: [
+    'pages-are-correct',
+    'waiting-processing-response-every',
+    'report-matches-responses',
+    'report-percentiles-clients-waited',
+  ],
+}
+const keepsTimeout = {
+  text: 'Every request finishes with a response or an error within the 10-second timeout.',
+  told: ['10-second timeout'],
+}
+
 export default [
   exercise({
-    id: 'where-the-wait-is',
-    title: 'Split waiting time into network time and queue time',
-    task: `The gateway returns \`waitingMs\`, which combines two delays. Add these fields to each response, accurate to 0.01 ms, and keep the existing fields and the report correct:
-
-- \`networkMs\` is the time that the call to the server and its response spent on the network. Measure it, because it can differ for each message.
-- \`queueMs\` is the time that the request waited for other pages.
-
-The gateway must still forward each request immediately and keep its timeout. The server must still call \`renderPage\` for one page at a time, in order of arrival. An invalid request must still fail without affecting other requests. Clocks on different machines disagree, so send only durations between the services, never timestamps.
-
-A paused server cannot tell when a request arrived, so in runs with a pause, the two fields only need to add up to \`waitingMs\`. Which of the two parts grows with the \`rate\` parameter, and why?`,
-    hint: 'With `{ concurrency: 1 }`, a request waits before any of your code runs. If the handler starts immediately and then waits for its turn, the server can time the queue itself.',
-    answer:
-      'The queue time grows, because a higher utilization makes it more likely that a request finds others ahead of it. The network time does not depend on the load in this lab, although a saturated link has a queue too. The server measures the queue time and the processing time on its own clock. The gateway subtracts both from the response time, so it needs no synchronized clocks. The remainder is not always network time, because it also includes any wait before the handler starts, such as a process pause or a blocked event loop. In the scenario with the server pause, `networkMs` reaches almost one second although the network is unchanged.',
-    scenario: 'busy',
-    editable: ['gateway.ts', 'server.ts'],
-    trials: [
-      { knobs: { rate: 30, networkMs: 20, serviceMs: 15 }, seeds: 1 },
+    id: 'time-the-wait',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Measure what the client waits for',
+    task: "The gateway records the handler's `processingMs` as the response time, so the dashboard misses the queue. Measure `responseMs` in the gateway instead.",
+    checklist: [
       {
-        faults: [delay('gateway', 'server', 20, 35), delay('server', 'gateway', 50, 60)],
+        text: '`responseMs` includes the waiting time and the processing time of each request.',
+        checks: ['response-time-is-measured', 'waiting-processing-response-every'],
+      },
+    ],
+    hint: 'Read the clock before the call to the server, and again when its response has arrived.',
+    success:
+      'The timer now starts before the queue, so the dashboard shows what clients experience.',
+    question: 'Which delays does a timer in the gateway still miss in production?',
+    answer:
+      "It misses everything before the gateway's handler starts and after it returns: DNS lookups, connection setup, the client's network, and any queue in front of the gateway. Only a timer in the client includes them.",
+    scenario: 'pair',
+    variant: 'naive',
+    editable: ['gateway.ts'],
+    trials: [{ scenario: 'busy', knobs: { durationSeconds: 2 } }],
+    // The exercise's check tests the same values and explains a difference.
+    suspends: ['two-requests-once-10'],
+    check: always('The gateway records the time that each client waited', findWrongResponseTime, {
+      id: 'response-time-is-measured',
+      role: 'demonstration',
+    }),
+  }),
+
+  exercise({
+    id: 'read-percentiles',
+    level: 'rebuild',
+    section: 'store-samples-in-a-histogram',
+    title: 'Read percentiles from the histogram',
+    task: '`percentile` returns a fraction of the maximum, which says nothing about how many requests were that fast. Compute it from the counts in the buckets.',
+    checklist: [
+      {
+        text: 'The result is within 1% of the smallest sample that at least `percent` percent of the samples do not exceed.',
+        checks: [
+          'percentiles-are-correct',
+          'report-matches-responses',
+          'report-percentiles-clients-waited',
+        ],
+      },
+    ],
+    constraints: [
+      { text: 'The result is `null` if the histogram is empty.', told: ['Expected null'] },
+      'The report asks for percentiles from 50 to 100, including 99.9.',
+    ],
+    hint: 'First work out how many samples the percentile must cover. A `Map` lists its keys in the order of their insertion, which is not the order of the response times.',
+    success: 'The gateway now reports any percentile without storing the samples.',
+    question: 'How do you compute P95 for ten gateways that each have such a histogram?',
+    answer:
+      'Add the counts of the corresponding buckets, and read P95 from the sum. The result is as accurate as that of one histogram, whereas the mean of the ten P95 values is generally wrong.',
+    scenario: 'busy',
+    knobs: { durationSeconds: 3 },
+    editable: ['lib/histogram.ts'],
+    trials: [
+      // Both requests fail, so the histogram is empty.
+      {
+        scenario: 'pair',
+        knobs: { service: 'exponential' },
+        faults: [crash('server').at(50, { restartAfterMs: 500 })],
         seeds: 1,
       },
-      { faults: [slow('server', 2).from(1_000).until(1_500)], seeds: 1 },
-      { faults: serverCrashes, seeds: 1 },
-      unresponsiveServer,
     ],
-    check: always(
-      'The response time is split into network, queue, and processing time',
-      findWrongPart,
-      {
-        role: 'demonstration',
-      },
-    ),
+    check: always('The report contains the percentiles of the responses', findWrongPercentile, {
+      id: 'percentiles-are-correct',
+      role: 'invariant',
+    }),
   }),
 
   exercise({
     id: 'objective',
+    alias: 'report-good-share',
+    level: 'extension',
+    section: 'report-percentiles',
     title: 'Report the share of requests that meet an objective',
-    task: `The report contains percentiles, but the team's objective is stated as a share of requests. Add \`goodShare\` to the report: the fraction, from 0 to 1, of all page requests finished since the gateway started that succeeded with a response time of at most the \`objectiveMs\` parameter. A failed request never counts as good. The value is not graded until a request has finished.
-
-The value must be accurate to 0.0001, and the responses, the timeout, and the other fields of the report must stay correct. Grading uses several objectives and load durations, and it also pauses and crashes the server. Why is this share easier to combine across gateways than P95?`,
+    task: "The report contains percentiles, but the team's objective is stated as a share of requests. Add `goodShare` to the report, as a fraction from 0 to 1.",
+    checklist: [
+      {
+        text: 'A request is good if it succeeded with a response time of at most the `objectiveMs` parameter. The share is accurate to 0.0001.',
+        trials: ['main', 'objectives'],
+      },
+      {
+        text: 'The share covers all page requests that have finished since the gateway started, including those that failed.',
+      },
+    ],
+    constraints: [
+      correctResults,
+      keepsTimeout,
+      'The value is not graded until a request has finished.',
+      'Grading uses several objectives and load durations, and it also pauses and crashes the server.',
+    ],
+    success:
+      'This share is a service level indicator. Unlike a percentile of the successful requests, it also reflects failures.',
+    question: 'Why is this share easier to combine across gateways than P95?',
     hint: '`lib/statistics.ts` sees every success and every failure. The objective can fall inside a bucket of the histogram, so the buckets alone are not accurate enough.',
     answer:
       'The share is a ratio of two counts, and counts can be added. You sum the good requests of all gateways and divide by the sum of all their requests. P95 values cannot be added or averaged, because each one is a single point of a different distribution. The share also includes failures, so it falls during an outage even if the percentiles of the successful requests stay low.',
     scenario: 'busy',
     editable: ['gateway.ts', 'lib/statistics.ts', 'lib/histogram.ts'],
     trials: [
-      { knobs: { objectiveMs: 35 }, seeds: 3 },
+      { name: 'objectives', knobs: { objectiveMs: 35 }, seeds: 3 },
       // The second response takes exactly as long as the objective allows.
-      { scenario: 'pair', knobs: { objectiveMs: 20 }, seeds: 1 },
+      { name: 'objectives', scenario: 'pair', knobs: { objectiveMs: 20 }, seeds: 1 },
       // The share is 0, first because both responses are too slow and then because both fail.
       { scenario: 'pair', knobs: { objectiveMs: 10, serviceMs: 15 }, seeds: 1 },
       {
@@ -333,17 +443,94 @@ The value must be accurate to 0.0001, and the responses, the timeout, and the ot
   }),
 
   exercise({
+    id: 'where-the-wait-is',
+    alias: 'split-waiting-time',
+    level: 'extension',
+    section: 'how-it-works',
+    title: 'Split waiting time into network time and queue time',
+    task: 'The gateway returns `waitingMs`, which combines two delays. Add `networkMs` and `queueMs` to each response, accurate to 0.01 ms.',
+    checklist: [
+      {
+        text: '`networkMs` is the time that the call and its response spent on the network, which can differ for each message. `queueMs` is the time that the request waited for other pages.',
+        told: ['networkMs was', 'processingMs was'],
+      },
+      {
+        text: 'The services exchange only durations, never timestamps, because the clocks of different machines disagree.',
+        told: ['exchange timestamps'],
+      },
+      {
+        text: 'The server still calls `renderPage` for one page at a time, in order of arrival.',
+        told: ['at a time', 'order of arrival'],
+      },
+    ],
+    constraints: [
+      { text: 'The gateway forwards each request immediately.', told: ['held a request'] },
+      keepsTimeout,
+      correctResults,
+      {
+        text: 'An invalid request fails without affecting other requests.',
+        checks: ['no-failed-requests', 'requests-finish'],
+      },
+      'A paused server cannot tell when a request arrived, so in runs with a pause, the two fields only need to add up to `waitingMs`.',
+    ],
+    success:
+      'Each response now shows whether its time went to the network, the queue, or the handler.',
+    question: 'Which of the two parts grows with the `rate` parameter, and why?',
+    hint: 'With `{ concurrency: 1 }`, a request waits before any of your code runs. If the handler starts immediately and then waits for its turn, the server can time the queue itself.',
+    answer:
+      'The queue time grows, because a higher utilization makes it more likely that a request finds others ahead of it. The network time does not depend on the load in this lab, although a saturated link has a queue too. The server measures the queue time and the processing time on its own clock. The gateway subtracts both from the response time, so it needs no synchronized clocks. The remainder is not always network time, because it also includes any wait before the handler starts, such as a process pause or a blocked event loop. In the scenario with the server pause, `networkMs` reaches almost one second although the network is unchanged.',
+    scenario: 'busy',
+    editable: ['gateway.ts', 'server.ts'],
+    trials: [
+      { knobs: { rate: 30, networkMs: 20, serviceMs: 15 }, seeds: 1 },
+      {
+        faults: [delay('gateway', 'server', 20, 35), delay('server', 'gateway', 50, 60)],
+        seeds: 1,
+      },
+      { faults: [slow('server', 2).from(1_000).until(1_500)], seeds: 1 },
+      { faults: serverCrashes, seeds: 1 },
+      unresponsiveServer,
+    ],
+    check: always(
+      'The response time is split into network, queue, and processing time',
+      findWrongPart,
+      {
+        role: 'demonstration',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'keep-the-line-short',
+    alias: 'bound-response-time',
+    level: 'extension',
+    section: 'why-queues-form-below-full-capacity',
     title: 'Bound the response time at 95% utilization',
-    task: `At 95 requests per second, the server's queue can grow to dozens of requests. Make the gateway reject some requests, by throwing an error, so that it meets these requirements:
-
-- The P95 response time of successful requests is at most ${maxP95Ms} ms.
-- At most ${maxFailedPercent}% of the valid requests fail, and at most 2% at ${lowRate} requests per second. After a peak, the gateway has one second to return to the 2% limit.
-- Grading also crashes the server or makes it unresponsive, and does not count the requests that overlap such an outage or the 100 ms after it.
-- These limits also apply while a faulty client sends invalid requests, for which the server throws an error.
-- A rejected request fails within ${maxP95Ms} ms, is never sent to the server, and counts as \`failed\` in the report.
-
-Base the decision on the load that the gateway observes, and not on the \`rate\` parameter. Every request must still finish with a response or an error within the 10-second timeout, and the responses and the report must stay correct. Why must a dashboard show the error rate next to the percentiles?`,
+    task: "At 95 requests per second, the server's queue can grow to dozens of requests. Make the gateway reject some requests, by throwing an error, so that the others are fast.",
+    checklist: [
+      {
+        text: `The P95 response time of successful requests is at most ${maxP95Ms} ms.`,
+        told: ['The P95 response time'],
+      },
+      {
+        text: `At most ${maxFailedPercent}% of the valid requests fail, and at most 2% at ${lowRate} requests per second. Decide from the load that the gateway observes, and not from the \`rate\` parameter.`,
+        told: ['of the valid requests failed'],
+      },
+      {
+        text: `A rejected request fails within ${maxP95Ms} ms, is never sent to the server, and counts as \`failed\` in the report.`,
+        told: ['a rejected request', 'Expected a rejection'],
+      },
+    ],
+    constraints: [
+      'After a peak, the gateway has one second to return to the 2% limit.',
+      'The limits also apply while a faulty client sends invalid requests, for which the server throws an error.',
+      'Grading also crashes the server or makes it unresponsive, and does not count the requests that overlap such an outage or the 100 ms after it.',
+      keepsTimeout,
+      correctResults,
+    ],
+    success:
+      'This is load shedding. A limit on the requests in flight also limits the waiting time.',
+    question: 'Why must a dashboard show the error rate next to the percentiles?',
     hint: 'Each request that is already in flight adds about 10 ms to the response time of a new one, and the gateway can count those requests. Consider what happens to the count when a call fails.',
     answer:
       'The percentiles describe only the requests that succeeded, so rejecting more requests improves them. A gateway that rejects nearly everything has an excellent P95, and only the error rate shows what that costs. A timeout is a worse way to meet the target, because the server still renders the abandoned pages and later requests wait behind them.',
