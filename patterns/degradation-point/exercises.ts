@@ -269,19 +269,151 @@ const rethrowMutant = {
 
 const withoutOperator = { impatient: 'No operator calls the dashboard in this scenario.' }
 
+function findWrongPlateau(run: Run): Witness | undefined {
+  const capacity = 1_000 / run.knobs.pageMs
+  const calls = run.calls('dashboard', 'capacity')
+  for (const { endEvent: event, result } of calls) {
+    const estimate = result?.requestsPerSecond
+    if (estimate === null || Math.abs(estimate - capacity) <= 0.05 * capacity) continue
+    const cause =
+      estimate > capacity
+        ? 'More requests than that can arrive, but they only lengthen the queue.'
+        : 'While the core has idle time, it completes fewer pages than it could.'
+    const because = `The estimate was ${format(estimate)} requests per second. Expected ${format(capacity)} ± 5%. ${cause}`
+    return { event, because }
+  }
+  const last = calls.at(-1)
+  if (last?.result?.requestsPerSecond !== null) return undefined
+  const because =
+    'The dashboard had no estimate at the end, although the shop was saturated for several seconds.'
+  return { event: last.endEvent, because }
+}
+
+/** Counts the pages at the core, and finds an admission or a rejection that ignores the limit. */
+function findWrongAdmission(run: Run): Witness | undefined {
+  const limit = run.knobs.maxInFlight || Number.POSITIVE_INFINITY
+  const steps = ['work', 'worked', 'fail', 'crash']
+    .flatMap((kind) => run.events(kind))
+    .filter(({ instance }) => instance === 'shop')
+    .sort((a, b) => a.event - b.event)
+  let inFlight = 0
+  for (const { event, kind } of steps) {
+    if (kind === 'crash') inFlight = 0
+    if (kind === 'worked') inFlight -= 1
+    if (kind === 'work' && ++inFlight > limit) {
+      const because = `The shop admitted a request with ${limit} others in flight. Expected a rejection, because a request counts toward the limit until its task has finished.`
+      return { event, because }
+    }
+    if (kind === 'fail' && inFlight < limit) {
+      const because = `The shop rejected a request with ${inFlight} others in flight. Expected it to succeed, because that is below the limit${Number.isFinite(limit) ? ` of ${limit}` : ', which is disabled'}.`
+      return { event, because }
+    }
+  }
+  return undefined
+}
+
+const dashboardRules = {
+  text: 'Both methods of the dashboard respond successfully within 500 ms, and the dashboard requests no pages.',
+  told: ['a response within 500 ms', 'requested a page'],
+}
+
 export default [
   exercise({
+    id: 'measure-the-plateau',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Measure the capacity instead of waiting for an alarm',
+    task: 'The dashboard records the load at which the latency alarm fires, which is far too high. Change `recordInterval` so that it measures the capacity.',
+    checklist: [
+      {
+        text: 'The estimate is `null` at first, and then within 5% of the capacity.',
+        checks: ['plateau-is-measured', 'capacity-named-within-5', 'estimate-is-available'],
+      },
+    ],
+    hint: 'Decide which of the two rates stops rising, and in which intervals it has stopped.',
+    success: 'The estimate is now the height of the plateau, however quickly the load rises.',
+    question: 'Why is the estimate of a single interval unreliable in production?',
+    answer:
+      "A pause, such as a garbage collection, lowers the throughput of one interval although the server is saturated. The lab's dashboard therefore reports the median of several saturated intervals.",
+    scenario: 'evening',
+    variant: 'naive',
+    editable: ['lib/capacity-estimator.ts'],
+    trials: [{ knobs: { pageMs: 25, climbS: 10 } }],
+    check: always('The dashboard measures the plateau of the throughput', findWrongPlateau, {
+      id: 'plateau-is-measured',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
+    id: 'limit-concurrency',
+    level: 'rebuild',
+    section: 'shed-load-beyond-the-degradation-point',
+    title: 'Shed load with a concurrency limit',
+    task: "The shop admits every request, so its queue grows until all visitors time out. Make `admit` run at most `knob('maxInFlight')` tasks at a time and throw an error for the other requests.",
+    checklist: [
+      {
+        text: 'At the limit, a request is rejected immediately, and its task never starts.',
+        told: ['Expected a rejection'],
+      },
+      {
+        text: 'Below the limit, every request is admitted. A limit of 0 admits all requests.',
+        told: ['Expected it to succeed'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Under overload, no visitor times out, and goodput is at least 95% of the capacity.',
+        checks: ['no-timeouts', 'goodput-at-capacity'],
+      },
+      'Grading uses several limits.',
+    ],
+    hint: 'Count a request from just before its task starts until the promise of that task settles.',
+    success: 'The queue now has a bound, so every page that the shop completes reaches a visitor.',
+    question:
+      'Which limit would you choose for a timeout of 1 s and a capacity of 50 requests per second?',
+    answer:
+      "By Little's law, 50 requests in flight take 1 s each, so the limit must be below 50. A limit of about 20 keeps the core busy and leaves a margin in case the shop slows down.",
+    scenario: 'impatient',
+    variant: 'no-shedding',
+    editable: ['lib/load-shedder.ts'],
+    trials: [{ knobs: { maxInFlight: 35 }, seeds: 1 }],
+    skip: {
+      scenarios: { 'light-traffic': 'The load test covers a disabled limit.' },
+    },
+    check: always('The shop rejects exactly the requests beyond its limit', findWrongAdmission, {
+      id: 'concurrency-is-limited',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'before-the-rush',
+    alias: 'estimate-from-utilization',
+    level: 'extension',
+    section: 'find-the-bottleneck',
     title: 'Estimate the capacity without saturating the shop',
-    task: `The dashboard has no capacity estimate until the shop is saturated. Make its \`capacity\` method, which returns \`{ requestsPerSecond }\`, meet these requirements under light and heavy traffic:
-
-- From 3 s after the start, the estimate is within 10% of the true capacity. It can be \`null\` until the first measurement.
-- The shop's speed can differ from \`pageMs\`, and it changes while the shop is reachable and serves pages. The estimate remains a number and is accurate again within 3 s of each change.
-- The estimate stays accurate while the shop is idle, down, or unreachable, and after the shop restarts or a report is lost.
-- Both methods of the dashboard respond successfully within 500 ms, and the dashboard requests no pages.
-- \`latency\` works as before: it returns the recent P95 latency, or \`null\` if the shop has been idle for more than 3 s, or down or unreachable for more than 2.5 s.
-
-Why do you still need a load test to confirm such an estimate?`,
+    task: 'The dashboard has no capacity estimate until the shop is saturated. Make its `capacity` method, which returns `{ requestsPerSecond }`, work under light and heavy traffic.',
+    checklist: [
+      {
+        text: 'From 3 s after the start, the estimate is within 10% of the true capacity. The speed of the shop can differ from `pageMs`, and after each change, the estimate remains a number and is accurate again within 3 s.',
+        trials: ['main'],
+      },
+      {
+        text: 'The estimate stays accurate while the shop is idle, down, or unreachable, and after the shop restarts or a report is lost.',
+      },
+    ],
+    constraints: [
+      'The estimate can be `null` until the first measurement.',
+      'The speed changes only while the shop is reachable and serves pages.',
+      dashboardRules,
+      {
+        text: '`latency` works as before: it returns the recent P95 latency, or `null` if the shop has been idle for more than 3 s, or down or unreachable for more than 2.5 s.',
+        told: ['returned a latency'],
+      },
+    ],
+    success: 'This is the utilization law. It estimates the capacity from normal traffic.',
+    question: 'Why do you still need a load test to confirm such an estimate?',
     hint: 'Each `Interval` has a throughput and a utilization. Consider what the throughput would be at 100% utilization, and what an interval without pages tells you.',
     answer:
       'Throughput divided by utilization gives the capacity of the measured resource, assuming that the cost per request stays constant. At a higher load, another resource, such as a connection pool, a lock, or a database, can become the bottleneck first. Contention can also raise the cost per request. A load test reveals both effects.',
@@ -342,16 +474,32 @@ Why do you still need a load test to confirm such an estimate?`,
 
   exercise({
     id: 'at-the-door',
+    alias: 'predict-latency',
+    level: 'extension',
+    section: 'count-the-requests-in-flight',
     title: 'Predict the latency of a new request',
-    task: `The dashboard's \`latency\` method returns the P95 latency of recently completed pages. Make it return \`{ latencyMs }\` for a page request that arrives at the time of the call:
-
-- The prediction differs from the true latency at the shop's current speed by at most 10% plus 300 ms. That speed changes and can differ from \`pageMs\`. If \`maxInFlight\` enables load shedding, assume that the shop admits the request.
-- If the shop has been down, paused, or unreachable for more than 500 ms, \`latencyMs\` is \`null\`.
-- In the first 500 ms of an outage, and for 3 s after the run starts, an outage ends, or the speed changes, \`latencyMs\` can be \`null\` or an inaccurate number.
-- Both methods of the dashboard respond successfully within 500 ms, and the dashboard requests no pages.
-- \`capacity\` works as before: it has no estimate until the shop is saturated, and then it always returns the throughput of the most recent saturated intervals.
-
-Why is the latency of recently completed pages a poor prediction under overload?`,
+    task: "The dashboard's `latency` method returns the P95 latency of recently completed pages. Make it return `{ latencyMs }` for a page request that arrives at the time of the call.",
+    checklist: [
+      {
+        text: "The prediction differs from the true latency at the shop's current speed by at most 10% plus 300 ms. That speed changes and can differ from `pageMs`.",
+        told: ['The predicted latency'],
+      },
+      {
+        text: 'If the shop has been down, paused, or unreachable for more than 500 ms, `latencyMs` is `null`.',
+        told: ['during an outage'],
+      },
+    ],
+    constraints: [
+      'If `maxInFlight` enables load shedding, assume that the shop admits the request.',
+      'In the first 500 ms of an outage, and for 3 s after the run starts, an outage ends, or the speed changes, `latencyMs` can be `null` or an inaccurate number.',
+      dashboardRules,
+      {
+        text: '`capacity` works as before: it has no estimate until the shop is saturated, and then it always returns the throughput of the most recent saturated intervals.',
+        told: ['The capacity estimate'],
+      },
+    ],
+    success: 'The length of the queue predicts the latency before any slow request has completed.',
+    question: 'Why is the latency of recently completed pages a poor prediction under overload?',
     hint: 'A `Report` contains the number of requests in flight, and an `Interval` shows how quickly the core completes pages. Consider how much the queue can grow between two periodic polls.',
     answer:
       'A completed page joined the queue earlier, when the queue was shorter, so its latency lags behind the current state. A new request waits for the requests that are ahead of it now, and these leave at the service rate. With 100 requests in flight and a capacity of 50 requests per second, it waits for about 2 s.',
@@ -409,15 +557,33 @@ Why is the latency of recently completed pages a poor prediction under overload?
 
   exercise({
     id: 'some-of-them',
+    alias: 'adaptive-load-shedding',
+    level: 'extension',
+    section: 'shed-load-beyond-the-degradation-point',
     title: 'Shed load when the capacity changes',
-    task: `The shop admits every request, so its goodput collapses under overload. The CPU time of a page now also changes during a run, between about 15 and 70 ms, regardless of \`pageMs\`. Implement \`admit\`, which either returns the result of its task or throws an error, so that it meets these requirements. You can ignore \`maxInFlight\`.
-
-- Over the time in which the load is at least 125% of the capacity, goodput is at least 95% of the capacity.
-- Every visitor receives the requested page or an error within 500 ms.
-- A request succeeds if the requests that are in flight when it arrives amount to less than 200 ms of CPU time.
-- The shop can also pause while it is not overloaded. The previous two requirements do not apply to requests sent from 1 s before until 2 s after a pause or a change of speed.
-
-Why does rejecting requests increase the number of visitors who receive a page?`,
+    task: 'The CPU time of a page now changes during a run, between about 15 and 70 ms, regardless of `pageMs`. Implement `admit`, which returns the result of its task or throws an error, so that the shop sheds load at any speed.',
+    checklist: [
+      {
+        text: 'Over the time in which the load is at least 125% of the capacity, goodput is at least 95% of the capacity.',
+        told: ['Goodput under overload'],
+      },
+      {
+        text: 'Every visitor receives the requested page or an error within 500 ms.',
+        told: ['A visitor waited'],
+      },
+      {
+        text: 'A request succeeds if the requests that are in flight when it arrives amount to less than 200 ms of CPU time.',
+        told: ['rejected a request'],
+      },
+    ],
+    constraints: [
+      'The shop can also pause while it is not overloaded.',
+      'The limits of 500 ms and 200 ms do not apply to requests sent from 1 s before until 2 s after a pause or a change of speed.',
+      'You can ignore `maxInFlight`.',
+    ],
+    success:
+      'The shop now limits the waiting time, whatever number of requests that time corresponds to.',
+    question: 'Why does rejecting requests increase the number of visitors who receive a page?',
     hint: 'No fixed concurrency limit fits every speed. Either measure the time per page and adjust the limit, or keep the queue in `admit` and limit how long a request waits in it. A task cannot be canceled after you call it.',
     answer:
       'The shop completes the same number of pages per second in both cases. With an unbounded queue, the waiting time exceeds the client timeout, so the shop completes pages that no visitor receives. Rejecting the excess before doing the work keeps the waiting time below the timeout, so the completed pages count as goodput.',
