@@ -239,8 +239,10 @@ function ResponseTimes(
           isFocus
         />
       )}
-      {readings.map(({ name, value, isFailure }) => {
-        labelY = Math.min(labelY - 36, Math.max(ceiling, getY(value)) - 4)
+      {readings.map(({ name, value, isFailure }, i) => {
+        // Each label leaves room for those of the higher readings.
+        const highestY = ceiling + 36 * (readings.length - 1 - i)
+        labelY = Math.min(labelY - 36, Math.max(highestY, getY(value)) - 4)
         const ink = isFailure ? 'failure' : 'strong'
         const d = `M${axisLeftPx - 6} ${getY(value)}H${right}`
         return (
