@@ -12,6 +12,7 @@ import { listElections, listRequests } from './checks.ts'
 import { priceCpuMs } from './lab.ts'
 
 const nodes = ['node#1', 'node#2', 'node#3']
+const maxBurstMs = 45
 
 const formatName = (instance: string) => instance.replace('node#', 'Node ')
 const getTone = (term: number) => (term % 2 === 1 ? ('subject' as const) : ('other' as const))
@@ -45,6 +46,26 @@ function listWrites(run: ViewRun) {
       status: isRejected ? 'rejected' : sale?.isDouble ? 'wrong' : undefined,
     }
     return { term, mark }
+  })
+}
+
+/** Gives the writes of a burst one mark, which is labeled with their range of seats. */
+function listWriteMarks(run: ViewRun): HistoryMark[] {
+  const bursts: HistoryMark[][] = []
+  for (const { mark } of listWrites(run)) {
+    const burst = bursts.findLast(
+      ([first]) =>
+        first!.client === mark.client &&
+        first!.status === mark.status &&
+        run.timeOf(mark.event) - run.timeOf(first!.event) <= maxBurstMs,
+    )
+    if (burst) burst.push(mark)
+    else bursts.push([mark])
+  }
+  return bursts.map((marks) => {
+    const seats = marks.map(({ label }) => Number(label))
+    const [min, max] = [Math.min(...seats), Math.max(...seats)]
+    return { ...marks[0]!, label: min === max ? String(min) : `${min}–${max}` }
   })
 }
 
@@ -133,7 +154,7 @@ function describeLeaders(run: ViewRun): HistoryData {
     clients: nodes.map((instance) => ({ name: formatName(instance), instance })),
     operations: listLeaderships(run),
     phases: listSilences(run),
-    marks: [...heartbeats, ...listWrites(run).map(({ mark }) => mark)],
+    marks: [...heartbeats, ...listWriteMarks(run)],
     values: elections.map((call) => ({
       event: getReplyEvent(run, call),
       name: 'Ledger',

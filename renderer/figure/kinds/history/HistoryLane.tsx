@@ -218,7 +218,12 @@ function Phases({ data, frame, row, lane }: LaneProps) {
           </Label>
         )}
         {hasText && measureText(label) + 10 < extent.width && (
-          <Label x={extent.x + extent.width / 2} y={y + height / 2 + 5} anchor="middle">
+          <Label
+            x={extent.x + extent.width / 2}
+            y={y + height / 2 + 5}
+            anchor="middle"
+            ink={style === 'lock' ? 'strong' : 'normal'}
+          >
             {label}
           </Label>
         )}
