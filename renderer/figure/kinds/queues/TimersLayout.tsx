@@ -56,7 +56,8 @@ function findTimed({ visits }: QueuesData, frame: Frame): QueueVisit | undefined
   const started = visits.filter(({ event }) => frame.has(event))
   const getMs = (visit: QueueVisit) => measureVisit(visit, frame).totalMs
   const focus = visits.find(({ event }) => frame.isFocus(event))
-  if (focus !== undefined && frame.approach(focus.event, 100) > 0) return focus
+  // If each request has its own row, the stopwatches stay with one of them.
+  if (visits.length > maxRows && focus && frame.approach(focus.event, 100) > 0) return focus
   return started.reduce((a, b) => (getMs(b) >= getMs(a!) ? b : a), started[0])
 }
 
