@@ -33,12 +33,12 @@ function deduplicate(messages: readonly MessageView[]): MessageView[] {
   return messages.filter(({ payload }) => !seen.has(payload?.id) && seen.add(payload?.id))
 }
 
-const listRecords = (run: Run): MessageView[] => deduplicate(run.published('movements'))
+export const listRecords = (run: Run): MessageView[] => deduplicate(run.published('movements'))
 
 const listMovements = (run: Run): Movement[] =>
   run.requests().flatMap(({ payload }) => payload.movements)
 
-function sumBy(records: MessageView[], field: 'account' | 'branch'): Map<string, number> {
+export function sumBy(records: MessageView[], field: 'account' | 'branch'): Map<string, number> {
   const sums = new Map<string, number>()
   for (const { payload } of records)
     sums.set(payload?.[field], (sums.get(payload?.[field]) ?? 0) + payload?.amount)
@@ -71,7 +71,7 @@ function findReorderedRecords(run: Run): Witness[] {
     .map(({ event, because }) => ({ event, because }))
 }
 
-function findIncorrectBalances(run: Run): Witness[] {
+export function findIncorrectBalances(run: Run): Witness[] {
   const accounts = run.table('ledger', 'accounts')
   // If a request failed, a later deposit can name an account that was never opened.
   const opened = new Set<string>()
@@ -83,11 +83,37 @@ function findIncorrectBalances(run: Run): Witness[] {
     const actual = accounts.find(({ id }) => id === account)?.balance
     if (actual === expected) return []
     const event = listDeliveries(run).findLast(({ payload }) => payload?.account === account)?.event
+    const isEarly =
+      listDeliveries(run).find((d) => d.payload?.account === account)?.payload.kind === 'deposit'
+    const cause = isEarly ? ' (a deposit was delivered before the opening)' : ''
     return {
       event,
-      because: `the balance of ${account} is ${actual ?? 'missing'}; expected ${expected}`,
+      because: `the balance of ${account} is ${actual ?? 'missing'}; expected ${expected}${cause}`,
     }
   })
+}
+
+/** Lists what happened to a branch's records that can explain a wrong total. */
+function explainTotal(run: Run, branch: string, isTooHigh: boolean): string {
+  const ofBranch = (messages: readonly MessageView[]) =>
+    messages.filter(({ payload }) => payload?.branch === branch)
+  const published = ofBranch(run.published('movements'))
+  const delivered = ofBranch(listDeliveries(run, 'audit'))
+  const repeats = delivered.filter(({ attempt }) => attempt > 1).length
+  const counts: [string, number][] = isTooHigh
+    ? [
+        ['movements that were published twice', published.length - deduplicate(published).length],
+        ['records that were delivered again', repeats],
+      ]
+    : [
+        [
+          'movements that audit never received',
+          deduplicate(published).length - deduplicate(delivered).length,
+        ],
+        ['records that were delivered again', repeats],
+      ]
+  const facts = counts.filter(([, count]) => count > 0).map(([fact, count]) => `${fact}: ${count}`)
+  return facts.length > 0 ? ` (${facts.join('; ')})` : ''
 }
 
 export function findIncorrectTotals(run: Run): Witness[] {
@@ -95,7 +121,8 @@ export function findIncorrectTotals(run: Run): Witness[] {
   return [...sumBy(listRecords(run), 'branch')].flatMap(([branch, expected]) => {
     const actual = totals.find((row) => row.branch === branch)?.amount
     if (Number(actual) === expected) return []
-    return { because: `the total of ${branch} is ${actual ?? 'missing'}; expected ${expected}` }
+    const because = `the total of ${branch} is ${actual ?? 'missing'}; expected ${expected}`
+    return { because: `${because}${explainTotal(run, branch, Number(actual ?? 0) > expected)}` }
   })
 }
 
@@ -264,7 +291,7 @@ export default [
 
   compare('balances are wrong without a key, but correct with the account as the key', {
     id: 'key-preserves-order',
-    runs: { naive: { variant: 'naive' }, keyed: {} },
+    runs: { naive: { scenario: 'pause', variant: 'naive' }, keyed: { scenario: 'pause' } },
     measure: (run) => findIncorrectBalances(run).length,
     unit: 'wrong balances',
     holds: ({ naive, keyed }) => naive > 0 && keyed === 0,

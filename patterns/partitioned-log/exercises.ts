@@ -9,10 +9,12 @@ import {
   type Witness,
 } from 'orrery'
 import {
+  findIncorrectBalances,
   findIncorrectTotals,
   findLostRecords,
   findUnreplicatedRecords,
   listDeliveries,
+  listRecords,
 } from './checks.ts'
 
 const skipScenarios = (ids: string[], reason: string) => ({
@@ -56,11 +58,90 @@ function findEarlyAcknowledgments(run: Run): Witness[] {
   })
 }
 
+function findBranchProblem(run: Run): Witness | undefined {
+  const deliveries = listDeliveries(run)
+  const ranks = new Map(listRecords(run).map(({ payload }, rank) => [payload?.id, rank]))
+  for (const [index, { event, payload, partition }] of deliveries.entries()) {
+    const older = deliveries
+      .slice(index + 1)
+      .find(
+        (other) =>
+          other.payload?.branch === payload?.branch &&
+          ranks.get(other.payload?.id)! < ranks.get(payload?.id)!,
+      )
+    if (older === undefined) continue
+    const because = `a record of the branch ${payload.branch} in partition ${partition} overtook an older one in partition ${older.partition}; expected the order of publication`
+    return { event, because }
+  }
+  if (new Set(deliveries.map(({ partition }) => partition)).size > 1) return undefined
+  return { because: 'all records are in one partition, so one consumer does all the work' }
+}
+
+function findUnopenedAccounts(run: Run): Witness[] {
+  const openings = listRecords(run).filter(({ payload }) => payload.kind === 'open')
+  return run
+    .table('ledger', 'accounts')
+    .filter(({ id }) => !openings.some(({ payload }) => payload.account === id))
+    .map(({ id }) => ({
+      event: listDeliveries(run).find(({ payload }) => payload.account === id)?.event,
+      because: `${id} received a deposit but was never opened; expected no row in accounts`,
+    }))
+}
+
 export default [
   exercise({
+    id: 'order-by-branch',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep each branch in order',
+    task: 'The bank now also needs the records of each branch in order, across accounts. Here, every account uses only one branch. Change the key.',
+    checklist: [
+      { text: 'The records of a branch are delivered in order.' },
+      { text: 'Different branches can proceed in parallel.', told: ['in one partition'] },
+    ],
+    hint: 'Records stay in order only if they have the same key. Look at the fields of `Movement`.',
+    success: 'The key determines which records stay in order, and which can run in parallel.',
+    question: 'What does the new key cost?',
+    answer:
+      'There are fewer branches than accounts, so fewer partitions receive records, and a pause or a slow record delays a whole branch. If an account were used at two branches, its records could also be reordered again.',
+    scenario: 'three-accounts',
+    editable: ['bank.ts'],
+    check: always(
+      'each branch is in order, and the branches use several partitions',
+      findBranchProblem,
+      {
+        id: 'branches-in-order',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'which-key',
+    alias: 'keep-accounts-in-order',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Keep each account in order',
-    task: 'The ledger rejects deposits that it receives before the opening of their account. Change `bank.ts` so that the records of each account stay in one partition and are delivered in order, even if a consumer pauses or the bank restarts. The accounts must be spread over all three partitions, and over at least five if the `partitions` parameter is 8. Keep the records and the response as they are, and report success only after the broker has confirmed every record. A request may fail while the broker is unreachable. Why is neither the branch nor the movement ID a suitable key?',
+    task: 'The ledger rejects deposits that it receives before the opening of their account. Change `bank.ts` to prevent this. A request can now contain records of several accounts.',
+    checklist: [
+      {
+        text: 'The records of each account stay in one partition and are delivered in order, even if a consumer pauses or the bank restarts.',
+        checks: ['partitions-share-records', 'account-records-read-order'],
+      },
+      {
+        text: 'The accounts are spread over all three partitions, and over at least five if the `partitions` parameter is 8.',
+        told: ['partitions in use'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The records and the response stay as they are, and the bank reports success only after the broker has confirmed every record.',
+        checks: ['accepted-movements-published'],
+      },
+      'A request may fail while the broker is unreachable.',
+    ],
+    success: 'Each account is now in order, and different accounts are processed in parallel.',
+    question: 'Why is neither the branch nor the movement ID a suitable key?',
     hint: 'Look at the options of `publish` [1]. Decide which records must stay in order relative to each other.',
     answer:
       'Order is guaranteed only within a partition, so all records of an account need the same key. An account is used at several branches, and every movement has a different ID, so both keys spread one account over several partitions. A key with only a few values preserves the order but leaves partitions empty.',
@@ -80,7 +161,7 @@ export default [
       },
     ],
     skip: skipScenarios(
-      ['slow', 'hot-key', 'audit', 'leader-crash', 'followers-stall'],
+      ['three-accounts', 'slow', 'hot-key', 'audit', 'leader-crash', 'followers-stall'],
       'The scenario adds no situation that affects the choice of the key.',
     ),
     suspends: ['requests-succeed'],
@@ -116,8 +197,28 @@ export default [
 
   exercise({
     id: 'from-the-first-record',
+    alias: 'replay-the-log',
+    level: 'rebuild',
+    section: 'replay-and-retention',
     title: 'Replay the log into exact totals',
-    task: 'The audit service starts after the last record is published, and its `totals` table stays empty. Change `audit.ts` so that the table ends with the sum of all published movements for each branch, without affecting the ledger. Each movement must count exactly once, even if the audit service crashes, its database is briefly unavailable at startup or down for 20 seconds during the replay, or a repeated request makes the bank publish a movement twice. You can add tables. Why does committing the offset after the update not make the totals exact?',
+    task: 'The audit service starts after the last record is published, and its `totals` table stays empty. Change `audit.ts` so that the table ends with the sum of all published movements for each branch.',
+    checklist: [
+      {
+        text: 'Each movement counts exactly once, even if a repeated request makes the bank publish it twice.',
+        checks: ['totals-are-exact', 'comes-later-reads-all'],
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if the audit service crashes, or if its database is briefly unavailable at startup or down for 20 seconds during the replay.',
+        checks: ['totals-are-exact', 'comes-later-reads-all'],
+      },
+    ],
+    constraints: [
+      { text: 'The ledger is not affected.', checks: ['every-record-read'] },
+      'You can add tables.',
+    ],
+    success: 'The audit service replays the log, and its handler is idempotent.',
+    question: 'Why does committing the offset after the update not make the totals exact?',
     hint: 'An option of `subscribe` [4] determines where a new group starts. Then consider a crash after the database commit but before the handler returns.',
     answer:
       'The database commit and the offset commit are separate steps. After a crash between them, the consumer receives the record again. Storing the offset in the same transaction as the total would prevent that repetition, but a movement that is published twice has two offsets. Deduplicating by the movement ID handles both cases.',
@@ -140,23 +241,47 @@ export default [
       },
     ],
     skip: skipScenarios(
-      ['pause', 'slow', 'hot-key', 'reader-dies', 'leader-crash', 'followers-stall'],
+      [
+        'three-accounts',
+        'pause',
+        'slow',
+        'hot-key',
+        'reader-dies',
+        'leader-crash',
+        'followers-stall',
+      ],
       'The audit service does not run in this scenario.',
     ),
     check: eventually('the total of each branch is exact', findIncorrectTotals, {
       id: 'totals-are-exact',
       role: 'invariant',
     }),
-    equivalentMutants: {
-      'audit.ts swallow-error throw error':
-        'The service retries the migration until the database returns, so the totals are still exact.',
-    },
   }),
 
   exercise({
     id: 'commit-rule',
+    level: 'rebuild',
+    section: 'when-only-the-leader-is-in-sync',
     title: 'Protect acknowledged records',
-    task: 'The producer uses `acks=all`, but the leader treats a record as committed as soon as any replica has it. Change `lib/commit.ts` so that every acknowledged record is on at least two replicas and survives the election of any in-sync replica. Writes must continue to succeed while one follower is down, and after a failover. They may fail while only the leader is in sync. Why is it not enough to wait for any two of the three replicas?',
+    task: 'The producer uses `acks=all`, but the leader treats a record as committed as soon as any replica has it. Change `lib/commit.ts` so that no acknowledged record can be lost.',
+    checklist: [
+      {
+        text: 'Every acknowledged record survives the election of any in-sync replica.',
+        checks: ['commit-rule-is-safe', 'acknowledged-records-survive'],
+      },
+      {
+        text: 'Every acknowledged record is on at least two replicas.',
+        checks: ['commit-rule-is-safe', 'acknowledged-records-replicated'],
+        told: ['expected at least 2'],
+      },
+      {
+        text: 'Writes succeed while one follower is down, and after a failover.',
+        checks: ['requests-succeed', 'failed-requests'],
+      },
+    ],
+    constraints: ['Writes may fail while only the leader is in sync.'],
+    success: 'These are the rules of Kafka’s `acks=all` with `min.insync.replicas=2`.',
+    question: 'Why is it not enough to wait for any two of the three replicas?',
     hint: 'Read how `controller.ts` chooses a new leader [7], and consider how small the set of in-sync replicas can become.',
     answer:
       'The controller can elect any in-sync replica without comparing logs, so it can choose the one that lacks the record. The leader must therefore wait for every in-sync replica. Raft can commit on a majority because its election rejects a candidate whose log is less up to date than those of a majority.',
@@ -202,7 +327,7 @@ export default [
       },
     ],
     skip: skipScenarios(
-      ['pause', 'slow', 'hot-key', 'reader-dies', 'audit'],
+      ['three-accounts', 'pause', 'slow', 'hot-key', 'reader-dies', 'audit'],
       'The replicas do not run in this scenario.',
     ),
     check: always(
@@ -228,5 +353,47 @@ export default [
         measure: (run) => run.requests().filter(({ outcome }) => outcome !== 'ok').length,
       },
     ],
+  }),
+
+  exercise({
+    id: 'hold-early-deposits',
+    level: 'extension',
+    section: 'offset-commits',
+    title: 'Accept records in any order',
+    task: 'Another team owns the producer, and it sets no key. Change `ledger.ts` so that a deposit that arrives before its opening is not lost.',
+    checklist: [
+      {
+        text: 'Every opened account ends with the right balance, even if consumers pause or crash.',
+        checks: ['any-order', 'every-record-read'],
+      },
+      {
+        text: 'An account that is never opened gets no row in `accounts`, and its deposits do not hold up other records.',
+        told: ['never opened'],
+      },
+    ],
+    constraints: [
+      'A record can be delivered twice.',
+      'The instances share one database, and their transactions can overlap. You can add tables.',
+    ],
+    hint: 'The opening usually goes to another instance, and the offset is committed when your handler returns. Where can the deposit wait?',
+    success: 'The ledger now holds an early deposit durably and applies it with the opening.',
+    question: 'Why would this design not be enough if the log also contained withdrawals?',
+    answer:
+      'Deposits give the same balance in any order, so only the opening needs special treatment. Whether a withdrawal is allowed depends on all earlier movements. The ledger would need a sequence number for each account and would have to hold every record that follows a gap, which a partition key makes unnecessary.',
+    scenario: 'pause',
+    variant: 'naive',
+    editable: ['ledger.ts'],
+    // The first requests fail, so later deposits name accounts that are never opened.
+    trials: [{ faults: [crash('bank').before('publish', 1, { restartAfterMs: 350 })], seeds: 2 }],
+    skip: skipScenarios(
+      ['three-accounts', 'slow', 'hot-key', 'audit', 'leader-crash', 'followers-stall'],
+      'The scenario adds no situation that affects the order of delivery.',
+    ),
+    suspends: ['account-records-read-order', 'requests-succeed'],
+    check: eventually(
+      'the balances are right, and only opened accounts exist',
+      (run) => [...findUnopenedAccounts(run), ...findIncorrectBalances(run)],
+      { id: 'any-order', role: 'invariant' },
+    ),
   }),
 ]

@@ -6,13 +6,11 @@ import {
   type Fault,
   type Knobs,
   type Load,
-  type LogsData,
   lab,
   partition,
   pause,
   scenario,
   start,
-  type ViewRun,
 } from 'orrery'
 
 const branches = ['harbor', 'market', 'station']
@@ -91,6 +89,27 @@ function repeatedRequest(knobs: Knobs, chance: Chance): Load[] {
   ]
 }
 
+/** Sends eight records, one at a time. Each customer uses only one branch. */
+function threeCustomers(knobs: Knobs): Load[] {
+  const records = [
+    ['Ada', 'open', 100],
+    ['Ada', 'deposit', 50],
+    ['Bob', 'open', 100],
+    ['Bob', 'deposit', 20],
+    ['Cal', 'open', 100],
+    ['Cal', 'deposit', 70],
+    ['Ada', 'deposit', 10],
+    ['Bob', 'deposit', 30],
+  ] as const
+  const payload = (n: number, chance: Chance) => {
+    const [account, kind, amount] = records[n - 1]!
+    const branch = account === 'Bob' ? 'market' : 'harbor'
+    return { movements: [{ id: chance.id('m'), account, kind, amount, branch }] }
+  }
+  const load = { from: 'customers', to: 'bank', method: 'submit', rate: 10, startMs: 450, payload }
+  return usesTopic(knobs) ? [constant({ ...load, count: records.length })] : []
+}
+
 /** The run lasts long enough for one consumer to process every record. */
 const endMs = (knobs: Knobs): number =>
   5_000 + (usesTopic(knobs) ? 60 * knobs.storeMs + knobs.extraMs : 0)
@@ -98,26 +117,6 @@ const endMs = (knobs: Knobs): number =>
 const topicFaults = (create: (knobs: Knobs) => Fault[]) => (knobs: Knobs) =>
   usesTopic(knobs) ? create(knobs) : []
 const replicaFaults = (faults: Fault[]) => (knobs: Knobs) => (usesTopic(knobs) ? [] : faults)
-
-function describeLogs(run: ViewRun): LogsData {
-  if (usesTopic(run.knobs)) return { entries: [] }
-  const entries = run.rowChanges('replica', 'log').map(({ event, owner, op, row }) => ({
-    event,
-    replica: owner,
-    index: Number(row.position),
-    term: Number(row.epoch),
-    value: row.id ?? '',
-    isRemoved: op === 'delete',
-  }))
-  const replicas = run.events('state').flatMap(({ event, instance, name, payload }) => {
-    if (!instance.startsWith('replica')) return []
-    const change = { event, replica: instance }
-    if (name === 'role') return { ...change, role: payload, isLeader: payload === 'leader' }
-    if (name === 'epoch') return { ...change, term: payload }
-    return name === 'committed' && payload > 0 ? { ...change, committed: payload - 1 } : []
-  })
-  return { entries, replicas, termName: 'epoch' }
-}
 
 export default lab({
   services: {
@@ -186,15 +185,20 @@ export default lab({
       series: ['producer.acknowledged', 'replica.truncated'],
     },
   ],
-  views: [
-    {
-      kind: 'logs',
-      title: 'Replica logs',
-      scenarios: ['leader-crash', 'followers-stall'],
-      data: describeLogs,
-    },
-  ],
   scenarios: {
+    'three-accounts': scenario({
+      title: 'Three accounts',
+      about:
+        'The bank publishes eight records for three accounts, and one consumer pauses for a moment. Compare the order of publication with the order of delivery.',
+      endMs: ({ storeMs, extraMs }) => 2_500 + 8 * storeMs + extraMs,
+      load: threeCustomers,
+      faults: topicFaults(({ readers }) => [
+        pause(`ledger#${Math.min(3, readers)}`)
+          .from(900)
+          .until(1_450),
+      ]),
+      variant: 'naive',
+    }),
     pause: scenario({
       title: 'Paused consumer',
       about:

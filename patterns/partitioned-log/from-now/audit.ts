@@ -1,4 +1,4 @@
-import { db, sleep, subscribe } from 'orrery'
+import { db, subscribe } from 'orrery'
 
 interface Movement {
   id: string
@@ -11,16 +11,7 @@ const schema = `
   create table processed (id text primary key);
 `
 
-// The database might be unavailable when the service starts.
-for (let attempt = 1; ; attempt++) {
-  try {
-    await db.migrate(schema)
-    break
-  } catch (error) {
-    if (attempt === 10) throw error
-    await sleep(100 * attempt)
-  }
-}
+await db.migrate(schema)
 
 const addToTotal = `insert into totals values ($1, $2)
   on conflict (branch) do update set amount = totals.amount + excluded.amount`
