@@ -73,7 +73,7 @@ test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, asy
     await expect(page.locator('.transport')).not.toContainText(/\d+ failed/)
     await panes.showLayout('Solve')
     await press('Next:')
-    await expect(page.getByRole('navigation', { name: 'Exercises' })).toContainText('Exercise 2')
+    await expect(page.getByRole('navigation', { name: 'Exercises' })).toContainText('Exercise 4')
   })
 
   await page.reload()

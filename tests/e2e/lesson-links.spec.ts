@@ -1,5 +1,6 @@
 /** Tests a lesson's event links, measured numbers, and questions. */
 import type { Page } from '@playwright/test'
+import { copyLabWithFixtureLesson } from './copy-lab.ts'
 import { expect, test } from './fixtures.ts'
 import type { OrreryTestApp } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -75,7 +76,7 @@ test('follows lesson links and answers a question by keyboard', async ({ orrery 
 
 async function openCircuitBreaker(orrery: OrreryTestApp): Promise<AppPageObject> {
   orrery.preferExplore()
-  const panes = new AppPageObject(await orrery.open('#circuit-breaker'))
+  const panes = new AppPageObject(await orrery.open(copyLabWithFixtureLesson(orrery, 'circuit-breaker')))
   await panes.waitForLab()
   return panes
 }

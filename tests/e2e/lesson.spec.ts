@@ -1,5 +1,6 @@
 /** Tests how a lesson controls the simulation view and hides the answers to its questions. */
 
+import { copyLabWithFixtureLesson } from './copy-lab.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
@@ -10,7 +11,7 @@ test('pauses at a question, answers it with the run, and follows the lesson', {
   tag: '@smoke',
 }, async ({ orrery }) => {
   orrery.preferExplore()
-  const page = await orrery.open('#transactional-outbox', {
+  const page = await orrery.open(copyLabWithFixtureLesson(orrery, 'transactional-outbox'), {
     viewport: { width: 1440, height: 900 },
   })
   const panes = new AppPageObject(page)
@@ -102,7 +103,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   orrery,
 }) => {
   orrery.preferExplore()
-  const page = await orrery.open('#transactional-outbox', {
+  const page = await orrery.open(copyLabWithFixtureLesson(orrery, 'transactional-outbox'), {
     viewport: { width: 1440, height: 900 },
   })
   const panes = new AppPageObject(page)

@@ -34,7 +34,7 @@ async function openLab(panes: AppPageObject): Promise<void> {
   const { page, note } = panes
   await panes.pick('transactional-outbox')
   await expect(note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
-  await expect(note).toContainText('no transaction spans')
+  await expect(note).toContainText('two things with every new order')
   await expect(page.getByText('The run continues when you answer.')).toBeVisible()
   await panes.showLayout('Explore')
   await expect(page.getByRole('button', { name: 'File: order.ts' })).toBeVisible()

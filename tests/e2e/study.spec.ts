@@ -31,6 +31,7 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
     await expect(page.getByRole('heading', { name: 'System design interview' })).toBeFocused()
     await expectAccessible(page, '.front')
     await page.getByRole('link', { name: 'Start with Response time' }).click()
+    await page.getByRole('button', { name: /^Skip/ }).first().click()
     await page.getByRole('link', { name: 'Finish and continue with Indexing' }).click()
     await expect(page.getByRole('region', { name: 'Next steps' })).toContainText(/1 of \d+ labs/)
     await expect(page).toHaveURL(/#indexing/)
