@@ -59,7 +59,7 @@ export class RunStore extends RunCursorNavigator {
    */
   #targetRow: number | 'end' | null = null
   #playedAtMs = 0
-  /** Several rows can have the time at which an interval ends. */
+  /** The row at which an interval leaves the cursor. It can lie after the interval. */
   #intervalEndRow = 0
   #tables: TableHistory | null = null
   /** The last finished run, which is kept or restored if the new run cannot start. */
@@ -272,7 +272,10 @@ export class RunStore extends RunCursorNavigator {
     }
     change.nowUs = Math.min(interval.untilUs, this.state.nowUs + realMs * 1_000 * interval.speed)
     change.cursorRow = Math.min(this.#intervalEndRow, reader.rowAt(change.nowUs))
-    if (change.nowUs >= interval.untilUs) Object.assign(change, { playing: false, interval: null })
+    if (change.nowUs < interval.untilUs) return
+    const cursorRow = this.#intervalEndRow
+    const nowUs = Math.max(change.nowUs, getRowTimeUs(this.state, cursorRow))
+    Object.assign(change, { playing: false, interval: null, cursorRow, nowUs })
   }
 
   /** Hides a finished run after the given row, as if it had only progressed that far. */

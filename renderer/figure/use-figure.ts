@@ -70,12 +70,11 @@ function useCuePlayback(
   useEffect(() => {
     if (!cue || !run || !period || playedCues.has(cue)) return
     playedCues.add(cue)
-    const cueMs = run.getMs(cue.row)
-    const toMs = Math.min(cueMs, period.toMs)
+    const toMs = Math.min(run.getMs(cue.row), period.toMs)
     const earlierMs = previous.current?.run === run ? previous.current.ms : 0
     previous.current = { run, ms: toMs }
     if (!cue.plays || toMs <= period.fromMs) return
     const fromMs = earlierMs < toMs ? Math.max(earlierMs, period.fromMs) : period.fromMs
-    playFigure(store, period, { fromMs, toMs }, toMs === cueMs ? cue.row : undefined)
+    playFigure(store, period, { fromMs, toMs }, cue.row)
   }, [store, cue, run, period])
 }

@@ -53,7 +53,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await app.expectCode("handle('shorten'")
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await screenshot('start')
-    await expect(brief.getByText(/^The machines are deliberately slow/).first()).toBeVisible()
+    await expect(brief.getByText(/^The machines are deliberately slow/).last()).toBeVisible()
     await brief.getByText('How stale may a disabled link be?').click()
     await expect(brief.getByText(/It may still resolve/)).toBeVisible()
     await brief.getByLabel('Busy cores').fill('0.25')

@@ -64,5 +64,5 @@ test('shows chapters on the first start and the last timeline afterward', async 
   const next = await orrery.open()
   const sketch = next.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
   await expect(sketch.locator('.sketch-down')).toHaveCount(1)
-  await expect(next.getByText(/^Step 1 of \d+ · 9\d\d(\.\d)? ms/)).toBeVisible()
+  await expect(next.getByText(/^Step 1 of \d+ · 7\d\d(\.\d)? ms/)).toBeVisible()
 })
