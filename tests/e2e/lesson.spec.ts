@@ -118,7 +118,7 @@ test('navigates to every lesson step except those that would reveal an answer', 
   await expect(rail).toHaveAttribute('aria-valuenow', '1')
   await expect(covered).toBeVisible()
   await rail.press('ArrowDown')
-  await expect(rail).toHaveAttribute('aria-valuetext', 'Step 6 of 15: How it works')
+  await expect(rail).toHaveAttribute('aria-valuetext', 'Step 6 of 14: How it works')
   await expect(note.locator('.current')).toBeInViewport()
   await expect(bar.getByRole('button', { name: /^Scenario: .*after publishing/ })).toBeVisible()
   await rail.press('Home')
