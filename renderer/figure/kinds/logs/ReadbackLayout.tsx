@@ -1,7 +1,6 @@
 /** A client saves a row and reloads it, beside the replicas that serve it and their logs. */
 import type { LogSession, LogsData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
-import { findLatest, sortNames } from '../../../viewer/lab-views/view-records.ts'
 import {
   clamp,
   type DrawingProps,
@@ -23,6 +22,7 @@ import {
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
+import { findLatest, sortNames } from '../../view-records.ts'
 import { listReplicaNames } from './lay-out-logs.ts'
 import { computeLogsState, type LogsState, type ReplicaLog } from './logs-state.ts'
 import { ageTones, ReadbackHistory } from './ReadbackHistory.tsx'
