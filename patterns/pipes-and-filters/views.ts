@@ -224,7 +224,7 @@ export default [
       'premiere/naive?gpuSpeedup=1': () => [
         {
           event: 0,
-          text: 'If all machines are equally fast, the monolith keeps all of them busy.',
+          text: 'If all machines are equally fast, the monolith finishes before the pipeline would.',
         },
       ],
     },
