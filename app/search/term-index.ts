@@ -144,10 +144,11 @@ export class TermIndex {
   #listExplanations(entry: TermEntry, labs: readonly string[]): readonly PassageLocation[] {
     const isName = (phrase: string) => this.#lookUp(removeQualifier(phrase)).includes(entry)
     const definitions: PassageLocation[] = []
-    const keyTerms: PassageLocation[] = []
     const mentions: PassageLocation[] = []
     for (const lab of labs) {
       const isListed = entry.listingLabs.includes(lab)
+      // A prediction can hide the definition. The lab's key terms then come before another lab.
+      const keyTerms: PassageLocation[] = []
       for (const passage of listLessonPassages(this.#notes.get(lab)!)) {
         const { heading, isProse, boldPhrases, location } = passage
         if (!isProse || location.part !== 'lesson' || heading === 'Sources') continue
@@ -157,8 +158,9 @@ export class TermIndex {
         else if (isListed && isAbout(location.text, entry.names))
           mentions.push({ ...location, lab })
       }
+      definitions.push(...keyTerms)
     }
-    return [...definitions, ...keyTerms, ...mentions]
+    return [...definitions, ...mentions]
   }
 }
 

@@ -61,7 +61,7 @@ const interviewTerms: readonly (readonly [query: string, entry: string, lab?: st
   ['half open', 'Half-open', 'circuit-breaker'],
   ['outbox pattern', 'Transactional outbox', 'transactional-outbox'],
   // A prediction hides the definition in transactional-outbox.
-  ['dual writes', 'Dual write', 'strangler-fig'],
+  ['dual writes', 'Dual write', 'transactional-outbox'],
   ['CDC', 'Change data capture'],
   ['authorisation', 'Authorization', 'api-gateway'],
   ['SSL termination', 'TLS termination', 'api-gateway'],
@@ -122,17 +122,18 @@ test('every heading and synonym finds its entry first, in any case and with any 
 })
 
 test('neither a lesson nor a card gives away an unanswered prediction', () => {
-  const query = 'one hash value in five same remainder'
+  const query = 'hash values same remainder'
   expect(search(query)).toEqual([])
   const answered = searchContent({ terms, texts }, query, { ...context, isVisible: () => true })
   expect(answered.map(({ kind }) => kind)).toEqual(['lesson', 'card'])
 })
 
-test('a term opens the passage that defines it', () => {
-  expect(search('vnode')[0]?.place).toMatchObject({
-    kind: 'text',
-    text: expect.stringContaining('called virtual nodes'),
-  })
+test('a term opens its definition, or the key terms if a prediction hides that', () => {
+  const answered = searchContent({ terms, texts }, 'vnode', { ...context, isVisible: () => true })
+  expect([answered[0]?.place, search('vnode')[0]?.place]).toMatchObject([
+    { lab: 'sharding', text: expect.stringContaining('called virtual nodes') },
+    { lab: 'sharding', text: expect.stringMatching(/^Virtual node:/) },
+  ])
 })
 
 test('the entries of a bibliography rank below the text of lessons', () => {
