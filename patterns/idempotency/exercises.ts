@@ -115,6 +115,11 @@ function findCancellationProblems(run: Run): Witness[] {
       .filter(({ request, startedMs }) => ids.includes(request) && startedMs !== undefined)
     const name = describeTopUp(topUp)
     if (cancellation === undefined) {
+      const cancel = run.calls('account', 'cancel').findLast(({ request }) => ids.includes(request))
+      if (cancel?.outcome === 'failed' && arrivals.length === 0 && ids.length === 1) {
+        const because = `\`cancel\` failed for ${name} (${cancel.error}); expected null, because its request never arrived`
+        return { event: cancel.endEvent, because }
+      }
       if (confirmation === undefined || arrivals.length > 0) return []
       const because = `${name} was confirmed although its request never arrived; expected \`cancel\` to return null`
       return { event: confirmation.endEvent, because }
