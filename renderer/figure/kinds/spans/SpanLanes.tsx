@@ -35,7 +35,7 @@ export function SpanLanes(props: LanesProps) {
     ...lanes.filter((l) => l.hasFailed),
     ...lanes,
   ])
-  const height = clamp(pitch * 0.6, 1.5, 48)
+  const height = clamp(pitch * 0.6, pitch < minTextPitch ? 1.5 : 16, 48)
   return (
     <>
       {started.map(

@@ -1,6 +1,6 @@
 import type { TapeData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
-import { axisLeftPx, type DrawingProps, ease, interpolate } from '../../frame.ts'
+import { type DrawingProps, ease, interpolate } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { ArrowHead, Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
@@ -107,7 +107,8 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
   }
   const tone = row.isRemoved ? 'context' : row.match === undefined ? 'subject' : 'other'
   const bottom = box.y + box.height + 2
-  const matchX = (layout.getX(row.match ?? -1) ?? axisLeftPx - width / 2) + width / 3
+  const originalX = row.match === undefined ? undefined : layout.getX(row.match)
+  const matchX = (originalX ?? x) + width / 3
   const dip = bottom + 30
   return (
     <>
@@ -124,7 +125,7 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
       >
         {row.text}
       </Label>
-      {row.match !== undefined && (
+      {originalX !== undefined && (
         <>
           <path
             d={`M${x} ${bottom}C${x} ${dip} ${matchX} ${dip} ${matchX} ${bottom + 6}`}
