@@ -36,7 +36,7 @@ export default [
         },
         {
           event: findCrash(run, 0),
-          text: 'While either server is down, every second request fails and spends the error budget.',
+          text: 'While either server is down, half of the requests fail and spend the error budget.',
         },
         {
           event: listFailures(run)[countAllowedFailures(run)]!.endEvent,
