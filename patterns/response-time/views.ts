@@ -96,11 +96,11 @@ export default [
         arrival,
         {
           event: run.calls('server')[0]!.endEvent,
-          text: 'The second request has waited 10 ms, and its handler is only now starting.',
+          text: 'The first request took 10 ms, and the second has waited all that time.',
         },
         {
           event: findLastResponse(run),
-          text: 'The second client waited 20 ms, but the handler measured only 10 ms.',
+          text: 'The second client measured 20 ms, but the handler measured only 10 ms.',
         },
       ],
       'pair/pattern': (run) => [
