@@ -130,13 +130,13 @@ test.describe('at 200% zoom', () => {
     await expectNoClipping('the first page')
     await panes.pick('transactional-outbox')
     await panes.show('Code')
-    // The editor shows the imports or, if a run has loaded, the current line. Both have this name.
-    await expect(panes.lines).toContainText('publish', { timeout: 60_000 })
+    // The editor shows the imports of order.ts or, after a run, the current line of shipping.ts.
+    await expect(panes.lines).toContainText(/publish|subscribe/, { timeout: 60_000 })
     await panes.show('Lesson')
     await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
     await expectNoClipping('Lesson')
     await panes.show('Code')
-    await expect(panes.lines).toContainText('publish')
+    await expect(panes.lines).toContainText(/publish|subscribe/)
     await expectNoClipping('Code')
     await panes.show('Run')
     await panes.bar.getByRole('button', { name: 'Run', exact: true }).click()

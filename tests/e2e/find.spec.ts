@@ -75,13 +75,13 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   await expect(lesson.getByText('hot spot').locator('visible=true').first()).toBeInViewport()
 
   // This sentence answers the lesson's first prediction.
-  const spoiler = 'one hash value in five same remainder'
+  const spoiler = 'hash values same remainder'
   await search(spoiler)
   await expect(dialog).toContainText('Nothing matches', { timeout: 60_000 })
   await page.keyboard.press('Escape')
-  await lesson.getByRole('button', { name: /About 200/ }).click()
+  await lesson.getByRole('button', { name: /About a fifth/ }).click()
   await search(spoiler)
-  await expect(first).toContainText('only one hash value in five')
+  await expect(first).toContainText('hash values have the same remainder')
 
   await field.fill('2PC')
   await expect(first).toContainText('Two-phase commit')

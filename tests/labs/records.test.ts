@@ -34,7 +34,7 @@ describe('a record becomes stale', () => {
     ['cards.md', /$/, 'A sentence.', ['lesson']],
     ['exercises/deadline/solution.patch', /\n\+/, '\n+ ', ['exercises']],
     ['exercises.ts', 'seeds: 1', 'seeds: 2', ['exercises']],
-    ['exercises.ts', 'task: `', 'task: `Reworded. ', []],
+    ['exercises.ts', "task: '", "task: 'Reworded. ", []],
     ['exercises.ts', "hint: '", "hint: 'Reworded. ", []],
     ['exercises.ts', 'hint:', "checklist: [{ text: 'New.' }], question: 'Why?', hint:", []],
   ])('if %s changes at %s to %j: %j', (file, find, put, stages) => {
