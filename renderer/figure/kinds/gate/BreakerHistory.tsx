@@ -1,4 +1,5 @@
 /** The history of a circuit breaker: the fault, its states, the backlog, and the responses. */
+
 import { useMemo } from 'react'
 import { formatCount } from '../../../../app/trace/text/format-value.ts'
 import { t } from '../../../i18n/translate.ts'
@@ -7,9 +8,10 @@ import { type Tone, tones } from '../../parts/colors.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { findLatest } from '../../view-records.ts'
 import {
   type BreakerProps,
-  isWaiting,
+  listPeaks,
   listFaults,
   sampleWaits,
   type Wait,
@@ -100,7 +102,8 @@ function Backlog({ breaker, frame, waits, top, bottom }: TrackProps & { waits: r
   const all = useMemo(() => sampleWaits(waits, run, period, sampleCount), [waits, run, period])
   const getMs = (i: number) => interpolate(period.fromMs, period.toMs, i / sampleCount)
   const counts = all.filter((_, i) => getMs(i) <= frame.nowMs)
-  const peak = Math.max(waits.filter((wait) => isWaiting(wait, frame)).length, ...counts)
+  const peaks = useMemo(() => listPeaks(waits), [waits])
+  const peak = findLatest(peaks, frame.row)?.count ?? 0
   const max = Math.max(breaker.scale, peak)
   const points = counts.map(
     (count, i) => `L${frame.getX(getMs(i))} ${bottom - ((bottom - top) * count) / max}`,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { countFailures, sampleWaits } from './breaker-state.ts'
+import { countFailures, listPeaks, sampleWaits } from './breaker-state.ts'
 
 const run = { getMs: (event = Number.POSITIVE_INFINITY) => event, listOutages: () => [] }
 
@@ -32,4 +32,12 @@ test('counts the failures that ended after the last success', () => {
   const frame = { has: (event = Number.POSITIVE_INFINITY) => event <= 10 }
   expect(countFailures(breaker, 0, frame)).toBe(2)
   expect(countFailures(breaker, 1, frame)).toBe(1)
+})
+
+test('finds a peak of waiting requests, however short it is', () => {
+  const waits = [{ event: 1, endEvent: 3 }, { event: 2, endEvent: 9 }, { event: 4, endEvent: Infinity }]
+  expect(listPeaks(waits)).toEqual([
+    { event: 1, count: 1 },
+    { event: 2, count: 2 },
+  ])
 })

@@ -83,3 +83,18 @@ export const listFaults = ({ gate, server }: GateData, run: Clock) =>
     .filter(({ kind, peer }) =>
       kind === 'partition' ? peer === gate : ['crash', 'pause', 'slow'].includes(kind),
     )
+
+/** Returns each event at which more requests wait than ever before. Samples could miss a peak. */
+export function listPeaks(waits: readonly Wait[]): { event: number; count: number }[] {
+  const changes = waits.flatMap(({ event, endEvent }) => [
+    { event, by: 1 },
+    { event: endEvent, by: -1 },
+  ])
+  const peaks: { event: number; count: number }[] = []
+  let count = 0
+  for (const { event, by } of changes.sort((a, b) => a.event - b.event || a.by - b.by)) {
+    count += by
+    if (count > (peaks.at(-1)?.count ?? 0)) peaks.push({ event, count })
+  }
+  return peaks
+}
