@@ -4,7 +4,7 @@
  */
 import type { LabView } from '../../app/protocol/lab-views.ts'
 import type { RingData } from '../../app/sdk/orrery.d.ts'
-import { sortNames } from './lab-views/view-records.ts'
+import { sortNames } from '../current-run/view-records.ts'
 
 const seriesColorCount = 8
 const cache = new WeakMap<RingData, ReadonlyMap<string, string>>()

@@ -76,7 +76,9 @@ test('follows lesson links and answers a question by keyboard', async ({ orrery 
 
 async function openCircuitBreaker(orrery: OrreryTestApp): Promise<AppPageObject> {
   orrery.preferExplore()
-  const panes = new AppPageObject(await orrery.open(copyLabWithFixtureLesson(orrery, 'circuit-breaker')))
+  const panes = new AppPageObject(
+    await orrery.open(copyLabWithFixtureLesson(orrery, 'circuit-breaker')),
+  )
   await panes.waitForLab()
   return panes
 }

@@ -2,17 +2,17 @@
 
 import { useMemo } from 'react'
 import { formatCount } from '../../../../app/trace/text/format-value.ts'
+import { findLatest } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { axisLeftPx, clamp, interpolate, marginPx } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { findLatest } from '../../view-records.ts'
 import {
   type BreakerProps,
-  listPeaks,
   listFaults,
+  listPeaks,
   sampleWaits,
   type Wait,
 } from './breaker-state.ts'

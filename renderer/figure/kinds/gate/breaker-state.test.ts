@@ -35,7 +35,11 @@ test('counts the failures that ended after the last success', () => {
 })
 
 test('finds a peak of waiting requests, however short it is', () => {
-  const waits = [{ event: 1, endEvent: 3 }, { event: 2, endEvent: 9 }, { event: 4, endEvent: Infinity }]
+  const waits = [
+    { event: 1, endEvent: 3 },
+    { event: 2, endEvent: 9 },
+    { event: 4, endEvent: Infinity },
+  ]
   expect(listPeaks(waits)).toEqual([
     { event: 1, count: 1 },
     { event: 2, count: 2 },

@@ -1,5 +1,6 @@
 /** A client saves a row and reloads it, beside the replicas that serve it and their logs. */
 import type { LogSession, LogsData } from '../../../../app/sdk/orrery.d.ts'
+import { findLatest, sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import {
   clamp,
@@ -22,7 +23,6 @@ import {
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
-import { findLatest, sortNames } from '../../view-records.ts'
 import { listReplicaNames } from './lay-out-logs.ts'
 import { computeLogsState, type LogsState, type ReplicaLog } from './logs-state.ts'
 import { ageTones, ReadbackHistory } from './ReadbackHistory.tsx'

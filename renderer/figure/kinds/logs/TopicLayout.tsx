@@ -1,5 +1,6 @@
 /** A producer appends records to partitions, and each consumer reads its partitions in order. */
 import type { LogEntryChange, LogsData } from '../../../../app/sdk/orrery.d.ts'
+import { findLatest, listUpTo, sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import {
   clamp,
@@ -13,7 +14,6 @@ import { type Tone, tones } from '../../parts/colors.ts'
 import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import { ArrowHead, type Box, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
-import { findLatest, listUpTo, sortNames } from '../../view-records.ts'
 import { LagHistory, RecordCell, RecordSequence, Totals } from './TopicParts.tsx'
 import { computePartition, listLags, type Partition } from './topic-state.ts'
 

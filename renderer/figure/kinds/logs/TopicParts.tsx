@@ -1,12 +1,12 @@
 /** The records of a topic, and the rows that show what its consumers make of them. */
 import type { LogEntryChange, LogsData } from '../../../../app/sdk/orrery.d.ts'
+import { listUpTo } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { listUpTo } from '../../view-records.ts'
 import { listLags, type TopicRecord } from './topic-state.ts'
 
 type ShownRecord = LogEntryChange & Partial<TopicRecord>

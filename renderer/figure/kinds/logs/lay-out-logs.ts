@@ -1,11 +1,11 @@
 /** Computes the positions that the parts of the logs figure share. */
 import type { LogsData } from '../../../../app/sdk/orrery.d.ts'
+import { sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { clamp, type Frame, marginPx } from '../../frame.ts'
 import type { Tone } from '../../parts/colors.ts'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
 import { measureText } from '../../parts/text.tsx'
-import { sortNames } from '../../view-records.ts'
 import { chooseIndexRange, computeLogsState, type LogsState } from './logs-state.ts'
 
 const maxRows = 6

@@ -5,7 +5,7 @@ import type {
   LogsData,
   ReplicaChange,
 } from '../../../../app/sdk/orrery.d.ts'
-import { listUpTo } from '../../view-records.ts'
+import { listUpTo } from '../../../current-run/view-records.ts'
 
 export interface ReplicaLog {
   readonly status: ReplicaChange

@@ -1,11 +1,11 @@
 /** The logs of several replicas, aligned by index, above the history of leaders and requests. */
 import type { LogsData } from '../../../../app/sdk/orrery.d.ts'
+import { sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { Highlight } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { sortNames } from '../../view-records.ts'
 import { LogCell, ReplicaRow } from './LogRows.tsx'
 import { LogsHistory } from './LogsHistory.tsx'
 import { Messages, Partitions } from './LogsNetwork.tsx'

@@ -1,6 +1,6 @@
 /** Computes the partitions of a topic, and the position of a consumer group, at a trace row. */
 import type { LogEntryChange, LogsData } from '../../../../app/sdk/orrery.d.ts'
-import { listUpTo } from '../../view-records.ts'
+import { listUpTo } from '../../../current-run/view-records.ts'
 
 export interface TopicRecord extends LogEntryChange {
   /** `skipped` means that the group has passed the record without receiving it. */

@@ -1,5 +1,6 @@
 /** A dispatcher deals requests to stations, where they wait in line, above their latencies. */
 import type { QueuesData, QueueVisit } from '../../../../app/sdk/orrery.d.ts'
+import { sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import {
   clamp,
@@ -20,7 +21,6 @@ import {
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { sortNames } from '../../view-records.ts'
 import { QueueLatencies } from './QueueLatencies.tsx'
 import { computeShares, listPresent } from './queues-state.ts'
 

@@ -1,8 +1,9 @@
 /** The ring itself: who owns each range now and before the last change, and where the keys are. */
+
+import { findLatest } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { ArrowHead, Highlight, type Point } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
-import { findLatest } from '../../view-records.ts'
 import { groupPaths, type RingLayout, type RingProps } from './lay-out-ring.ts'
 import { computeArcs, type RingArc, toShare } from './ring-state.ts'
 

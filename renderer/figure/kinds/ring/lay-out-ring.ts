@@ -1,7 +1,7 @@
 /** Computes the positions and the colors that the parts of the ring figure share. */
 import type { RingData } from '../../../../app/sdk/orrery.d.ts'
+import { sortNames } from '../../../current-run/view-records.ts'
 import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
-import { sortNames } from '../../view-records.ts'
 import { countKeys, listStays } from './ring-state.ts'
 
 const maxOwners = 10
