@@ -11,7 +11,7 @@ const cache = new WeakMap<RingData, ReadonlyMap<string, string>>()
 const noColors: ReadonlyMap<string, string> = new Map()
 
 /** Maps the name of each owner to its CSS color, in the order of the names. */
-export function getRingOwnerColors(ring: RingData): ReadonlyMap<string, string> {
+function getRingOwnerColors(ring: RingData): ReadonlyMap<string, string> {
   if (!cache.has(ring)) {
     const owners = [...(ring.tokens ?? []), ...(ring.keys ?? [])].map(({ owner }) => owner)
     const toEntry = (name: string, i: number) =>

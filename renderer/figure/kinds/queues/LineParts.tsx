@@ -93,7 +93,7 @@ export function Wire({ from, to, y }: { from: number; to: number; y: number }) {
 export const Lane = (box: Box) => <rect {...box} rx={6} fill="var(--raised)" stroke="var(--line)" />
 
 /** A call whose caller has given up. It keeps its color, on the background of a failure. */
-export function AbandonedDot({ x, y, pitch, tone }: Point & { pitch: number; tone: Tone }) {
+function AbandonedDot({ x, y, pitch, tone }: Point & { pitch: number; tone: Tone }) {
   const r = pitch * 0.24
   return (
     <>

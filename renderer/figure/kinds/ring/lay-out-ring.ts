@@ -16,7 +16,7 @@ export type RingProps = DrawingProps<RingData> & { readonly layout: RingLayout }
 export const formatName = (name: string): string => name.replace('#', ' ')
 
 /** Returns the event at which each owner first appears. */
-export function listJoins(data: RingData): Map<string, number> {
+function listJoins(data: RingData): Map<string, number> {
   const named = (data.owners ?? []).map(({ event, name }) => ({ event, owner: name }))
   const joins = new Map<string, number>()
   for (const { event, owner } of [...named, ...(data.tokens ?? []), ...(data.keys ?? [])])
