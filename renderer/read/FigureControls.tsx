@@ -90,7 +90,8 @@ function Parameter({ knob }: { knob: KnobDescription }) {
     clearTimeout(timer.current)
     timer.current = setTimeout(() => void showRunOfControls(), sliderRestMs)
   }
-  const text = `${value.toLocaleString('en')} ${knob.unit}`.trim()
+  const unit = knob.unit === '1/s' ? t('charts.perSecond') : knob.unit
+  const text = `${value.toLocaleString('en')} ${unit}`.trim()
   return (
     <div className="figure-parameter">
       <span className="dim cut" title={knob.about}>
