@@ -6,7 +6,7 @@ import { getRpcClient, showNotice } from '../store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../store/run-settings.ts'
 import { finishedRunCache, type RunRecord } from './finished-runs.ts'
 
-/** A slider starts a run when it has rested for about two frames. A newer run stops an older one. */
+/** A slider starts a run when it has rested for two frames. A newer run stops an older one. */
 export const sliderRestMs = 30
 
 /** Executes one background run at a time. */

@@ -22,6 +22,7 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
   ['names', /^Orrery$|^'JetBrains Mono'$/],
   ['units', /^(X )?([kM]B|[mµ]?s)$/],
   ['what a lesson says, and lessons are English', /^as many$|^the start$|^X to XX$/],
+  ['a stored document, and its key', /^\{ id: X, |^id X$/],
   ['code, for lab.ts or a database', /^(import|select) |^null$|^\w+(\(|: )X/],
   ['classes', /^(btn|[a-z]+-[a-z]+) /],
   ['selectors', /^[.[#(]|^input|^(button|a), |^figcaption b$/],
@@ -200,7 +201,8 @@ function findPlaceholderMismatches(file: string): string[] {
     if (!/^t(\.rich)?$/.test(text.slice(callee.start, callee.end))) return
     const [key, values] = node.arguments as SourceSyntaxNode[]
     const message = english.get(String(key?.value))
-    // The type checker covers calls with spread arguments.
+    // Only an object literal without spread properties can be checked here.
+    if (values !== undefined && values.type !== 'ObjectExpression') return
     const own = ((values?.properties ?? []) as SourceSyntaxNode[])
       .map((item) => nameOf(item.key))
       .sort()

@@ -54,7 +54,7 @@ export type HistoryTone = 'subject' | 'other' | 'context'
 export interface HistoryPhase extends ViewRecord {
   /** The name of the row. */
   client: string
-  /** `work` is gray, `wait` is dashed, `lock` is gold, and `timer` is a ramp that rises with time. */
+  /** `work` is gray, `wait` is dashed, `lock` is gold, and `timer` is a rising ramp. */
   style: 'work' | 'wait' | 'lock' | 'timer'
   /** What happens, such as `waits for the lock`. The legend shows the first label of each style. */
   label: string

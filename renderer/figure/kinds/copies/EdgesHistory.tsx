@@ -92,7 +92,7 @@ export function EdgesHistory(
   )
 }
 
-/** Counts the queries that reached the source in short intervals, and their peak within a second. */
+/** Counts the queries that reached the source in short intervals, and their peak per second. */
 function Fetches({
   data,
   frame,

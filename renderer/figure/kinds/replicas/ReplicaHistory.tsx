@@ -151,7 +151,9 @@ function Lane({ data, frame, layout, client, y }: HistoryProps & { client: strin
           ? [request.event, request.endEvent].includes(frame.focusEvent)
           : frame.isFocus(request.event)
         const latencyMs = Math.round(run.getMs(request.endEvent) - run.getMs(request.event))
-        const source = isTall ? `${getTitle(data, request.holder)}, ${latencyMs} ms` : undefined
+        const source = isTall
+          ? t('replicasFigure.servedBy', { name: getTitle(data, request.holder), latencyMs })
+          : undefined
         return (
           <Card
             key={request.event}

@@ -27,7 +27,7 @@ export function listWindows(data: WindowsData, lane: string, row: number): Count
     }
   }
   for (const range of data.windows ?? [])
-    if (range.lane === lane && range.event <= row) windows.set(`declared ${range.fromMs}`, range)
+    if (range.lane === lane && range.event <= row) windows.set(`declared:${range.fromMs}`, range)
   return [...windows.values()]
 }
 

@@ -1,4 +1,4 @@
-/** Events on a time axis, with their windows, or with the outages and the budget that they spend. */
+/** Events on a time axis, with their windows, or with outages and the budget that they spend. */
 import type { WindowsData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import {
