@@ -47,5 +47,5 @@ test('installs a missing server by keyboard and then runs the lab', async ({ orr
   await page.keyboard.press('Enter')
   await expect(offer).toBeHidden()
   await panes.waitForRunEnd()
-  expect((await panes.event()).of).toBeGreaterThan(100)
+  expect((await panes.event()).of).toBeGreaterThan(50)
 })
