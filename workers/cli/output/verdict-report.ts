@@ -49,7 +49,7 @@ export function formatDesignVerdict(
   const command = `${cliCommandPrefix} challenge run ${id} ${quoteShellArg(folder)}`
   return [
     ...lines.filter((line, i) => line !== '' || lines[i - 1] !== ''),
-    ...(first === undefined ? [] : [`First violation: ${first}`]),
+    ...(first === undefined ? [] : [`First requirement that failed: ${first}`]),
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
     ...(lab === undefined ? [] : [`Lab that teaches the remedy: ${lab}`]),
     ...(moment === undefined
