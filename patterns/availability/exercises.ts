@@ -228,7 +228,7 @@ export default [
     success: 'This is failover. A request now fails only while the outages overlap.',
     question: 'When would a second call to the same server help?',
     answer:
-      'It helps if the failure is over by then, as it is after one dropped connection or after a delay that outlasts the outage. Otherwise, both attempts meet the same outage, so their failures are correlated.',
+      'It helps if the failure ends before the second attempt, for example if only one connection was dropped or if the delay is longer than the outage. Otherwise, both attempts meet the same outage, so their failures are correlated.',
     scenario: 'thirty-days',
     variant: 'naive',
     editable: ['shop.ts'],

@@ -206,7 +206,7 @@ export default [
     success: 'The calls now overlap, so their timeouts also expire together, as one deadline.',
     question: 'Why is `Promise.all` safe here, although it rejects as soon as one promise does?',
     answer:
-      '`requestQuote` catches the error of its own call and returns `undefined`, so no promise rejects. Without that, one failed vendor would discard the quotes of all the others, and you would need `Promise.allSettled`.',
+      'If its call fails, `requestQuote` catches the error and returns `undefined`, so no promise rejects. Without that, one failed vendor would discard the quotes of all the others, and you would need `Promise.allSettled`.',
     scenario: 'two-searches',
     variant: 'pattern',
     editable: ['search.ts'],

@@ -57,7 +57,7 @@ export interface MessageRoute {
   from: string
   /** The name of the second place. */
   to: string
-  /** A word or two beside the arrow. */
+  /** The arrow's label, in one or two words. */
   label?: string
 }
 /** An event that concerns one item. */
@@ -73,7 +73,7 @@ export interface MessageStay extends MessageRecord {
   from?: string
   /** The event at which the item leaves. By default, it stays. */
   endEvent?: number
-  /** A word or two beside the ID. */
+  /** One or two words that follow the ID. */
   note?: string
   /** A `missing` item is a dashed outline, a `wrong` one is red, and a `done` one is gray. */
   status?: 'missing' | 'wrong' | 'done'

@@ -106,7 +106,7 @@ export interface StepFact extends ViewRecord {
   workflow: string
   /** The name of the service. */
   owner: string
-  /** A short text beside that name. */
+  /** A short text that is displayed with that name. */
   note?: string
   /** The stored row. Without a row or segments, the figure draws an empty outline. */
   row?: { key: string; value: string }

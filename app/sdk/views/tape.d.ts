@@ -17,7 +17,7 @@ export interface TapeData extends ViewData {
   totals: readonly TapeTotal[]
   /** The outcomes, each at the event at which the caller learned it. */
   replies: readonly TapeReply[]
-  /** The large numbers beside the totals. */
+  /** The numbers that summarize the totals, in large type. */
   summaries: readonly TapeSummary[]
   /** The smallest top of the scale of the totals, which keeps variants comparable. */
   scale?: number

@@ -46,7 +46,7 @@ export default {
       trials: ['crashes'],
       budget: 70,
       hints: [
-        'A crashed instance is down for longer than the clients keep retrying. What serves them meanwhile?',
+        'A crashed instance is down for longer than the clients keep retrying. Which machine handles their requests until it restarts?',
         "A database recovers within the clients' retries, so only the service needs a spare. Check that it keeps nothing in memory that a request depends on.",
         'Give `api` two replicas, and keep all links in the database.',
       ],

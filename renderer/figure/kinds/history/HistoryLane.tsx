@@ -203,7 +203,7 @@ function Phases({ data, frame, row, lane }: LaneProps) {
   return shown.map(({ style, label, result, extent, fromMs, endMs = Infinity }, i) => {
     const share = Math.min(1, (Math.min(endMs, frame.nowMs) - fromMs) / longestMs)
     const height = style === 'timer' ? share * (bar.height + 8) : bar.height
-    // A wait leaves a margin, so that a lock that the client holds meanwhile stays visible.
+    // A client can hold one lock and wait for another. The margin keeps both bars visible.
     const isNested = shown.slice(0, i).some((outer) => (outer.endMs ?? Infinity) > fromMs)
     const inset = style === 'wait' && isNested ? height / 5 : 0
     const isCovered = (shown[i + 1]?.fromMs ?? Infinity) < endMs

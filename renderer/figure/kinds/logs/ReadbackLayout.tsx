@@ -1,4 +1,4 @@
-/** A client saves a row and reloads it, beside the replicas that serve it and their logs. */
+/** Draws a client's write and reload, the replicas that serve them, and their logs. */
 import type { LogSession, LogsData } from '../../../../app/sdk/orrery.d.ts'
 import { findLatest, sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'

@@ -229,7 +229,7 @@ function Consumers(
 ) {
   const { data, frame, partitions, top, bottom, right, getY } = props
   const { consumers, assignments } = data.topic!
-  // Each consumer stands beside the partition that it reads when the first record arrives.
+  // Align each consumer with the partition that it reads when the first record arrives.
   const initial = listUpTo(assignments, data.entries[0]?.event ?? 0)
   const getRank = (name: string) =>
     partitions.findIndex(

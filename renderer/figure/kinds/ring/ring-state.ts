@@ -9,7 +9,7 @@ export interface RingArc {
   readonly owner: string
 }
 
-/** The time that a key spends on one owner. A key has two stays at once while it is copied. */
+/** The time that a key spends on one owner. While a key is copied, two stays overlap. */
 export interface Stay {
   readonly key: string
   readonly position: number
