@@ -43,6 +43,7 @@ export interface ViewDescription {
   /** The parts that a lesson link can highlight. */
   readonly parts: readonly string[]
   readonly knob: string | null
+  readonly knobLabel?: string
   /** The labels of the variants to offer. Empty if the view does not choose them. */
   readonly variants: Readonly<Record<string, string>>
 }

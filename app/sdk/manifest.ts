@@ -272,6 +272,7 @@ export const sdkTypeExports: readonly string[] = [
   'SpanTrace',
   'Span',
   'SpanPart',
+  'SplitData',
   'StepsData',
   'TransferProtocol',
   'TransferMessage',

@@ -23,6 +23,7 @@ import type { ReplicasData } from './views/replicas.d.ts'
 import type { RingData } from './views/ring.d.ts'
 import type { ViewRun } from './views/run.d.ts'
 import type { SpansData } from './views/spans.d.ts'
+import type { SplitData } from './views/split.d.ts'
 import type { StepsData } from './views/steps.d.ts'
 import type { TapeData } from './views/tape.d.ts'
 import type { TiersData } from './views/tiers.d.ts'
@@ -862,6 +863,8 @@ export type ViewSpec = {
   scenarios?: readonly string[]
   /** The parameter that the learner can change beside the figure. */
   knob?: string
+  /** The name of that parameter below the figure, such as 'Servers'. It defaults to its ID. */
+  knobLabel?: string
   /** The variants to offer beside the figure, with their labels, as in `{ naive: 'No cache' }`. */
   variants?: Record<string, string>
   /**
@@ -887,6 +890,7 @@ export interface ViewDataByKind {
   replicas: ReplicasData
   ring: RingData
   spans: SpansData
+  split: SplitData
   steps: StepsData
   tape: TapeData
   tiers: TiersData
@@ -928,6 +932,7 @@ export type * from './views/replicas.d.ts'
 export type * from './views/ring.d.ts'
 export type * from './views/run.d.ts'
 export type * from './views/spans.d.ts'
+export type * from './views/split.d.ts'
 export type * from './views/steps.d.ts'
 export type * from './views/tape.d.ts'
 export type * from './views/tiers.d.ts'

@@ -12,6 +12,7 @@ import { queues } from './kinds/queues/queues.tsx'
 import { replicas } from './kinds/replicas/replicas.tsx'
 import { ring } from './kinds/ring/ring.tsx'
 import { spans } from './kinds/spans/spans.tsx'
+import { split } from './kinds/split/split.tsx'
 import { steps } from './kinds/steps/steps.tsx'
 import { tape } from './kinds/tape/tape.tsx'
 import { tiers } from './kinds/tiers/tiers.tsx'
@@ -32,6 +33,7 @@ export const figureKinds: {
   replicas,
   ring,
   spans,
+  split,
   steps,
   tape,
   tiers,

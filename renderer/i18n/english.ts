@@ -12,6 +12,7 @@ import queues from '../figure/kinds/queues/en.json' with { type: 'json' }
 import replicas from '../figure/kinds/replicas/en.json' with { type: 'json' }
 import ring from '../figure/kinds/ring/en.json' with { type: 'json' }
 import spans from '../figure/kinds/spans/en.json' with { type: 'json' }
+import split from '../figure/kinds/split/en.json' with { type: 'json' }
 import steps from '../figure/kinds/steps/en.json' with { type: 'json' }
 import tape from '../figure/kinds/tape/en.json' with { type: 'json' }
 import tiers from '../figure/kinds/tiers/en.json' with { type: 'json' }
@@ -33,6 +34,7 @@ export const english = {
   ...replicas,
   ...ring,
   ...spans,
+  ...split,
   ...steps,
   ...tape,
   ...tiers,

@@ -37,7 +37,13 @@ export function FigureControls() {
       {!isCovered && contents && (
         <VariantSwitch contents={contents} labels={view?.variants ?? {}} />
       )}
-      {!isCovered && knob && <Parameter key={knob.id} knob={knob} />}
+      {!isCovered && knob && (
+        <Parameter
+          key={knob.id}
+          knob={knob}
+          label={view?.knob === knob.id ? view.knobLabel : undefined}
+        />
+      )}
       <InstrumentButtons />
     </div>
   )
@@ -79,7 +85,7 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
   )
 }
 
-function Parameter({ knob }: { knob: KnobDescription }) {
+function Parameter({ knob, label }: { knob: KnobDescription; label: string | undefined }) {
   const value = useStore(runSettingsStore, ({ scenario, knobs }) =>
     resolveKnobValue(knob, findOpenLabScenario(scenario), knobs),
   )
@@ -95,7 +101,7 @@ function Parameter({ knob }: { knob: KnobDescription }) {
   return (
     <div className="figure-parameter">
       <span className="dim cut" title={knob.about}>
-        {formatIdAsLabel(knob.id)}
+        {label ?? formatIdAsLabel(knob.id)}
       </span>
       {knob.options ? (
         <Select

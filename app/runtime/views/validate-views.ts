@@ -4,7 +4,7 @@ import { parseCaptionKey } from './caption-keys.ts'
 import { viewKinds } from './view-kinds.ts'
 
 const kinds: readonly unknown[] = Object.keys(viewKinds)
-const keys = ['kind', 'title', 'scenarios', 'knob', 'variants', 'captions', 'data']
+const keys = ['kind', 'title', 'scenarios', 'knob', 'knobLabel', 'variants', 'captions', 'data']
 
 type DeclaredNames = Pick<LabSpec, 'scenarios' | 'knobs'>
 
@@ -31,6 +31,7 @@ function findProblem(view: Record<string, unknown>, lab: DeclaredNames): string 
   if (!kinds.includes(kind)) return `needs a kind, which is one of ${kinds.join(', ')}`
   if (typeof data !== 'function') return 'needs data, a function that receives the finished run'
   if (!Array.isArray(scenarios)) return 'has scenarios that are not an array of scenario IDs'
+  if (typeof (view.knobLabel ?? '') !== 'string') return 'has a knobLabel that is not a string'
   if (!isRecordOf(variants, 'string')) return "needs variants such as { naive: 'No cache' }"
   if (!isRecordOf(captions, 'function'))
     return "needs captions such as { 'edge/naive': (run) => [] }"
@@ -60,6 +61,7 @@ function findUnknown(noun: string, names: readonly unknown[], declared: object):
 }
 
 export function describeView(view: ViewSpec): ViewDescription {
-  const { title, kind, scenarios = null, knob = null, variants = {} } = view
-  return { title, kind, scenarios, parts: viewKinds[kind].parts, knob, variants }
+  const { title, kind, scenarios = null, knob = null, knobLabel, variants = {} } = view
+  const { parts } = viewKinds[kind]
+  return { title, kind, scenarios, parts, knob, ...(knobLabel && { knobLabel }), variants }
 }

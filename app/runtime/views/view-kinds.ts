@@ -11,6 +11,7 @@ import { queues } from './kinds/queues.ts'
 import { replicas } from './kinds/replicas.ts'
 import { ring } from './kinds/ring.ts'
 import { spans } from './kinds/spans.ts'
+import { split } from './kinds/split.ts'
 import { steps } from './kinds/steps.ts'
 import { tape } from './kinds/tape.ts'
 import { tiers } from './kinds/tiers.ts'
@@ -30,6 +31,7 @@ export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
   replicas,
   ring,
   spans,
+  split,
   steps,
   tape,
   tiers,
