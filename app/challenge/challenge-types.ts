@@ -30,6 +30,16 @@ export interface ChallengeStage {
   readonly hints: readonly [string, string, string]
   /** How the reference design in `designs/stage-<n>` works. */
   readonly explanation: string
+  readonly debrief?: StageDebrief
+}
+
+/** What an interviewer would discuss after a stage. All text is Markdown. */
+export interface StageDebrief {
+  /** The stage's capacity estimate, repeated with the load and the machines of production. */
+  readonly arithmetic: string
+  /** Designs that were rejected, each with the reason. */
+  readonly alternatives: readonly string[]
+  readonly followUps: ChallengeSpec['questions']
 }
 
 /** A fault whose targets depend on the design. */
@@ -74,6 +84,15 @@ export interface SystemDeclaration {
   readonly services: Readonly<Record<string, ServiceDeclaration>>
   readonly databases?: Readonly<Record<string, DatabaseDeclaration>>
   readonly broker?: { readonly zone?: string; readonly zones?: readonly string[] }
+  readonly caches?: Readonly<Record<string, CacheDeclaration>>
+  /** Partitioned log topics, which the broker's nodes store. */
+  readonly logs?: Readonly<Record<string, { readonly partitions: number }>>
+  readonly objectStore?: { readonly cdn?: boolean }
+}
+
+export interface CacheDeclaration {
+  readonly zone: string
+  readonly size?: string
 }
 
 export interface ServiceDeclaration {
@@ -89,22 +108,42 @@ export interface DatabaseDeclaration {
   readonly zone: string
   /** The zone of a synchronous standby. */
   readonly standby?: string
+  /** The zone of each read replica. */
+  readonly readReplicas?: readonly string[]
 }
+
+export type MachineKind =
+  | 'instance'
+  | 'database'
+  | 'read-replica'
+  | 'cache'
+  | 'broker'
+  | 'log'
+  | 'object-store'
+  | 'cdn'
 
 /** A billed part of a system that can fail. */
 export interface Machine {
-  /** The fault target, such as `api#2`, `database/main`, or `broker`. */
+  /**
+   * The fault target, such as `api#2`, `database/main`, or `broker`. A log, such as
+   * `broker/clicks`, fails only with the broker.
+   */
   readonly name: string
-  readonly kind: 'instance' | 'database' | 'broker'
+  readonly kind: MachineKind
   /** The key in `system.ts` that declares the machine. */
   readonly declaredAs: string
-  /** The first zone is the active one. With further zones, the machine survives its loss. */
+  /**
+   * The first zone is the active one. With further zones, the machine survives its loss. The object
+   * store and the CDN have none, because they do not depend on a zone.
+   */
   readonly zones: readonly string[]
   readonly price: number
   /** Absent unless the machine is an instance. */
   readonly cores?: number
   /** Whether the instance has its own database. */
   readonly hasDisk?: boolean
+  /** The name of the database that a read replica follows. */
+  readonly primary?: string
 }
 
 /** A validated system, with one service for each shard. */
@@ -114,6 +153,7 @@ export interface ResolvedSystem {
   /** The source file of each service. All shards of a service run the same file. */
   readonly files: Readonly<Record<string, string>>
   readonly machines: readonly Machine[]
+  readonly logs: NonNullable<SystemDeclaration['logs']>
   /** The total price, in dollars per month. */
   readonly bill: number
 }
@@ -124,7 +164,14 @@ export interface ChallengePlatform {
   readonly version: number
   readonly zones: readonly string[]
   readonly sizes: Readonly<Record<string, InstanceSize>>
-  readonly prices: { readonly database: number; readonly disk: number; readonly broker: number }
+  readonly cacheSizes: Readonly<Record<string, Omit<InstanceSize, 'cores'>>>
+  /** `broker` is the price of a node, and `partition` that of one partition of a log. */
+  readonly prices: Readonly<
+    Record<
+      'database' | 'readReplica' | 'disk' | 'broker' | 'partition' | 'objectStore' | 'cdn',
+      number
+    >
+  >
   readonly cpu: Readonly<Record<'requestMs' | 'sendMs' | 'kilobyteMs' | 'stepMs', number>>
   readonly database: Readonly<
     Record<'linkMs' | 'statementMs' | 'pageMs' | 'rowMs' | 'commitMs', number>
@@ -141,7 +188,7 @@ export interface ChallengePlatform {
   /** The minimum time between the end of one fault and the start of the next. */
   readonly faultGapMs: number
   readonly client: Readonly<Record<'attempts' | 'timeoutMs' | 'retryDelayMs', number>>
-  readonly limits: { readonly instances: number; readonly databases: number }
+  readonly limits: Readonly<Record<'instances' | 'databases' | 'caches' | 'partitions', number>>
 }
 
 export interface InstanceSize {

@@ -6,6 +6,10 @@ import { getLineAt, type LiteralNode, parseDefaultExport } from './parse-literal
 import { challengePlatform } from './platform.ts'
 
 export const systemFile = 'system.ts'
+export const objectStoreName = 'objects'
+export const cdnName = 'cdn'
+
+const systemKeys = ['entry', 'services', 'databases', 'caches', 'broker', 'logs', 'objectStore']
 
 const reservedNames = ['broker', 'challenge', 'database', 'system', 'user', 'users']
 /** A final number is reserved for shards, and Windows reserves the names of devices. */
@@ -38,7 +42,7 @@ class SystemValidator {
   }
 
   validate(root: LiteralNode): void {
-    const fields = this.#object(root, 'The system', ['entry', 'services', 'databases', 'broker'])
+    const fields = this.#object(root, 'The system', systemKeys)
     const databases = this.#named(fields.get('databases'), 'databases')
     for (const [name, node] of databases) this.#database(name, node)
     const services = this.#named(fields.get('services'), 'services')
@@ -47,6 +51,18 @@ class SystemValidator {
     for (const [name, node] of services) this.#service(name, node, [...databases.keys()])
     const broker = fields.get('broker')
     if (broker !== undefined) this.#broker(broker)
+    const caches = this.#named(fields.get('caches'), 'caches')
+    for (const [name, node] of caches) this.#cache(name, node)
+    for (const [name, node] of this.#named(fields.get('logs'), 'logs')) {
+      if (broker === undefined)
+        this.#fail(node, "The broker stores the logs, so declare it, as in broker: { zone: 'a' }.")
+      this.#log(name, node)
+    }
+    this.#rejectSharedNames([
+      ...services,
+      ...caches,
+      ...this.#objectStore(fields.get('objectStore')),
+    ])
     const entry = fields.get('entry')
     if (entry === undefined)
       this.#fail(root, "Name the service that receives requests, as in entry: 'api'.")
@@ -72,16 +88,58 @@ class SystemValidator {
         if (typeof value !== 'boolean') this.#fail(field, `${subject} must be true or false.`)
         if (value && fields.has('database'))
           this.#fail(field, `'${name}' can have a disk or a database, but not both.`)
-      } else if (!Number.isInteger(value) || Number(value) < 1 || Number(value) > limits.instances)
-        this.#fail(field, `${subject} must be an integer from 1 to ${limits.instances}.`)
+      } else this.#count(field, subject, limits.instances)
     }
   }
 
   #database(name: string, node: LiteralNode): void {
-    const fields = this.#object(node, `Database '${name}'`, ['zone', 'standby'])
+    const fields = this.#object(node, `Database '${name}'`, ['zone', 'standby', 'readReplicas'])
     if (!fields.has('zone')) this.#fail(node, `Database '${name}' needs a zone, as in zone: 'a'.`)
+    for (const [key, field] of fields) {
+      if (key === 'readReplicas') this.#zones(field, `The ${key} of '${name}'`)
+      else this.#choice(field, `The ${key} of '${name}'`, challengePlatform.zones)
+    }
+  }
+
+  #cache(name: string, node: LiteralNode): void {
+    const fields = this.#object(node, `Cache '${name}'`, ['zone', 'size'])
+    if (!fields.has('zone')) this.#fail(node, `Cache '${name}' needs a zone, as in zone: 'a'.`)
+    const { zones, cacheSizes } = challengePlatform
     for (const [key, field] of fields)
-      this.#choice(field, `The ${key} of '${name}'`, challengePlatform.zones)
+      this.#choice(
+        field,
+        `The ${key} of '${name}'`,
+        key === 'zone' ? zones : Object.keys(cacheSizes),
+      )
+  }
+
+  #log(name: string, node: LiteralNode): void {
+    const field = this.#object(node, `Log '${name}'`, ['partitions']).get('partitions')
+    if (field === undefined)
+      this.#fail(node, `Log '${name}' needs a number of partitions, as in partitions: 4.`)
+    this.#count(field, `The partitions of '${name}'`, challengePlatform.limits.partitions)
+  }
+
+  /** Returns the names of the services that the declaration creates. */
+  #objectStore(node: LiteralNode | undefined): [string, LiteralNode][] {
+    if (node === undefined) return []
+    const cdn = this.#object(node, 'The object store', ['cdn']).get('cdn')
+    if (cdn !== undefined && typeof cdn.value !== 'boolean')
+      this.#fail(cdn, 'The cdn of the object store must be true or false.')
+    return [objectStoreName, ...(cdn?.value ? [cdnName] : [])].map((name) => [name, node])
+  }
+
+  #rejectSharedNames(parts: readonly (readonly [string, LiteralNode])[]): void {
+    for (const [index, [name, node]] of parts.entries()) {
+      if (parts.findIndex(([other]) => other === name) === index) continue
+      this.#fail(node, `A service or a cache already has the name '${name}'. Rename it.`)
+    }
+  }
+
+  #count(node: LiteralNode, subject: string, limit: number): void {
+    const { value } = node
+    if (!Number.isInteger(value) || Number(value) < 1 || Number(value) > limit)
+      this.#fail(node, `${subject} must be an integer from 1 to ${limit}.`)
   }
 
   #broker(node: LiteralNode): void {

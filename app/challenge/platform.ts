@@ -5,14 +5,21 @@ import type { ChallengePlatform } from './challenge-types.ts'
  * bottlenecks appear at rates at which every request can be executed.
  */
 export const challengePlatform: ChallengePlatform = {
-  version: 1,
+  version: 2,
   zones: ['a', 'b', 'c'],
   sizes: {
     small: { cores: 1, memoryKb: 16, price: 10 },
     medium: { cores: 2, memoryKb: 32, price: 22 },
     large: { cores: 4, memoryKb: 64, price: 48 },
   },
-  prices: { database: 40, disk: 40, broker: 30 },
+  cacheSizes: {
+    small: { memoryKb: 128, price: 20 },
+    large: { memoryKb: 512, price: 45 },
+  },
+  prices: {
+    ...{ database: 40, readReplica: 40, disk: 40 },
+    ...{ broker: 30, partition: 2, objectStore: 10, cdn: 15 },
+  },
   cpu: { requestMs: 5, sendMs: 1, kilobyteMs: 1, stepMs: 0.01 },
   database: { linkMs: 1, statementMs: 6, pageMs: 0.5, rowMs: 0.05, commitMs: 10 },
   standbyMs: 4,
@@ -23,5 +30,5 @@ export const challengePlatform: ChallengePlatform = {
   partitionMs: 600,
   faultGapMs: 1000,
   client: { attempts: 4, timeoutMs: 1000, retryDelayMs: 250 },
-  limits: { instances: 16, databases: 6 },
+  limits: { instances: 16, databases: 8, caches: 4, partitions: 8 },
 }

@@ -4,11 +4,12 @@ import { databaseTargetPrefix, listInitialInstanceNames } from '../trace/fault-t
 import type {
   ChallengeSpec,
   Machine,
+  MachineKind,
   ResolvedSystem,
   SystemDeclaration,
 } from './challenge-types.ts'
 import { DesignError } from './design-error.ts'
-import { systemFile } from './parse-system.ts'
+import { cdnName, objectStoreName, systemFile } from './parse-system.ts'
 import { challengePlatform as platform } from './platform.ts'
 
 /**
@@ -59,31 +60,69 @@ export function resolveSystem(
       }
       if (database === null) continue
       const copies = [database.zone, database.standby ?? []].flat()
+      const primary = databaseTargetPrefix + service.database + suffix
       add({
-        name: databaseTargetPrefix + service.database + suffix,
+        name: primary,
         kind: 'database',
         declaredAs: service.database!,
         zones: copies,
         price: platform.prices.database * copies.length,
       })
+      for (const [index, zone] of (database.readReplicas ?? []).entries()) {
+        add({
+          name: `${primary}-replica-${index + 1}`,
+          kind: 'read-replica',
+          declaredAs: service.database!,
+          primary,
+          zones: [zone],
+          price: platform.prices.readReplica,
+        })
+      }
     }
   }
-  if (declared.broker !== undefined) {
-    const zones = declared.broker.zones ?? [declared.broker.zone!]
-    const price = platform.prices.broker * zones.length
-    add({ name: 'broker', kind: 'broker', declaredAs: 'broker', zones, price })
-  }
-  const list = [...machines.values()]
-  const { instances, databases } = platform.limits
+  const list = [...machines.values(), ...listComponents(declared)]
+  const { instances, databases, caches } = platform.limits
   requireAtMost(instances, 'instances', list.filter(({ kind }) => kind === 'instance').length)
-  const storeCount = list.filter(({ kind, hasDisk }) => kind === 'database' || hasDisk).length
-  requireAtMost(databases, 'databases and disks', storeCount)
+  const storeCount = list.filter(
+    ({ kind, hasDisk }) => kind === 'database' || kind === 'read-replica' || hasDisk,
+  ).length
+  requireAtMost(databases, 'databases, read replicas, and disks', storeCount)
+  requireAtMost(caches, 'caches', list.filter(({ kind }) => kind === 'cache').length)
   const bill = list.reduce((sum, { price }) => sum + price, 0)
-  return { entry: declared.entry, services, files, machines: list, bill }
+  return { entry: declared.entry, services, files, machines: list, logs: declared.logs ?? {}, bill }
+}
+
+/** Returns the machines that run none of the design's code and store none of its tables. */
+function listComponents({
+  broker,
+  logs = {},
+  caches = {},
+  objectStore,
+}: SystemDeclaration): Machine[] {
+  const { prices, cacheSizes } = platform
+  const machines: Machine[] = []
+  const add = (
+    kind: MachineKind,
+    name: string,
+    declaredAs: string,
+    zones: readonly string[],
+    price: number,
+  ) => machines.push({ name, kind, declaredAs, zones, price })
+  for (const [name, { zone, size = 'small' }] of Object.entries(caches))
+    add('cache', name, name, [zone], cacheSizes[size]!.price)
+  if (broker !== undefined) {
+    const zones = broker.zones ?? [broker.zone!]
+    add('broker', 'broker', 'broker', zones, prices.broker * zones.length)
+    for (const [name, { partitions }] of Object.entries(logs))
+      add('log', `broker/${name}`, name, zones, prices.partition * partitions)
+  }
+  if (objectStore) add('object-store', objectStoreName, 'objectStore', [], prices.objectStore)
+  if (objectStore?.cdn) add('cdn', cdnName, 'objectStore', [], prices.cdn)
+  return machines
 }
 
 function requireAtMost(limit: number, subject: string, count: number): void {
   if (count <= limit) return
-  const reason = `The system has ${count} ${subject}, but the limit is ${limit}. Use fewer replicas or shards.`
+  const reason = `The system has ${count} ${subject}, but the limit is ${limit}. Use fewer of them.`
   throw new DesignError(systemFile, undefined, reason)
 }

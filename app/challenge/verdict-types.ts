@@ -46,6 +46,26 @@ export interface TrialUsage extends ResourceUsage {
   readonly trial: string
 }
 
+/** What used the machine that limited a failed run. */
+export interface Overload {
+  readonly machine: string
+  /** The event at which its queue began to grow, and the time of that event. */
+  readonly moment: RunMoment
+  readonly atMs: number
+  /** The largest consumers of its time during the measured traffic, largest first. */
+  readonly consumers: readonly {
+    /** A SQL statement, a command, a topic, or a piece of CPU work. */
+    readonly label: string
+    /** The handler that caused it. Absent for background work. */
+    readonly handler?: string
+    readonly count: number
+    /** The share of the machine's busy time, from 0 to 1. */
+    readonly share: number
+    readonly file?: string
+    readonly line?: number
+  }[]
+}
+
 export interface DesignVerdict {
   readonly challenge: string
   /** Stages are numbered from 1. */
@@ -59,6 +79,7 @@ export interface DesignVerdict {
   readonly requirements: readonly RequirementResult[]
   /** A sentence about the resource that limited a failed run, or null if there was none. */
   readonly bottleneck: string | null
+  readonly overload?: Overload
   /** The usage in the last run of each trial. */
   readonly usage: readonly TrialUsage[]
   readonly runs: number

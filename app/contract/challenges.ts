@@ -54,6 +54,8 @@ const estimate = createTitledObjectSchema('CapacityEstimate', {
 })
 export type CapacityEstimate = z.infer<typeof estimate>
 
+const moment = z.object({ scenario: z.string(), seed: seedSchema, event: z.int() })
+
 const requirement = createTitledObjectSchema('Requirement', {
   id: z.string(),
   name: z.string(),
@@ -63,7 +65,7 @@ const requirement = createTitledObjectSchema('Requirement', {
   limit: z.number().nullable(),
   unit: z.string(),
   reason: z.string().optional(),
-  moment: z.object({ scenario: z.string(), seed: seedSchema, event: z.int() }).optional(),
+  moment: moment.optional(),
   lab: labIdSchema.optional(),
   remedy: z.string().optional(),
 })
@@ -83,6 +85,26 @@ const result = createTitledObjectSchema('DesignResult', {
   bill: z.number().nullable(),
   requirements: z.array(requirement).readonly(),
   bottleneck: z.string().nullable(),
+  /** Present if one machine limited a failed run. */
+  overload: z
+    .object({
+      machine: z.string(),
+      moment,
+      atMs: z.number(),
+      consumers: z
+        .array(
+          z.object({
+            label: z.string(),
+            handler: z.string().optional(),
+            count: z.int(),
+            share: z.number(),
+            file: z.string().optional(),
+            line: z.int().optional(),
+          }),
+        )
+        .readonly(),
+    })
+    .optional(),
   usage: z
     .array(
       z.object({
