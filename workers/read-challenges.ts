@@ -1,11 +1,13 @@
 /** Reads the design challenges from disk. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import { brotliDecompressSync } from 'node:zlib'
 import {
   type Challenge,
   challengesFolder,
   listChallenges,
 } from '../app/challenge/challenge-library.ts'
+import { archiveFolderName } from './lab-archive.ts'
 
 /** `labsFolder` is the folder that contains the shipped labs. */
 export function readChallenges(labsFolder: string): Challenge[] {
@@ -18,4 +20,15 @@ export function readChallenges(labsFolder: string): Challenge[] {
       readFileSync(file, 'utf8').replaceAll('\r\n', '\n'),
     ])
   return listChallenges(Object.fromEntries(files.sort(([a], [b]) => (a < b ? -1 : 1))))
+}
+
+/**
+ * Returns the challenges of an earlier platform version, or none if it has no archive. An archive
+ * holds the `platform` and the `library` of the last release with that version.
+ */
+export function readArchivedChallenges(labsFolder: string, version: number): Challenge[] {
+  const file = path.join(labsFolder, archiveFolderName, 'challenges', `${version}.json.br`)
+  if (!existsSync(file)) return []
+  const { platform, library } = JSON.parse(brotliDecompressSync(readFileSync(file)).toString())
+  return listChallenges(library).map((challenge) => ({ ...challenge, archivedPlatform: platform }))
 }

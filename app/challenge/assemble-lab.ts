@@ -1,5 +1,7 @@
 /** Combines a challenge and a design into an ordinary lab, with one scenario for each trial. */
+import { hashText } from '../formats/text-hash.ts'
 import { isModuleFile, type LabFileMap } from '../lab/lab-files.ts'
+import { tokenizeSource } from '../lab/source-tokens.ts'
 import { labSupportFolder } from '../lab/support-files.ts'
 import type { LabFiles, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import { type Challenge, type DesignFiles, getBuildingBlocks } from './challenge-library.ts'
@@ -39,14 +41,15 @@ export function prepareDesign(challenge: Challenge, files: DesignFiles): Prepare
     const reason = 'The file is missing. It declares the services and databases of a design.'
     throw new DesignError(systemFile, undefined, reason)
   }
-  const system = resolveSystem(parseSystem(source, challenge.spec), challenge.spec)
+  const { spec, archivedPlatform } = challenge
+  const system = resolveSystem(parseSystem(source, spec), spec, archivedPlatform)
   for (const file of Object.values(system.files)) {
     if (Object.hasOwn(files, file)) continue
     const reason = `The file is missing. Create it, or remove the service from ${systemFile}.`
     throw new DesignError(file, undefined, reason)
   }
   for (const [file, text] of Object.entries(files)) rejectChallengeModules(file, text)
-  return { challenge, files, system, scenarios: listScenarios(challenge.spec, system) }
+  return { challenge, files, system, scenarios: listScenarios(spec, system) }
 }
 
 function rejectChallengeModules(file: string, text: string): void {
@@ -78,14 +81,15 @@ function listScenarios({ trials }: ChallengeSpec, { machines }: ResolvedSystem):
  */
 export function assembleDesignLab(design: PreparedDesign, scenario?: string): LabFiles {
   const { challenge, system, scenarios } = design
-  const { id, spec, library } = challenge
+  const { id, spec, library, archivedPlatform } = challenge
   const trial = spec.trials[scenarios.find((item) => item.id === scenario)?.trial ?? '']
   const usesServer = trial?.overlappingTransactions ?? false
   const setup: Omit<ChallengeLabSetup, 'challenge'> = {
-    platform: challengePlatform,
+    platform: archivedPlatform ?? challengePlatform,
     system,
     scenarios,
     usesServer,
+    ...(archivedPlatform === undefined && { salt: deriveSalt(design.files) }),
   }
   const files: Record<string, string> = {
     'lab.ts': `import challenge from './${labSupportFolder}/${id}/challenge.ts'
@@ -115,6 +119,14 @@ export default createChecks(setup, invariants)
   for (const [service, file] of Object.entries(system.files))
     files[`services/${service}.ts`] = design.files[file]!
   return { id, files }
+}
+
+/** Comments and whitespace do not count. */
+function deriveSalt(files: DesignFiles): number {
+  const code = Object.keys(files)
+    .sort()
+    .map((path) => tokenizeSource(files[path]!)?.map(({ text }) => text) ?? files[path])
+  return Number.parseInt(hashText(JSON.stringify(code)).slice(0, 8), 16)
 }
 
 /** A design can import a building block without having its own copy. */

@@ -1,7 +1,7 @@
 /** Finds the challenges, their designs, and the building blocks in `patterns/_challenges`. */
 import type { LabFileMap } from '../lab/lab-files.ts'
 import { resolveRelativePath } from '../lab/support-files.ts'
-import type { ChallengeSpec, SystemDeclaration } from './challenge-types.ts'
+import type { ChallengePlatform, ChallengeSpec, SystemDeclaration } from './challenge-types.ts'
 import { parseDefaultExport } from './parse-literal.ts'
 import { systemFile } from './parse-system.ts'
 
@@ -15,6 +15,8 @@ export interface Challenge {
   readonly spec: ChallengeSpec
   /** The files of all challenges, by their path within `patterns/_challenges`. */
   readonly library: LabFileMap
+  /** Present if this is the challenge of an earlier platform version, which only replays use. */
+  readonly archivedPlatform?: ChallengePlatform
 }
 
 /** Returns the files below a folder, by their path within it. */

@@ -11,6 +11,8 @@ export interface ChallengeSpec {
   readonly externalServices?: readonly string[]
   /** The CPU time that a caller spends on a method of an external service. */
   readonly callCpuMs?: Readonly<Record<string, number>>
+  /** The API methods whose response confirms a write. Crashes are aimed at their responses. */
+  readonly confirmingMethods?: readonly string[]
   readonly questions: readonly { readonly question: string; readonly answer: string }[]
   /** The ID of the lab that teaches the remedy, by the ID of an invariant. */
   readonly remedies: Readonly<Record<string, string>>
@@ -43,7 +45,15 @@ export interface StageDebrief {
 }
 
 /** A fault whose targets depend on the design. */
-export type FaultRole = 'each-machine' | 'each-zone' | 'one-instance' | 'one-database' | 'partition'
+export type FaultRole =
+  | 'each-machine'
+  | 'each-zone'
+  | 'one-instance'
+  | 'one-database'
+  | 'partition'
+  | 'pause'
+  | 'cache-outage'
+  | 'cache-crash'
 
 /** A workload with faults and objectives. */
 export interface ChallengeTrial {
@@ -58,6 +68,8 @@ export interface ChallengeTrial {
   /** Further actions at a constant rate per second, by the name of the workload's stream. */
   readonly streams?: Readonly<Record<string, number>>
   readonly faults?: readonly FaultRole[]
+  /** Runs the workload's `probe` around each fault, or once if the trial has no faults. */
+  readonly probes?: boolean
   /** Pauses an external service during the measured traffic. */
   readonly stall?: { readonly service: string; readonly ms: number }
   /** Runs on a PostgreSQL server, where transactions overlap. Latency is not judged. */
@@ -153,7 +165,7 @@ export interface ResolvedSystem {
   /** The source file of each service. All shards of a service run the same file. */
   readonly files: Readonly<Record<string, string>>
   readonly machines: readonly Machine[]
-  readonly logs: NonNullable<SystemDeclaration['logs']>
+  readonly logs?: SystemDeclaration['logs']
   /** The total price, in dollars per month. */
   readonly bill: number
 }
@@ -178,7 +190,9 @@ export interface ChallengePlatform {
   >
   /** The time that a commit waits for a standby. */
   readonly standbyMs: number
-  readonly broker: Readonly<Record<'messageMs' | 'kilobyteMs' | 'storageKb', number>>
+  readonly broker: Readonly<
+    Record<'messageMs' | 'logRecordMs' | 'kilobyteMs' | 'storageKb', number>
+  >
   readonly linkMs: number
   /** How long an instance is down after a crash. */
   readonly restartMs: number
@@ -205,6 +219,8 @@ export interface ChallengeLabSetup {
   readonly scenarios: readonly TrialScenario[]
   /** Whether the databases run on a PostgreSQL server. */
   readonly usesServer: boolean
+  /** A hash of the design's code, from which the workload derives values that cannot be recorded. */
+  readonly salt?: number
 }
 
 /** One run of a trial. A trial with the role `each-zone` has one for each zone in use. */

@@ -12,6 +12,9 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
   'one-instance': 'one instance crashes',
   'one-database': 'one database crashes',
   partition: `one instance cannot reach the other machines for ${seconds(platform.partitionMs)}`,
+  pause: `one instance pauses for ${seconds(platform.partitionMs)}`,
+  'cache-outage': `a shared cache, if there is one, is unreachable for ${seconds(platform.restartMs)}`,
+  'cache-crash': 'a shared cache, if there is one, crashes',
 }
 
 const formatShare = (share: number): string => `${Math.round(share * 1000) / 10}%`

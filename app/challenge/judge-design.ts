@@ -1,10 +1,10 @@
 /** Runs the trials of a stage and decides whether a design meets the brief. */
-import { hashText } from '../formats/text-hash.ts'
-import { tokenizeSource } from '../lab/source-tokens.ts'
+
 import type { RunDoneReport, RunProblem, RunResult, RunSpec } from '../protocol/run-types.ts'
+import type { TracePart } from '../trace/format.ts'
+import { TraceReader } from '../trace/reader.ts'
 import {
   createDesignRunSpec,
-  maxChallengeSeed,
   type PreparedDesign,
   prepareDesign,
   toDesignProblem,
@@ -17,11 +17,13 @@ import {
   createUnevaluatedRequirement,
   listTrialRequirements,
 } from './list-requirements.ts'
+import { analyzeOverload } from './overload.ts'
 import { challengePlatform } from './platform.ts'
 import { findBottleneck, measureResourceUsage } from './resource-usage.ts'
 import type {
   DesignVerdict,
   JudgingProgress,
+  Overload,
   RequirementResult,
   TrialUsage,
 } from './verdict-types.ts'
@@ -37,7 +39,7 @@ export interface JudgingRequest {
 
 export interface JudgingHost {
   /** Executes a run. To cancel judging, stop the run. */
-  run(spec: RunSpec): Promise<RunDoneReport>
+  run(spec: RunSpec, onTrace: (part: TracePart) => void): Promise<RunDoneReport>
   onProgress?(progress: JudgingProgress): void
 }
 
@@ -71,14 +73,15 @@ export async function judgeDesign(
 
 /**
  * The stage's own trials run on two seeds if they are small. One run of a large trial already has
- * many requests, and it takes most of the CPU time of a submission.
+ * many requests, and it takes most of the CPU time of a submission. The seeds are fixed, so two
+ * designs meet the same requests at the same times.
  */
 function planRuns(
   design: PreparedDesign,
   trials: readonly string[],
   { challenge: { spec }, stage, practice }: JudgingRequest,
 ): PlannedRun[] {
-  const first = practice?.seed ?? deriveSeed(design.files)
+  const first = practice?.seed ?? 1
   return trials.flatMap((trial) => {
     const isOwn = spec.stages[stage - 1]!.trials.includes(trial)
     const { rate, streams = {}, overlappingTransactions } = spec.trials[trial]!
@@ -90,24 +93,13 @@ function planRuns(
   })
 }
 
-/**
- * The workload depends on the code, so responses that were recorded in a practice run are useless.
- * Comments and whitespace do not count, so editing them cannot change a verdict.
- */
-function deriveSeed(files: DesignFiles): number {
-  const code = Object.keys(files)
-    .sort()
-    .map((path) => tokenizeSource(files[path]!)?.map(({ text }) => text) ?? files[path])
-  const hash = Number.parseInt(hashText(JSON.stringify(code)).slice(0, 8), 16)
-  return 1000 + (hash % (maxChallengeSeed - 1000))
-}
-
 class Judging {
   error: RunProblem | undefined
   readonly #request: JudgingRequest
   readonly #requirements: RequirementResult[] = []
   readonly #usage: TrialUsage[] = []
   #bottleneck: string | null = null
+  #overload: Overload | undefined
   #hasFailed = false
   #runs = 0
 
@@ -124,10 +116,13 @@ class Judging {
     if (this.error !== undefined) return this.#skip(trial, 'The design did not run to the end.')
     if (this.#hasFailed) return this.#skip(trial, 'An earlier trial failed.')
     const reports: RunDoneReport[] = []
+    let parts: TracePart[] = []
     for (const [done, { scenario, seed }] of plan.entries()) {
       if (scenario.trial !== trial || this.#hasFailed) continue
       host.onProgress?.({ done, total: plan.length, title: scenario.title })
-      const report = await host.run(createDesignRunSpec(design, scenario.id, seed))
+      parts = []
+      const spec = createDesignRunSpec(design, scenario.id, seed)
+      const report = await host.run(spec, (part) => parts.push(part))
       const { result } = report
       if (result.error?.remedy === 'install-postgres') {
         const reason =
@@ -147,11 +142,20 @@ class Judging {
     const results = reports.map(({ result }) => result)
     // A busy machine does not explain a wrong response, so only missed limits name a bottleneck.
     const missesLimit = results.at(-1)!.checks.some(({ held, measurement }) => !held && measurement)
-    const bottleneck = missesLimit ? findBottleneck(usage) : null
     const { spec } = design.challenge
+    const bottleneck = missesLimit
+      ? findBottleneck(usage, design.system, spec.trials[trial]!)
+      : null
+    if (bottleneck?.machine !== undefined) {
+      const trace = new TraceReader()
+      for (const part of parts) trace.append(part)
+      this.#overload = analyzeOverload(trace, reports.at(-1)!, design, bottleneck.machine)
+    }
     this.#usage.push({ trial, ...usage })
     this.#bottleneck = bottleneck?.text ?? null
-    this.#requirements.push(...listTrialRequirements(spec, trial, results, bottleneck))
+    this.#requirements.push(
+      ...listTrialRequirements(spec, trial, results, bottleneck, this.#overload),
+    )
   }
 
   #skip(trial: string, reason: string, remedy?: RunProblem['remedy']): void {
@@ -175,6 +179,7 @@ class Judging {
       bill,
       requirements,
       bottleneck: this.#bottleneck,
+      ...(this.#overload && { overload: this.#overload }),
       usage: this.#usage,
       runs: this.#runs,
       platformVersion: challengePlatform.version,

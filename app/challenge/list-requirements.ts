@@ -1,7 +1,7 @@
 /** Converts the checks of a design's runs to requirements. */
 import type { CheckResult, RunResult } from '../protocol/run-types.ts'
 import type { ChallengeSpec } from './challenge-types.ts'
-import type { RequirementResult } from './verdict-types.ts'
+import type { Overload, RequirementResult } from './verdict-types.ts'
 
 /** The checks about service levels, as opposed to those about correctness. */
 const objectiveIds: readonly string[] = ['availability', 'latency', 'audit']
@@ -37,6 +37,7 @@ export function listTrialRequirements(
   trial: string,
   results: readonly RunResult[],
   bottleneck: { readonly lab?: string } | null,
+  overload?: Overload,
 ): RequirementResult[] {
   const { remedy, overlappingTransactions, faults, stall } = spec.trials[trial]!
   // If requests fail without a fault, overload, or concurrency, the cause is a bug in a handler.
@@ -56,7 +57,13 @@ export function listTrialRequirements(
         worst.set(requirement.id, requirement)
     }
   }
-  return [...worst.values()]
+  // An overload begins before the first request is late.
+  return [...worst.values()].map((requirement) => {
+    const { id, moment } = requirement
+    const isCaused =
+      moment && overload && objectiveIds.includes(id) && overload.moment.event < moment.event
+    return isCaused ? { ...requirement, moment: overload.moment } : requirement
+  })
 }
 
 const isWorse = (a: RequirementResult, b: RequirementResult): boolean =>

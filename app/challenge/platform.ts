@@ -23,7 +23,7 @@ export const challengePlatform: ChallengePlatform = {
   cpu: { requestMs: 5, sendMs: 1, kilobyteMs: 1, stepMs: 0.01 },
   database: { linkMs: 1, statementMs: 6, pageMs: 0.5, rowMs: 0.05, commitMs: 10 },
   standbyMs: 4,
-  broker: { messageMs: 4, kilobyteMs: 1, storageKb: 64 },
+  broker: { messageMs: 4, logRecordMs: 1, kilobyteMs: 1, storageKb: 64 },
   linkMs: 1,
   restartMs: 2000,
   recoveryMs: 400,

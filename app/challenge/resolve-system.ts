@@ -10,7 +10,7 @@ import type {
 } from './challenge-types.ts'
 import { DesignError } from './design-error.ts'
 import { cdnName, objectStoreName, systemFile } from './parse-system.ts'
-import { challengePlatform as platform } from './platform.ts'
+import { challengePlatform } from './platform.ts'
 
 /**
  * A database that no service uses is neither created nor billed. Throws a {@link DesignError} if
@@ -19,6 +19,7 @@ import { challengePlatform as platform } from './platform.ts'
 export function resolveSystem(
   declared: SystemDeclaration,
   { externalServices = [], callCpuMs = {} }: ChallengeSpec,
+  platform = challengePlatform,
 ): ResolvedSystem {
   const services: Record<string, ServiceSpec> = {}
   const files: Record<string, string> = {}
@@ -81,7 +82,7 @@ export function resolveSystem(
     }
   }
   const list = [...machines.values(), ...listComponents(declared)]
-  const { instances, databases, caches } = platform.limits
+  const { instances, databases, caches } = challengePlatform.limits
   requireAtMost(instances, 'instances', list.filter(({ kind }) => kind === 'instance').length)
   const storeCount = list.filter(
     ({ kind, hasDisk }) => kind === 'database' || kind === 'read-replica' || hasDisk,
@@ -89,7 +90,7 @@ export function resolveSystem(
   requireAtMost(databases, 'databases, read replicas, and disks', storeCount)
   requireAtMost(caches, 'caches', list.filter(({ kind }) => kind === 'cache').length)
   const bill = list.reduce((sum, { price }) => sum + price, 0)
-  return { entry: declared.entry, services, files, machines: list, logs: declared.logs ?? {}, bill }
+  return { entry: declared.entry, services, files, machines: list, logs: declared.logs, bill }
 }
 
 /** Returns the machines that run none of the design's code and store none of its tables. */
@@ -99,7 +100,7 @@ function listComponents({
   caches = {},
   objectStore,
 }: SystemDeclaration): Machine[] {
-  const { prices, cacheSizes } = platform
+  const { prices, cacheSizes } = challengePlatform
   const machines: Machine[] = []
   const add = (
     kind: MachineKind,

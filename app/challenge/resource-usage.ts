@@ -1,25 +1,32 @@
 /** Explains a verdict by what happened inside the system. */
 import type { RunDoneReport } from '../protocol/run-types.ts'
 import type { MetricSeries } from '../trace/format.ts'
-import type { ResolvedSystem } from './challenge-types.ts'
+import type { ChallengeTrial, Machine, ResolvedSystem } from './challenge-types.ts'
 import type { ResourceUsage } from './verdict-types.ts'
 
 /** Above this utilization, queueing dominates the latency. */
 const saturation = 0.85
+/** Without faults, nothing but queueing explains a missed limit, even at a lower utilization. */
+const saturationWithoutFaults = 0.6
+/** Shards are evenly loaded if the least busy one has this share of the busiest one's load. */
+const evenShare = 0.7
 
 /** The users set this gauge to 1 while the traffic is measured. */
 const measuringGauge = 'users.measuring'
 
 const round = (value: number): number => Math.round(value * 100) / 100
 
-export function measureResourceUsage(
-  { series, result }: RunDoneReport,
-  system: ResolvedSystem,
-): ResourceUsage {
-  const find = (name: string) => series.find((item) => item.name === name)
-  const gauge = find(measuringGauge)?.points ?? []
+export function findMeasuredPeriod({ series }: RunDoneReport): { fromMs: number; untilMs: number } {
+  const gauge = series.find(({ name }) => name === measuringGauge)?.points ?? []
   const fromMs = gauge.find(({ value }) => value === 1)?.atMs ?? 0
   const untilMs = gauge.find(({ value, atMs }) => value === 0 && atMs > fromMs)?.atMs ?? fromMs
+  return { fromMs, untilMs }
+}
+
+export function measureResourceUsage(report: RunDoneReport, system: ResolvedSystem): ResourceUsage {
+  const { series, result } = report
+  const find = (name: string) => series.find((item) => item.name === name)
+  const { fromMs, untilMs } = findMeasuredPeriod(report)
   const mean = (metric: MetricSeries | undefined, isBusyTime: boolean): number => {
     if (metric === undefined) return 0
     // The first and the last step are only partly within the measured traffic.
@@ -33,7 +40,9 @@ export function measureResourceUsage(
       const utilization = mean(find(`${target}.busyMs`), true)
       return { name: target, utilization, cores: 0, databases: Number(isDatabase) }
     }
-    if (kind !== 'instance') return [busy(name, kind === 'database')]
+    if (kind === 'log') return []
+    const isDatabase = kind === 'database' || kind === 'read-replica'
+    if (isDatabase || kind === 'broker') return [busy(name, isDatabase)]
     const cpu = { name, utilization: mean(find(`${name}.utilisation`), false), cores, databases: 0 }
     return hasDisk ? [cpu, busy(`database/${name}`, true)] : [cpu]
   })
@@ -51,20 +60,56 @@ export function measureResourceUsage(
   }
 }
 
-/**
- * Returns a description of the exhausted resource and, if it is specific, the lab about it. A
- * saturated machine comes first, because the requests that wait for it also exhaust the memory.
- */
-export function findBottleneck({
-  machines: [busiest],
-  outOfMemory: [service],
-}: ResourceUsage): { text: string; lab?: string } | null {
+export interface Bottleneck {
+  readonly text: string
+  /** The lab about the exhausted resource, if the trial's own remedy does not apply. */
+  readonly lab?: string
+  /** Absent if only the memory was exhausted. */
+  readonly machine?: string
+}
+
+/** A saturated machine comes first, because the requests that wait for it also exhaust the memory. */
+export function findBottleneck(
+  { machines: loads, outOfMemory: [service] }: ResourceUsage,
+  { machines }: ResolvedSystem,
+  { faults, stall, remedy }: ChallengeTrial,
+): Bottleneck | null {
+  const [busiest] = loads
   const killed = service && `An instance of ${service} ran out of memory and was killed.`
-  if (busiest === undefined || busiest.utilization < saturation)
+  const limit = faults || stall || killed ? saturation : saturationWithoutFaults
+  if (busiest === undefined || busiest.utilization < limit)
     return killed ? { text: killed, lab: 'caching' } : null
-  const isInstance = !/^(?:database\/|broker$)/.test(busiest.name)
-  const subject = isInstance ? `The CPU of ${busiest.name}` : busiest.name
-  const busy = `${subject} was ${Math.round(busiest.utilization * 100)}% busy.`
-  const text = killed ? `${busy} ${killed} Waiting requests use memory too.` : busy
-  return isInstance ? { text, lab: 'scale-up-and-out' } : { text }
+  const { name, utilization } = busiest
+  // The disk of an instance is not a machine of its own.
+  const machine = machines.find((item) => item.name === name)
+  const isInstance = machine?.kind === 'instance'
+  const shards = machine?.kind === 'database' ? listShardLoads(machine, machines, loads) : []
+  const isEven = shards.length > 1 && Math.min(...shards) >= evenShare * utilization
+  const text = [
+    `${isInstance ? `The CPU of ${name}` : name} was ${Math.round(utilization * 100)}% busy.`,
+    isEven &&
+      `The ${shards.length} shards are evenly loaded, so do less work for each request, or add a shard.`,
+    shards.length > 1 &&
+      !isEven &&
+      `The least busy shard was ${Math.round(Math.min(...shards) * 100)}% busy.`,
+    killed && `${killed} Waiting requests use memory too.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+  if (isInstance) return { text, machine: name, lab: 'scale-up-and-out' }
+  return {
+    text,
+    machine: name,
+    ...(isEven && remedy === 'sharding' && { lab: 'degradation-point' }),
+  }
+}
+
+function listShardLoads(
+  { kind, declaredAs }: Machine,
+  machines: readonly Machine[],
+  loads: ResourceUsage['machines'],
+): number[] {
+  return machines
+    .filter((other) => other.kind === kind && other.declaredAs === declaredAs)
+    .map(({ name }) => loads.find((load) => load.name === name)!.utilization)
 }

@@ -11,6 +11,7 @@ import { SimulatedBroker } from './broker/simulated-broker.ts'
 import type { SimulationDatabaseApi } from './database-interface.ts'
 import { enforceRunLimits, sampleEngineGauges } from './enforce-run-limits.ts'
 import { SdkCallCrashTriggers } from './faults/crash.ts'
+import { ResponseCrashTriggers } from './faults/crash-after-response.ts'
 import { EventCrashTriggers } from './faults/crash-at-event.ts'
 import { createDeliveryReorderer, type DeliveryReorderer } from './faults/reordering.ts'
 import { createNetwork, scheduleFaults } from './faults/schedule-faults.ts'
@@ -57,6 +58,7 @@ export class Simulation implements SimulationContext {
   readonly sendMessage: SimulationContext['sendMessage']
   readonly crashPoints: SdkCallCrashTriggers
   readonly crashRows: EventCrashTriggers
+  readonly responseCrashes: ResponseCrashTriggers | null
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
   readonly failures: ServiceErrorCollector
@@ -94,6 +96,7 @@ export class Simulation implements SimulationContext {
     this.#header = ports.header
     this.crashPoints = new SdkCallCrashTriggers(this)
     this.crashRows = new EventCrashTriggers(this)
+    this.responseCrashes = ResponseCrashTriggers.create(this, plan.faults)
     this.failures = new ServiceErrorCollector(this, ports.locate)
     this.orders = createDeliveryReorderer(this, plan.faults)
     this.calls = new RpcCallObjectPool(createHandlerCompletionCallbacks(this))

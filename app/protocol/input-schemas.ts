@@ -67,6 +67,9 @@ const faultSchemas = {
     when,
     restartAfterMs: z.optional(ms),
     losesDisk: z.optional(z.boolean()),
+    afterResponse: z.optional(
+      z.strictObject({ of: name, methods: z.readonly(z.array(name)), fromMs: ms }),
+    ),
   }),
   restart: z.strictObject({ kind: z.literal('restart'), target: name, atMs: ms }),
   start: z.strictObject({

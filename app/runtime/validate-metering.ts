@@ -20,7 +20,10 @@ export function findMeteringProblem({ services, broker }: LabSpec): string | nul
     if (problem !== null) return problem
   }
   if (broker === undefined) return null
-  return findShapeProblem('The broker', broker, brokerKeys, brokerKeys)
+  return (
+    findShapeProblem('The broker', broker, [...brokerKeys, 'logRecordMs'], brokerKeys) ??
+    findAmountProblem('The broker', [['logRecordMs', broker.logRecordMs ?? 0]])
+  )
 }
 
 function findShapeProblem(

@@ -83,6 +83,10 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, host?: s
     const subject = `A ${fault.kind} fault`
     switch (fault.kind) {
       case 'crash':
+        if (fault.afterResponse)
+          requireTarget(fault.afterResponse.of, 'The afterResponse of a crash')
+        requireTarget(fault.target, subject, faultTargets)
+        break
       case 'restart':
       case 'stop':
       case 'pause':

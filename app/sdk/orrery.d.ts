@@ -652,6 +652,11 @@ export interface BrokerSpec {
   kilobyteMs: number
   /** While the stored messages exceed this size, a publish fails with the code `refused`. */
   storageKb: number
+  /**
+   * The time that the broker needs to append a record to a log, instead of `messageMs`. With this
+   * option, logs do not count toward `storageKb`.
+   */
+  logRecordMs?: number
 }
 /**
  * CPU time in milliseconds, or a function that computes it for each call or message. For an HTTP
@@ -1090,6 +1095,12 @@ export interface CrashOptions {
    * run. Applies to `database/…` targets and to instances that have their own database.
    */
   losesDisk?: boolean
+  /**
+   * Moves a crash at a fixed time forward, to the moment at which the instance or service `of` has
+   * first sent a successful response to one of `methods`, counting from `fromMs`. Only the
+   * simulation host applies it.
+   */
+  afterResponse?: { of: string; methods: readonly string[]; fromMs: number }
 }
 /**
  * Creates a fault that crashes an instance, like `kill -9`. Its memory and running handlers are

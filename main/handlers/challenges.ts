@@ -5,14 +5,17 @@ import {
   getReferenceDesign,
 } from '../../app/challenge/challenge-library.ts'
 import { findEstimatedTrial, hashDesign } from '../../app/challenge/design-workspace.ts'
-import { type JudgingRequest, judgeDesign } from '../../app/challenge/judge-design.ts'
+import {
+  type JudgingHost,
+  type JudgingRequest,
+  judgeDesign,
+} from '../../app/challenge/judge-design.ts'
 import type { DesignVerdict, JudgingProgress } from '../../app/challenge/verdict-types.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ChallengeSummary, challengeMethods } from '../../app/contract/challenges.ts'
 import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
 import type { ApiCallerWindow, ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError, toApiFailure } from '../../app/contract/errors.ts'
-import type { RunDoneReport, RunSpec } from '../../app/protocol/run-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
@@ -144,9 +147,11 @@ function judge(
   onProgress: (progress: JudgingProgress) => void = () => {},
 ): Promise<DesignVerdict> {
   const id = getChallengeLabId(request.challenge)
-  const run = async (spec: RunSpec): Promise<RunDoneReport> => {
+  const run: JudgingHost['run'] = async (spec, onTrace) => {
     signal?.throwIfAborted()
-    const job = supervisor.run({ ...spec, lab: { ...spec.lab, id } }, () => {})
+    const job = supervisor.run({ ...spec, lab: { ...spec.lab, id } }, (report) => {
+      if (report.type === 'trace') onTrace(report)
+    })
     const stop = () => job.stop()
     signal?.addEventListener('abort', stop)
     const report = await job.done

@@ -68,13 +68,15 @@ export function createReplayHandlers(
         'at' in source ? { text: history.getReplayText(source.at) } : source,
       )
       const names = { exercise: replay.exercise }
-      const { files, revisions, challenge } = await labService.lab(replay.lab, { replay, names })
+      const lab = await labService.lab(replay.lab, { replay, names })
+      const { files, revisions, challenge, archivedChallenge } = lab
       // A design declares its own services, so its files need not match those of the lab.
       const spec = replayToRunSpec(challenge ? { ...replay, code: {} } : replay, files)
       if (typeof spec === 'string') throw createOrreryError('invalid', spec)
       await recordCode(replay)
-      const labChanged = labHasChanged(replay, files)
-      return { replay, labChanged, ...(revisions && { revision: revisions.revision }) }
+      const labChanged = archivedChallenge === undefined && labHasChanged(replay, files)
+      const revision = archivedChallenge?.archivedPlatform?.version ?? revisions?.revision
+      return { replay, labChanged, ...(revision !== undefined && { revision }) }
     },
     pastRuns: ({ lab, most: limit }) => ({ runs: history.list(lab, limit) }),
     keepPastRun: async ({ run, ...summary }, caller) => {

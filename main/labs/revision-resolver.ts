@@ -1,4 +1,5 @@
 /** Decides which revision of a shipped lab a call refers to, and where its edits are stored. */
+import type { Challenge } from '../../app/challenge/challenge-library.ts'
 import { getWorkspaceName } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { LabRevisionInfo } from '../../app/contract/revisions.ts'
@@ -32,6 +33,8 @@ export interface ResolvedLab extends LoadedLab {
   readonly workspace: string
   /** Absent unless the lab has archived revisions. */
   readonly revisions?: LabRevisionInfo
+  /** The challenge that runs use, if the revision is an earlier version of the platform. */
+  readonly archivedChallenge?: Challenge
 }
 
 export class RevisionResolver {
@@ -92,9 +95,18 @@ export class RevisionResolver {
     if (resembled.revision !== revisions.revision) this.#labelWorkspace(id, revisions.revision)
   }
 
-  async #resolveOnlyRevision(id: string, { revision }: RevisionRequest): Promise<ResolvedLab> {
+  async #resolveOnlyRevision(
+    id: string,
+    { revision, replay }: RevisionRequest,
+  ): Promise<ResolvedLab> {
     const lab = await this.#catalogue.lab(id)
     if (lab === null) throw createOrreryError('not-found', `There is no lab “${id}”.`)
+    if (lab.challenge) {
+      const { challenges } = this.#catalogue
+      const version = replay ? challenges.findArchivedVersion(replay) : revision
+      const archived = typeof version === 'number' && challenges.findArchived(id, version)
+      if (archived) return { ...lab, workspace: id, archivedChallenge: archived }
+    }
     const only = { revision: 1, simulation: null, files: lab.files.files }
     const found = findRevision(id, [only], revision ?? 'current')
     if (typeof found === 'string') throw createOrreryError('not-found', found)

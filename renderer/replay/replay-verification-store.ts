@@ -120,9 +120,10 @@ export async function openReplay(from: ApiParams<'readReplay'>, source: string):
     showLabLayout('explore')
     showWindowView('run')
     const rows = typeof expected === 'string' ? null : expected
+    const request = toRunRequest(replay, revision)
     const info = { source, labChanged, expected: rows }
-    if (files.length === 0) return start(replay, info)
-    showWithoutRunning(replay, info)
+    if (files.length === 0) return start(replay, request, info)
+    showWithoutRunning(replay, request, info)
     const onApproved = () => void openReplay(from, source)
     showConsentRequest({
       kind: 'replay',
@@ -152,7 +153,8 @@ function findMissingSetting(
 
 type ReplayInfo = Pick<ReplayStatus, 'source' | 'labChanged' | 'expected'>
 
-function toRunRequest(replay: Replay): ApiParams<'startRun'> {
+/** The revision of a design is a platform version, which the window does not display. */
+function toRunRequest(replay: Replay, revision?: number): ApiParams<'startRun'> {
   const { lab, variant, scenario, seed, knobs, code, exercise } = replay
   return {
     lab,
@@ -162,15 +164,15 @@ function toRunRequest(replay: Replay): ApiParams<'startRun'> {
     knobs,
     code,
     history: true,
-    ...getRevisionParam(lab),
+    ...(revision === undefined ? getRevisionParam(lab) : { revision }),
     faults: replay.faults,
     withoutScenarioFaults: replay.withoutScenarioFaults,
     ...(exercise === null ? {} : { exercise }),
   }
 }
 
-function showWithoutRunning(replay: Replay, info: ReplayInfo): void {
-  showReplayRecording(toRunRequest(replay), info.expected)
+function showWithoutRunning(replay: Replay, spec: ApiParams<'startRun'>, info: ReplayInfo): void {
+  showReplayRecording(spec, info.expected)
   const { fingerprint } = replay
   const nothing = { verdict: null, actual: null, reason: null }
   replayStore.set({
@@ -187,8 +189,7 @@ function closeView({ lab, variant }: Replay): void {
   replayStore.set({ replaying: null, showsSideBySide: false })
 }
 
-function start(replay: Replay, info: ReplayInfo): void {
-  const spec = toRunRequest(replay)
+function start(replay: Replay, spec: ApiParams<'startRun'>, info: ReplayInfo): void {
   const { fingerprint } = replay
   const replaying = { ...info, fingerprint, verdict: null, actual: null, reason: null }
   void runStore.start(spec)

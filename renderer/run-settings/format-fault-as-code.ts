@@ -47,10 +47,11 @@ function formatOptions(fault: Fault, names: readonly string[]): string {
 
 type Crash = Extract<Fault, { kind: 'crash' }>
 
-function formatCrashTrigger({ when, restartAfterMs, losesDisk }: Crash): string {
+function formatCrashTrigger({ when, restartAfterMs, losesDisk, afterResponse }: Crash): string {
   const set = [
     restartAfterMs === undefined ? [] : `restartAfterMs: ${formatNumber(restartAfterMs)}`,
     losesDisk === undefined ? [] : `losesDisk: ${losesDisk}`,
+    afterResponse === undefined ? [] : `afterResponse: ${JSON.stringify(afterResponse)}`,
   ].flat()
   const optionsArg = set.length === 0 ? '' : `, { ${set.join(', ')} }`
   if ('atMs' in when) return `at(${formatNumber(when.atMs)}${optionsArg})`

@@ -7,7 +7,7 @@ import {
   removeUnusedFiles,
   selectFolder,
 } from '../../app/challenge/challenge-library.ts'
-import { judgeDesign } from '../../app/challenge/judge-design.ts'
+import { type JudgingHost, judgeDesign } from '../../app/challenge/judge-design.ts'
 import type { DesignVerdict } from '../../app/challenge/verdict-types.ts'
 import { applyExerciseEdits } from '../../app/exercise/apply-edits.ts'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
@@ -27,6 +27,8 @@ export interface DesignCase {
   readonly fails?: string
   /** Restricts an invalid design to this trial. */
   readonly trial?: string
+  /** A variable of the design. Copies in which it has other names must get the same verdict. */
+  readonly variable?: string
 }
 
 /** The cases of one challenge. Each file in `designs/` exports this as `cases`. */
@@ -63,6 +65,10 @@ function buildDesign(challenge: Challenge, item: DesignCase): DesignFiles {
 export function createCaseJudge(root: string) {
   const fork = createLabProcessForker(path.join(root, 'out/workers/lab.process.js'), 'cold')
   const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
+  const host: JudgingHost = {
+    run: (spec, onTrace) =>
+      supervisor.run(spec, (report) => report.type === 'trace' && onTrace(report)).done,
+  }
   /**
    * A design that must pass is submitted. A design that must fail runs only the stage's own trials,
    * and so does any design if `seed` is given.
@@ -73,9 +79,20 @@ export function createCaseJudge(root: string) {
     const isPractice = fails !== undefined || seed !== undefined
     const practice = isPractice ? { practice: { trials, seed: seed ?? 1 } } : {}
     const request = { challenge, files: buildDesign(challenge, item), stage, ...practice }
-    return judgeDesign(request, { run: (spec) => supervisor.run(spec).done })
+    return judgeDesign(request, host)
   }
-  return { judge, close: () => supervisor.close() }
+  /** Submits a design in which its `variable` has another name. */
+  function submitRenamed(challenge: Challenge, item: DesignCase, name: string) {
+    const pattern = new RegExp(`\\b${item.variable}\\b`, 'g')
+    const original = Object.entries(buildDesign(challenge, item))
+    if (!original.some(([, text]) => text.match(pattern)))
+      throw new Error(`${item.name} has no variable ${item.variable}.`)
+    const files = Object.fromEntries(
+      original.map(([file, text]) => [file, text.replace(pattern, name)]),
+    )
+    return judgeDesign({ challenge, files, stage: item.stage }, host)
+  }
+  return { judge, submitRenamed, close: () => supervisor.close() }
 }
 
 /** Returns `passed`, `not evaluated`, the error, or the IDs of the failed requirements. */

@@ -15,7 +15,7 @@ const objectives = ['availability', 'latency', 'audit']
 
 export function testChallenge(id: string, cases: ChallengeCases): void {
   const challenge = readChallenges(path.join(root, 'patterns')).find((item) => item.id === id)!
-  const { judge, close } = createCaseJudge(root)
+  const { judge, submitRenamed, close } = createCaseJudge(root)
   afterAll(close)
 
   test('has a second passing design and at least eight invalid ones', () => {
@@ -40,6 +40,18 @@ export function testChallenge(id: string, cases: ChallengeCases): void {
         expect(moment!.event).toBeGreaterThan(0)
         if (verdict.bottleneck !== null || !objectives.includes(id)) expect(lab).toBeDefined()
       }
+    })
+    if (item.variable === undefined) continue
+    test(`renamed copies of ${name} get one verdict in stage ${stage}`, {
+      timeout: 900_000,
+    }, async () => {
+      const verdicts = []
+      for (const variable of ['payer', 'debtor', 'origin']) {
+        const verdict = await submitRenamed(challenge, item, variable)
+        const latencies = verdict.requirements.filter(({ id }) => id === 'latency')
+        verdicts.push([listOutcomes(verdict), latencies.map(({ measured }) => measured)])
+      }
+      expect(verdicts).toEqual([verdicts[0], verdicts[0], verdicts[0]])
     })
   }
 }

@@ -9,6 +9,7 @@ import type { BrokerCore } from './broker-core.ts'
 import type { QueuedMessage } from './queue-types.ts'
 
 interface WaitingPublish {
+  readonly topic: string
   readonly bytes: number
   readonly accept: () => void
 }
@@ -33,8 +34,8 @@ export class BrokerCapacity {
   }
 
   /** Calls `accept` after the broker has processed this publish and all earlier ones. */
-  enqueue(bytes: number, accept: () => void): void {
-    this.#publishes.push({ bytes, accept })
+  enqueue(topic: string, bytes: number, accept: () => void): void {
+    this.#publishes.push({ topic, bytes, accept })
     if (this.#publishes.length === 1) this.#processNext()
   }
 
@@ -44,7 +45,8 @@ export class BrokerCapacity {
   }
 
   /** Returns the failure for a publish while the storage is full, or null. */
-  findStorageRefusal(): CallFailure | null {
+  findStorageRefusal(topic: string): CallFailure | null {
+    if (this.#isPricedAsLog(topic)) return null
     const { storageKb } = this.#spec
     if (this.#storedBytes > storageKb * 1000) this.#forgetDeletedMessages()
     if (this.#storedBytes > storageKb * 1000) {
@@ -56,16 +58,24 @@ export class BrokerCapacity {
   }
 
   /** Accounts for a message that was accepted at the trace row `row`. */
-  addStoredMessage(row: number, bytes: number): void {
+  addStoredMessage(topic: string, row: number, bytes: number): void {
+    if (this.#isPricedAsLog(topic)) return
     this.#bytesByRow.set(row, bytes)
     this.#storedBytes += bytes
+  }
+
+  #isPricedAsLog(topic: string): boolean {
+    return this.#spec.logRecordMs !== undefined && this.#core.logs.has(topic)
   }
 
   #processNext(): void {
     const { scheduler, metrics, now } = this.#sim
     const publishes = this.#publishes
-    const { bytes, accept } = publishes.at(0)
-    const us = msToUs(this.#spec.messageMs + (this.#spec.kilobyteMs * bytes) / 1000)
+    const { topic, bytes, accept } = publishes.at(0)
+    const { messageMs, logRecordMs, kilobyteMs } = this.#spec
+    const isLog = this.#isPricedAsLog(topic)
+    const us = msToUs((isLog ? logRecordMs! : messageMs) + (kilobyteMs * bytes) / 1000)
+    if (isLog) metrics.count(`broker/${topic}.busyMs`, us / 1000)
     metrics.count('broker.busyMs', us / 1000)
     const finish = (): void => {
       if (publishes !== this.#publishes) return

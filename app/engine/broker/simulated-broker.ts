@@ -112,9 +112,9 @@ export class SimulatedBroker {
     }
     // The scheduler reuses the event object, so its fields are copied.
     const { subject, span, request } = event
-    const { payload, sent } = subject as OutgoingBrokerMessage
+    const { name, payload, sent } = subject as OutgoingBrokerMessage
     const bytes = measureMessageBytes(payload, sent)
-    this.capacity.enqueue(bytes, () => this.#store({ subject, span, request }, bytes))
+    this.capacity.enqueue(name, bytes, () => this.#store({ subject, span, request }, bytes))
   }
 
   /** Routes a message and responds to its publisher. `bytes` counts toward the storage limit. */
@@ -128,7 +128,7 @@ export class SimulatedBroker {
       this.#respond(event, event.span, { code: 'refused', message: 'the broker is down' })
       return
     }
-    const refusal = this.capacity?.findStorageRefusal() ?? null
+    const refusal = this.capacity?.findStorageRefusal(name) ?? null
     if (refusal !== null) {
       this.#respond(event, event.span, refusal)
       return
@@ -137,7 +137,7 @@ export class SimulatedBroker {
     const groups = queue ? 1 : core.countGroups(name)
     const row = sim.record(EventKind.accept, broker, lane, nameId, 0, event.span, request, groups)
     sim.payload(headers === undefined ? { id, key, payload } : { id, key, headers, payload })
-    this.capacity?.addStoredMessage(row, bytes)
+    this.capacity?.addStoredMessage(name, row, bytes)
     const failure = this.#submitToCore(outgoing, {
       id,
       key,

@@ -211,6 +211,7 @@ function restartLater(sim: CrashFaultContext, fault: CrashFault): void {
 /** Handles a timed crash. */
 export function handleScheduledCrash(sim: CrashFaultContext, event: ScheduledEvent): boolean {
   const fault = event.subject as CrashFault
+  if (sim.responseCrashes?.claim(fault) === false) return false
   if (isBrokerTarget(sim, fault.target) || parseDatabaseTarget(fault.target) !== null) {
     const wasDown = isBrokerOrDatabaseDown(sim, fault.target)
     if (isBrokerTarget(sim, fault.target)) crashBroker(sim)

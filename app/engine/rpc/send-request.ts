@@ -1,5 +1,6 @@
 /** Sends RPC requests from a load generator or an instance, and schedules their failures. */
 
+import type { ResponseCrashTriggers } from '../faults/crash-after-response.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { UntracedRequestLog } from '../load/requests-after-trace-limit.ts'
 import { clonePayload } from '../network/clone-payload.ts'
@@ -16,6 +17,8 @@ import type { CoroutineContext } from './resume-continuation.ts'
 export interface RpcContext extends CoroutineContext {
   readonly calls: RpcCallObjectPool
   readonly lateRequests: UntracedRequestLog
+  /** Null unless a crash waits for a response. */
+  readonly responseCrashes: ResponseCrashTriggers | null
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
 }

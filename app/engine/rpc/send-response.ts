@@ -55,12 +55,13 @@ export function finishRpcCall(sim: RpcContext, call: RpcCall, value: unknown): v
     }
     recordHttpResponse(sim, call, instance, result.status)
   }
-  const { fromLane, name, request, sentRow } = call
+  const { fromLane, method, name, request, sentRow } = call
   const { lane } = instance
   const row = sim.record(EventKind.reply, lane, fromLane, name, 0, sim.span, request, sentRow)
   const bytes = sim.payload(result)
   call.handler!.latency.step.record(sim.now - call.receivedAt)
   respond(sim, call, instance, row, bytes, result, null)
+  sim.responseCrashes?.notifyResponse(lane, method)
 }
 
 /** Responds with a failure, because the handler threw or does not exist. */

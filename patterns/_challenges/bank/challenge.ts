@@ -4,6 +4,7 @@ export default {
   title: 'Bank',
   summary: 'Move money between accounts without losing a cent, even during faults at peak load.',
   order: 3,
+  confirmingMethods: ['transfer'],
   questions: [
     {
       question: 'How many accounts are there?',

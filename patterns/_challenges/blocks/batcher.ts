@@ -1,3 +1,13 @@
+// To use this block in a service:
+//
+//   import { batcher } from './blocks/batcher.ts'
+//
+//   const clicks = batcher(50, async (codes: string[]) => {
+//     await db.query('insert into clicks select unnest($1::text[])', [codes])
+//     return codes.map(() => ({}))
+//   })
+//   handle('click', ({ code }) => clicks.add(code))
+
 interface Waiting<In, Out> {
   item: In
   resolve(result: Out): void

@@ -1,3 +1,10 @@
+// To use this block in a service:
+//
+//   import { cache } from './blocks/cache.ts'
+//
+//   const users = cache(100, 2000, (id) => readUser(id))
+//   handle('user', ({ id }) => users.get(id))
+
 /**
  * A read-through LRU cache in the memory of one instance.
  * Concurrent misses of a key share one load, and null is not

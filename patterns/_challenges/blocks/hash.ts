@@ -1,3 +1,9 @@
+// To use this block in a service:
+//
+//   import { hash } from './blocks/hash.ts'
+//
+//   const shard = Number.parseInt(hash(key), 36) % 3
+
 /**
  * Returns eight base-36 characters that depend only on the text.
  * Different texts can collide, and the hash is not cryptographic.

@@ -1,3 +1,10 @@
+// To use this block in a service:
+//
+//   import { loadBalancer } from './blocks/load-balancer.ts'
+//
+//   const callSearch = loadBalancer('search', 500)
+//   handle('find', (query) => callSearch('find', query))
+
 import { type CallError, call, instances } from 'orrery'
 
 const ejectionMs = 1000

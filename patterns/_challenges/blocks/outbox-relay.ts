@@ -1,3 +1,12 @@
+// To use this block in a service:
+//
+//   import { outboxRelay } from './blocks/outbox-relay.ts'
+//
+//   outboxRelay(200)
+//
+//   // In the transaction that stores the order:
+//   await tx.query('insert into outbox (topic, payload) values ($1, $2)', ['ordered', order])
+
 import { db, every, log, publish } from 'orrery'
 
 /**

@@ -1,3 +1,10 @@
+// To use this block in a service:
+//
+//   import { quorum } from './blocks/quorum.ts'
+//
+//   await quorum('store', 'put', { key, value }, 'all')
+//   const copies = await quorum('store', 'get', { key }, 'majority')
+
 import { call, instances, random } from 'orrery'
 
 /**

@@ -1,3 +1,10 @@
+// To use this block in a service:
+//
+//   import { rateLimiter } from './blocks/rate-limiter.ts'
+//
+//   const limiter = rateLimiter(50, 10)
+//   if (!limiter.take()) throw new Error('Too many requests')
+
 /**
  * A token bucket in the memory of one instance. `take` returns
  * true for a burst of `burst` calls, and for `perSecond` calls on average.

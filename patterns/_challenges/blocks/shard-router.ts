@@ -1,3 +1,10 @@
+// To use this block in a service:
+//
+//   import { shardRouter } from './blocks/shard-router.ts'
+//
+//   const callOrders = shardRouter('orders', 3)
+//   handle('order', (order) => callOrders(order.customer, 'place', order))
+
 import { call } from 'orrery'
 
 /**

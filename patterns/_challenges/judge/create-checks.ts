@@ -111,7 +111,7 @@ function checkAvailability(evidence: Evidence): Witness | undefined {
   const count = `${failed.length} of ${evidence.measured.length} requests failed`
   const reason = `${count}. The first was ${first.method} at ${formatTime(first.startMs)}`
   const { event, because } = toWitness({ at: first, reason }, evidence)
-  return { event: event!, because: `${because} Its last error was: ${first.error}` }
+  return { event: event!, because: `${because} Its first attempt failed with: ${first.error}` }
 }
 
 /** A failed request counts as infinitely slow, so failing fast does not improve the latency. */
@@ -119,7 +119,10 @@ const getLatency = ({ ok, startMs, endMs }: Operation): number =>
   ok ? endMs - startMs : Number.POSITIVE_INFINITY
 
 const selectTimed = ({ measured }: Evidence): History =>
-  measured.filter(({ phase, isExemptFromLatency }) => phase !== 'setup' && !isExemptFromLatency)
+  measured.filter(
+    ({ phase, isExemptFromLatency }) =>
+      phase !== 'setup' && phase !== 'probe' && !isExemptFromLatency,
+  )
 
 const measureP99 = (evidence: Evidence, run: Run): number =>
   Math.ceil(run.percentile(selectTimed(evidence).map(getLatency), 0.99))
@@ -150,7 +153,7 @@ function checkAudit(evidence: Evidence): Witness[] {
   return [
     ...failed.map(({ event, method, error }) => ({
       event,
-      because: `The audit could not call ${method}. Its last error was: ${error}`,
+      because: `The audit could not call ${method}. Its first attempt failed with: ${error}`,
     })),
     ...unfinished,
   ]

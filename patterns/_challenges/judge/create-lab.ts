@@ -3,8 +3,17 @@ import type { Knobs, LabSpec, Load, ScenarioSpec } from 'orrery'
 import { burst, constant, lab, poisson, ramp, scenario } from 'orrery'
 import type { ChallengeLabSetup, TrialScenario } from '../../../app/challenge/challenge-types.ts'
 import type { Phase } from './history.ts'
-import { createSchedule, defaultSetupRate, type Schedule, setupStartMs } from './schedule.ts'
+import {
+  aimedWriteLeadMs,
+  createSchedule,
+  defaultSetupRate,
+  type Schedule,
+  setupStartMs,
+} from './schedule.ts'
 import type { Action, WorkloadSettings } from './workload.ts'
+
+/** A probe has this long to prepare its data. */
+const probeLeadMs = 1000
 
 export function createLab(setup: ChallengeLabSetup): LabSpec {
   const { challenge, platform, system, scenarios, usesServer } = setup
@@ -14,6 +23,7 @@ export function createLab(setup: ChallengeLabSetup): LabSpec {
     links: [{ from: '*', to: '*', latencyMs: platform.linkMs }],
     database: { ...platform.database, ...(usesServer && { sessions: 4, pageMs: 0 }) },
     broker: platform.broker,
+    topics: { ...system.logs },
     knobs: {
       schedule: {
         about: 'Selects the order and the times of the faults',
@@ -37,7 +47,7 @@ function createScenario(setup: ChallengeLabSetup, item: TrialScenario): Scenario
 }
 
 function createLoads(
-  { challenge, platform, system }: ChallengeLabSetup,
+  { challenge, platform, system, salt = 0 }: ChallengeLabSetup,
   item: TrialScenario,
   { timeline, incidents }: Schedule,
 ): Load[] {
@@ -49,8 +59,15 @@ function createLoads(
     ...{ ...target, method: 'act' },
     payload: (n: number): Action => ({ phase, n, ...(stream && { stream }) }),
   })
-  const settings: WorkloadSettings = { trial, timeline, entry: system.entry, ...platform.client }
+  const settings: WorkloadSettings = {
+    trial,
+    timeline,
+    entry: system.entry,
+    salt,
+    ...platform.client,
+  }
   const faultTimes = incidents.map(({ fromMs }) => fromMs)
+  const probeTimes = faultTimes.length > 0 ? [...faultTimes] : [measuredMs + 300]
   if (trial.ending === 'power-cut') faultTimes.push(endingMs)
   const warmUp = { fromRate: rate / 4, toRate: rate, startMs: trafficMs, untilMs: measuredMs }
   return [
@@ -64,9 +81,17 @@ function createLoads(
     // Random traffic rarely hits the short interval in which a design has confirmed a write that
     // it has not stored yet, so these writes are aimed at it.
     ...faultTimes.flatMap((atMs) => [
-      burst({ ...act('fault'), size: 3, startMs: atMs - 25 }),
+      burst({ ...act('fault'), size: 3, startMs: atMs - aimedWriteLeadMs }),
       burst({ ...act('fault'), size: 1, startMs: atMs + 50 }),
     ]),
+    ...(trial.probes ? probeTimes : []).map((atMs) =>
+      burst({
+        ...act('probe'),
+        size: 1,
+        startMs: atMs - probeLeadMs,
+        payload: (n): Action => ({ phase: 'probe', n, atMs }),
+      }),
+    ),
     burst({ ...act('audit'), size: 1, startMs: auditMs }),
   ]
 }

@@ -4,7 +4,7 @@ import type { ChallengeTrial } from '../../../app/challenge/challenge-types.ts'
 import type { Timeline } from './schedule.ts'
 
 /** `fault` marks the writes that are sent just before and after each fault. */
-export type Phase = 'setup' | 'traffic' | 'fault' | 'audit'
+export type Phase = 'setup' | 'traffic' | 'fault' | 'probe' | 'audit'
 
 /** A request, including all of its attempts. */
 export interface SentRequest<Args = unknown, Answer = unknown> {
@@ -16,6 +16,7 @@ export interface SentRequest<Args = unknown, Answer = unknown> {
   readonly ok: boolean
   /** The design can return anything, so invariants must not trust this type. */
   readonly answer?: Answer
+  /** The error of the first attempt. Later attempts can fail for another reason. */
   readonly error?: string
   readonly isExemptFromLatency?: boolean
 }

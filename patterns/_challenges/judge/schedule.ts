@@ -1,5 +1,5 @@
 /** Resolves the fault roles of a trial, such as "each machine", against a design's system. */
-import type { Fault } from 'orrery'
+import type { CrashOptions, Fault } from 'orrery'
 import type {
   ChallengeLabSetup,
   FaultRole,
@@ -38,6 +38,10 @@ export const setupStartMs = 100
 export const defaultSetupRate = 25
 const warmUpMs = 2000
 const neverMs = 1e9
+/** Writes are sent this long before each fault. */
+export const aimedWriteLeadMs = 25
+/** A crash waits this long for a confirming response. */
+const responseWaitMs = 150
 
 /** The load, the faults, and the checks each call this function, and they get the same result. */
 export function createSchedule(
@@ -70,13 +74,18 @@ class FaultPlanner {
   /** The earliest time of the next fault. */
   nextMs: number
   readonly #platform: ChallengeLabSetup['platform']
+  readonly #entry: string
+  readonly #confirmingMethods: readonly string[]
   /** The machines that have not been lost. */
   #machines: readonly Machine[]
   #state: number
 
-  constructor({ platform, system }: ChallengeLabSetup, seed: number, startMs: number) {
+  constructor({ challenge, platform, system }: ChallengeLabSetup, seed: number, startMs: number) {
     this.#platform = platform
-    this.#machines = system.machines
+    this.#entry = system.entry
+    this.#confirmingMethods = challenge.confirmingMethods ?? []
+    // A log fails with the broker.
+    this.#machines = system.machines.filter(({ kind }) => kind !== 'log')
     this.#state = Math.imul(seed, 0x9e3779b1) >>> 0
     this.nextMs = startMs
   }
@@ -94,14 +103,19 @@ class FaultPlanner {
       .map(({ machine }) => machine)
     const instance = shuffled.find(({ kind }) => kind === 'instance')!
     const store = shuffled.find(({ kind, hasDisk }) => kind === 'database' || hasDisk)
+    const entry = shuffled.find((machine) => this.#isEntry(machine))!
+    const cache = shuffled.find(({ kind }) => kind === 'cache')
     if (role === 'each-machine') for (const machine of shuffled) this.#crashNext(machine)
     if (role === 'one-instance') this.#crashNext(instance)
     if (role === 'one-database' && store) this.#crashNext(store)
     if (role === 'partition') this.#isolate(instance)
+    if (role === 'pause') this.stall(entry.name, this.#platform.partitionMs, 'paused')
+    if (role === 'cache-crash' && cache) this.#crashNext(cache)
+    if (role === 'cache-outage' && cache) this.#isolate(cache, this.#platform.restartMs)
   }
 
-  stall(service: string, durationMs: number): void {
-    const { fromMs, untilMs } = this.#reserve(durationMs, `${service} was stalled`)
+  stall(service: string, durationMs: number, state = 'stalled'): void {
+    const { fromMs, untilMs } = this.#reserve(durationMs, `${service} was ${state}`)
     this.faults.push({ kind: 'pause', target: service, fromMs, untilMs })
   }
 
@@ -128,12 +142,23 @@ class FaultPlanner {
   #crashNext(machine: Machine): void {
     const { restartMs, recoveryMs } = this.#platform
     const downMs = machine.kind === 'instance' ? restartMs : recoveryMs
-    this.#crash(machine, this.#reserve(downMs, `${machine.name} was down`).fromMs, downMs)
+    const { fromMs } = this.#reserve(downMs + responseWaitMs, `${machine.name} was down`)
+    // A design that confirms a write before it is durable loses it in this crash.
+    const afterResponse = {
+      of: this.#isEntry(machine) ? machine.name : this.#entry,
+      methods: this.#confirmingMethods,
+      fromMs,
+    }
+    this.#crash(machine, fromMs + responseWaitMs, downMs, { afterResponse })
+  }
+
+  #isEntry({ kind, declaredAs }: Machine): boolean {
+    return kind === 'instance' && declaredAs === this.#entry
   }
 
   /** The users can still reach the instance, so it can give them outdated answers. */
-  #isolate({ name }: Machine): void {
-    const { fromMs, untilMs } = this.#reserve(this.#platform.partitionMs, `${name} was partitioned`)
+  #isolate({ name }: Machine, durationMs = this.#platform.partitionMs): void {
+    const { fromMs, untilMs } = this.#reserve(durationMs, `${name} was partitioned`)
     for (const other of this.#machines) {
       if (other.name === name) continue
       this.faults.push({ kind: 'partition', a: name, b: other.name, fromMs, untilMs })
@@ -148,8 +173,13 @@ class FaultPlanner {
     return incident
   }
 
-  #crash({ name, hasDisk }: Machine, atMs: number, restartAfterMs: number): void {
-    const fault = { kind: 'crash', when: { atMs }, restartAfterMs } as const
+  #crash(
+    { name, hasDisk }: Machine,
+    atMs: number,
+    restartAfterMs: number,
+    options: CrashOptions = {},
+  ): void {
+    const fault = { kind: 'crash', when: { atMs }, restartAfterMs, ...options } as const
     if (hasDisk)
       this.faults.push({
         ...fault,

@@ -8,6 +8,7 @@ export interface WorkloadSettings {
   readonly trial: ChallengeTrial
   readonly timeline: Timeline
   readonly entry: string
+  readonly salt: number
   readonly attempts: number
   readonly timeoutMs: number
   readonly retryDelayMs: number
@@ -18,6 +19,8 @@ export interface Action {
   readonly phase: Phase
   readonly n: number
   readonly stream?: string
+  /** The time at which a probe is aimed. */
+  readonly atMs?: number
 }
 
 /** What an action did. `error` is set if the workload could not use a response. */
@@ -32,6 +35,8 @@ export interface Workload {
   traffic(session: Session): Promise<unknown>
   /** Sends a write whose loss the audit would detect. It runs just before and after each fault. */
   fault(session: Session): Promise<unknown>
+  /** Starts 1 s before `atMs`, which is the time of a fault if the trial has any. */
+  probe?(session: Session, atMs: number): Promise<unknown>
   /** Reads all confirmed data back through the API. */
   audit(session: Session): Promise<unknown>
   /** The actions of the trial's `streams`. */
@@ -86,11 +91,13 @@ export class Session {
 
   async #attempt<Answer>(method: string, args: unknown, attempts: number) {
     const { entry, timeoutMs, retryDelayMs } = this.#settings
+    let firstError: string | undefined
     for (let attempt = 1; ; attempt++) {
       try {
         return { ok: true, answer: await call<Answer>(entry, method, args, { timeoutMs }) }
       } catch (error) {
-        if (attempt === attempts) return { ok: false, error: (error as Error).message }
+        firstError ??= (error as Error).message
+        if (attempt === attempts) return { ok: false, error: firstError }
         await sleep(retryDelayMs)
       }
     }
@@ -100,11 +107,27 @@ export class Session {
 /** Returns about six random letters and digits. */
 export const randomToken = (): string => random.integer(36 ** 5, 36 ** 6 - 1).toString(36)
 
+let saltedState = 0
+
+/**
+ * Returns an integer that depends on the design's code, so that recorded responses are useless.
+ * Use it only for values that cannot affect timing: they must not decide placement, an outcome, or
+ * the next request, and `min` and `max` must have the same number of digits.
+ */
+export function saltedInteger(min: number, max: number): number {
+  saltedState = (Math.imul(saltedState, 1664525) + 1013904223) >>> 0
+  return min + Math.floor((saltedState / 2 ** 32) * (max - min + 1))
+}
+
+/** Returns six letters and digits. The rules of {@link saltedInteger} apply. */
+export const saltedToken = (): string => saltedInteger(36 ** 5, 36 ** 6 - 1).toString(36)
+
 export function runWorkload(workload: Workload): void {
   let settings: WorkloadSettings
 
   handle('configure', async (given: WorkloadSettings) => {
     settings = given
+    saltedState = given.salt
     // The verdict reports the utilization of the machines while this gauge is 1.
     await sleep(given.timeline.measuredMs - performance.now())
     metric.gauge('measuring', 1)
@@ -112,10 +135,10 @@ export function runWorkload(workload: Workload): void {
     metric.gauge('measuring', 0)
   })
 
-  handle('act', async ({ phase, n, stream }: Action): Promise<ActionResult> => {
+  handle('act', async ({ phase, n, stream, atMs }: Action): Promise<ActionResult> => {
     const session = new Session(settings)
     try {
-      await (stream ? workload.streams![stream]!(session, n) : workload[phase](session, n))
+      await (stream ? workload.streams![stream]!(session, n) : workload[phase]!(session, atMs ?? n))
       return { requests: session.requests }
     } catch (error) {
       return { requests: session.requests, error: (error as Error).message }

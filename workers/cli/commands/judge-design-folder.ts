@@ -1,10 +1,13 @@
 /** Implements `challenge run` and `challenge submit`. */
 import type { Challenge } from '../../../app/challenge/challenge-library.ts'
-import { type JudgingRequest, judgeDesign } from '../../../app/challenge/judge-design.ts'
+import {
+  type JudgingHost,
+  type JudgingRequest,
+  judgeDesign,
+} from '../../../app/challenge/judge-design.ts'
 import { challengePlatform } from '../../../app/challenge/platform.ts'
 import type { DesignVerdict, JudgingProgress } from '../../../app/challenge/verdict-types.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
-import type { RunDoneReport, RunSpec } from '../../../app/protocol/run-types.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import type { ChallengeArgs } from '../args/challenge.ts'
 import {
@@ -27,11 +30,13 @@ export async function judgeDesignFolder(
   const request = { challenge, files, ...selectRuns(challenge, args) }
   let progress: JudgingProgress | null = null
   let details: string[] = []
-  const run = async (spec: RunSpec): Promise<RunDoneReport> => {
+  const run: JudgingHost['run'] = async (spec, onTrace) => {
     const trace = new TraceReader()
     const showsTrace = args.action === 'run' && !args.json
     const job = context.supervisor.run(spec, (report) => {
-      if (report.type === 'trace' && showsTrace) trace.append(report)
+      if (report.type !== 'trace') return
+      onTrace(report)
+      if (showsTrace) trace.append(report)
     })
     context.setActiveJob(job)
     const done = await job.done

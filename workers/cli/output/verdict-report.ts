@@ -5,7 +5,11 @@ import {
   formatMeasurement,
   isMarginal,
 } from '../../../app/challenge/format-requirement.ts'
-import type { DesignVerdict, RequirementResult } from '../../../app/challenge/verdict-types.ts'
+import type {
+  DesignVerdict,
+  Overload,
+  RequirementResult,
+} from '../../../app/challenge/verdict-types.ts'
 import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
@@ -23,7 +27,7 @@ const maxListedMachines = 3
 export function formatDesignVerdict(
   terminal: Terminal,
   { id, spec }: Challenge,
-  { requirements, usage, bottleneck }: DesignVerdict,
+  { requirements, usage, bottleneck, overload }: DesignVerdict,
   folder: string,
 ): string[] {
   const indent = (text: string) => wrapText(text, terminal.width - 6).map((line) => `      ${line}`)
@@ -51,11 +55,23 @@ export function formatDesignVerdict(
     ...lines.filter((line, i) => line !== '' || lines[i - 1] !== ''),
     ...(first === undefined ? [] : [`First requirement that failed: ${first}`]),
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
+    ...(overload === undefined ? [] : formatOverload(overload)),
     ...(lab === undefined ? [] : [`Lab that teaches the remedy: ${lab}`]),
     ...(moment === undefined
       ? []
       : [
           `See event ${groupDigits(moment.event)} in: ${command} --trial ${moment.scenario} --seed ${moment.seed}`,
         ]),
+  ]
+}
+
+function formatOverload({ atMs, consumers }: Overload): string[] {
+  return [
+    `  Its queue began to grow at ${(atMs / 1000).toFixed(2)} s. Its time went to:`,
+    ...consumers.map(({ label, handler = 'background', count, share, file, line }) => {
+      const place = file === undefined ? '' : `, ${file}:${line}`
+      const amount = `${Math.round(share * 100)}%`.padStart(6)
+      return `${amount}  ${label} (${groupDigits(count)} times, ${handler}${place})`
+    }),
   ]
 }
