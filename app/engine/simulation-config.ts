@@ -1,5 +1,12 @@
 import type { RunLimits } from '../protocol/run-limits.ts'
-import type { BrokerSpec, Fault, LinkSpec, Load, MeterSpec } from '../sdk/orrery.d.ts'
+import type {
+  BrokerSpec,
+  ComponentSpec,
+  Fault,
+  LinkSpec,
+  Load,
+  MeterSpec,
+} from '../sdk/orrery.d.ts'
 import type { LogTopicConfig } from './broker/partitioned-log.ts'
 import type { SimulationDatabaseApi } from './database-interface.ts'
 import type { HandlerCpuCost, ServiceInstance } from './instances/instance.ts'
@@ -18,6 +25,7 @@ export interface SimulatedServiceConfig {
   readonly cores?: number
   readonly getCpuCostMs?: HandlerCpuCost | null
   readonly meter?: MeterSpec | undefined
+  readonly component?: ComponentSpec['kind'] | undefined
   readonly regions: readonly string[]
   readonly routes?: readonly string[]
   readonly versions: readonly string[]

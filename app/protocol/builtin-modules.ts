@@ -14,6 +14,8 @@ export const builtinModules = {
   'assert/strict': { requires: ['assert'] },
   async_hooks: { requires: [] },
   pg: { requires: ['events', 'pg-pool', 'pg-types', 'process'] },
+  redis: { requires: [] },
+  'orrery/storage': { requires: [] },
   cluster: { requires: [], isInternal: true },
   crypto: { requires: ['buffer', 'process'] },
   diagnostics_channel: { requires: [], isInternal: true },

@@ -90,6 +90,7 @@ const allowedKeys = {
     'routes',
     'cpuMs',
     'meter',
+    'component',
   ],
   topic: ['partitions', 'retentionMs'],
 }

@@ -36,6 +36,9 @@ import {
 } from './checks/evaluate-check.ts'
 import type { DataBeyondTruncatedTrace } from './checks/merge-untraced-requests.ts'
 import { createRunView, type RunMetricData, type RunViewInput } from './checks/run-view.ts'
+import { createComponentHost } from './components/component-host.ts'
+import { createComponentServer } from './components/create-component-server.ts'
+import { resolveComponent } from './components/resolve-component.ts'
 import { createHandlerCpuCost } from './cpu-costs.ts'
 import { isBuiltinObject } from './globals/builtin-isolation.ts'
 import {
@@ -157,7 +160,13 @@ export class RunSession {
     const { definition, services, makeFunction } = this.#input
     return Object.entries(definition.spec.services).map(([name, spec]) => {
       const file = `${definition.id}/services/${name}.ts`
-      if (services[name] === undefined) {
+      const component = resolveComponent(definition, name, this.knobs)
+      const startComponent = component && createComponentServer(component)
+      if (component !== null && services[name] !== undefined) {
+        const advice = `Delete services/${name}.ts, or remove the component option.`
+        throw new LabError(file, `Service '${name}' is a component, so it has no code. ${advice}`)
+      }
+      if (component === null && services[name] === undefined) {
         throw new LabError(
           file,
           `Service '${name}' has no source file. Create services/${name}.ts.`,
@@ -174,8 +183,9 @@ export class RunSession {
         cores: resolveServiceCores(name, spec, this.knobs),
         getCpuCostMs: createHandlerCpuCost(name, spec, this.knobs),
         meter: spec.meter,
+        component: component?.kind,
         regions,
-        routes: spec.routes ?? [],
+        routes: spec.routes ?? (component === null ? [] : ['/*']),
         versions: listServiceVersions(Object.keys(services), name),
         boot: (instance: ServiceInstance) => {
           if (!this.#input.sharesClockOrigin) instance.markStarted(this.sim.now)
@@ -189,6 +199,9 @@ export class RunSession {
             )
           }
           const getBinding = createSdkBindingLookup(this.sim, instance, this.knobs)
+          if (startComponent !== null) {
+            return startComponent(createComponentHost(this.sim, instance, getBinding))
+          }
           if (module.program !== undefined) {
             return runLinkedProgram(this.sim, instance, module, makeFunction, getBinding)
           }

@@ -37,6 +37,11 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, host?: s
     const reason = `Metering (the meter and broker options) requires a virtual clock and is not supported on ${host}`
     throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
   }
+  const component = services.find((service) => service.component !== undefined)
+  if (host !== undefined && component !== undefined) {
+    const reason = `The ${component.component} '${component.name}' is a simulated component, which is not supported on ${host}`
+    throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
+  }
   const serviceNames = services.map(({ name }) => name)
   const regions = [
     ...services.flatMap((service) => service.regions),

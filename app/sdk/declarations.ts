@@ -12,5 +12,6 @@ const files = import.meta.glob<string>('./**/*.d.ts', {
 export const sdkDeclarations = {
   'orrery.d.ts': inlineViewDeclarations((path) => files[path]!),
   'globals.d.ts': files['./globals.d.ts']!,
+  'clients.d.ts': files['./clients.d.ts']!,
   'node.d.ts': files['./node.d.ts']!,
 }

@@ -3,6 +3,7 @@
  * `@types/node`, which declares many APIs that do not exist in the simulation. The file name must
  * be `node.d.ts`, because `typeRoots` makes `/// <reference types="node" />` resolve to it.
  */
+/// <reference path="./clients.d.ts" />
 
 type BufferEncoding =
   | 'utf8'

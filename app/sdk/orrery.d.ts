@@ -10,6 +10,7 @@
  * The functions for services validate their arguments. An argument that cannot be used throws a
  * `TypeError`. An unknown option, or an invalid value that can still be used, produces a warning.
  */
+import type { ComponentSpec } from './components.d.ts'
 import type { BoundariesData } from './views/boundaries.d.ts'
 import type { ClocksData } from './views/clocks.d.ts'
 import type { CopiesData } from './views/copies.d.ts'
@@ -606,7 +607,10 @@ export interface ServiceSpec {
   cpuMs?: Record<string, CpuCost>
   /** Charges the service for everything that it does, and limits the resources that it can use. */
   meter?: MeterSpec
+  /** Makes the service a shared cache, an object store, or a CDN, which needs no source file. */
+  component?: ComponentSpec
 }
+export type * from './components.d.ts'
 /**
  * The costs and limits of a metered service. Its code cannot avoid them. A metered service cannot
  * use {@link platform}, unlogged or temporary tables, or `synchronous_commit`. Metering requires

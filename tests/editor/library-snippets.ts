@@ -60,6 +60,19 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     app.get('/text', () => 'not a response')
     // @ts-expect-error
     ;(await app.request('/items/1')).status satisfies string`,
+  redis: `
+    import { createClient } from 'redis'
+    const cache = await createClient({ url: 'redis://cache' }).on('error', console.error).connect()
+    await cache.multi().incr('visits').expire('visits', 60, 'NX').exec()
+    ;(await cache.zRangeWithScores('board', 0, 9, { REV: true }))[0]?.score.toFixed()
+    // @ts-expect-error
+    ;(await cache.get('key')).length`,
+  'orrery/storage': `
+    import { createCdnClient, createObjectStoreClient } from 'orrery/storage'
+    const objects = createObjectStoreClient('objects')
+    await createCdnClient('cdn').purge((await objects.put('a', 'text', { sizeBytes: 9 })).key)
+    // @ts-expect-error
+    objects.getSignedUrl('POST', 'a')`,
   '@hono/node-server': `
     import { serve } from '@hono/node-server'
     import { Hono } from 'hono'

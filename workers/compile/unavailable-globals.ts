@@ -118,7 +118,8 @@ export const unavailableModuleAdvice = createAdviceTable([
   ['fs fs/promises path better-sqlite3 sqlite', noFiles],
   ['postgres mysql2 @electric-sql/pglite', "Use 'pg', or `db` from 'orrery'"],
   ['@prisma/client knex typeorm sequelize mongodb mongoose', "Use 'kysely' or 'drizzle-orm'"],
-  ['redis ioredis', 'Use a `Map`, or a separate service that stores one'],
+  ['ioredis @redis/client memcached', "Use 'redis' with a cache component"],
+  ['@aws-sdk/client-s3 @google-cloud/storage minio', "Use 'orrery/storage'"],
   [
     'http https http2 net dgram undici axios node-fetch got ky',
     "Use the global `fetch`, or `call` from 'orrery'",

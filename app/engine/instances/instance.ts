@@ -3,7 +3,7 @@
  * restart.
  */
 
-import type { MeterSpec } from '../../sdk/orrery.d.ts'
+import type { ComponentSpec, MeterSpec } from '../../sdk/orrery.d.ts'
 import { getServiceFileStem } from '../../trace/fault-target-names.ts'
 import type { InstanceMeter } from '../metering/meter-interface.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
@@ -61,6 +61,8 @@ export interface DeployedService {
   readonly getCpuCostMs: HandlerCpuCost | null
   /** Absent if the service is not metered. */
   readonly meter?: MeterSpec | undefined
+  /** Absent if the service runs the lab's code. */
+  readonly component?: ComponentSpec['kind'] | undefined
   /** The time that the platform takes to start an instance. */
   readonly startUs: number
   /**
@@ -140,6 +142,8 @@ export class ServiceInstance {
   readonly handlers = new Map<string, RpcMethodHandler>()
   /** Caches the most recently called handler. It is reset to null when the handlers change. */
   lastHandler: RpcMethodHandler | null = null
+  /** Set by a component. It is called with a method that has no handler yet. */
+  registerHandlerOnDemand: ((method: string) => void) | null = null
   /** Calls that arrived before the top-level code finished. */
   readonly callsBeforeReady = new Deque<RpcCall>()
   /** A linked list of the calls that are being handled or are waiting at this instance. */

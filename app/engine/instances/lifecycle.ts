@@ -29,6 +29,7 @@ export function declareService(sim: CrashFaultContext, plan: SimulatedServiceCon
     cores: plan.cores ?? 1,
     getCpuCostMs: plan.getCpuCostMs ?? null,
     meter: plan.meter,
+    component: plan.component,
     startUs: plan.startUs,
     regions: plan.regions,
     routes: plan.routes ?? [],

@@ -72,7 +72,11 @@ export function dispatchCallQueuedDuringStartup(sim: RpcContext, event: Schedule
   return dispatch(sim, event.subject as RpcCall, event.owner as ServiceInstance)
 }
 
-function findHandler({ handlers }: ServiceInstance, call: RpcCall): RpcMethodHandler | undefined {
+function findHandler(instance: ServiceInstance, call: RpcCall): RpcMethodHandler | undefined {
+  const { handlers, registerHandlerOnDemand } = instance
+  if (registerHandlerOnDemand !== null && !handlers.has(call.method)) {
+    registerHandlerOnDemand(call.method)
+  }
   const handler = handlers.get(call.method)
   return handler ?? (isHttpRequest(call.payload) ? handlers.get(httpHandlerMethod) : undefined)
 }

@@ -9,6 +9,8 @@ import { createClusterModule, createDiagnosticsChannelModule } from './load-time
 import type { BuiltinModuleFactory } from './module-context.ts'
 import { createPgModule } from './pg/pg-module.ts'
 import { createProcessModule } from './process.ts'
+import { createRedisModule } from './redis/redis-module.ts'
+import { createStorageModule } from './storage.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 
 export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinModuleFactory>> = {
@@ -17,6 +19,8 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   'assert/strict': createStrictAssertModule,
   async_hooks: createAsyncHooksModule,
   pg: createPgModule,
+  redis: createRedisModule,
+  'orrery/storage': createStorageModule,
   cluster: createClusterModule,
   crypto: createCryptoModule,
   diagnostics_channel: createDiagnosticsChannelModule,

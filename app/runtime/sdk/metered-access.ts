@@ -16,11 +16,11 @@ export function authorizeMeteredCall(
   target: string,
   method: string,
 ): number {
-  const { name, meter } =
+  const { name, meter, component } =
     deployment.services.get(target) ??
     deployment.replica(target)?.service ??
     deployment.service(target)
-  if (meter === undefined && !externalServices.includes(name)) {
+  if (meter === undefined && component === undefined && !externalServices.includes(name)) {
     const external = externalServices.map((service) => ` or '${service}'`).join('')
     throw new TypeError(
       `'${name}' is not part of your design, so it cannot be called. Call a service that is declared in system.ts${external}.`,

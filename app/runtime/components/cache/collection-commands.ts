@@ -1,0 +1,167 @@
+/** The commands for hashes, sets, and lists. */
+import {
+  addDoubles,
+  addIntegers,
+  type Command,
+  type CommandTable,
+  countTrue,
+  parseCount,
+  parseDouble,
+  parseInt64,
+  parseInteger,
+  toPairs,
+  toSlice,
+} from './command-arguments.ts'
+import type { Keyspace } from './keyspace.ts'
+
+const readHash = (db: Keyspace, key: string) => db.read(key, 'hash').fields
+const readSet = (db: Keyspace, key: string) => db.read(key, 'set').fields
+
+const deleteFields = (type: 'hash' | 'set'): Command => [
+  2,
+  (db, [key, ...fields]) => {
+    const map = db.write(key, type)
+    return countTrue(fields, (field) => map.delete(field))
+  },
+]
+
+const push = (side: 'left' | 'right'): Command => [
+  2,
+  (db, [key, ...elements]) => {
+    const list = db.write(key, 'list')
+    for (const element of elements) list.splice(side === 'left' ? 0 : Infinity, 0, element)
+    return list.elements.length
+  },
+]
+
+const pop = (side: 'left' | 'right'): Command => [
+  1,
+  (db, [key, countText]) => {
+    const count = parseCount(countText ?? '1')
+    const list = db.write(key, 'list')
+    const { length } = list.elements
+    if (length === 0) return null
+    const removed = list.splice(side === 'left' ? 0 : Math.max(0, length - count), count)
+    if (countText === undefined) return removed[0]
+    return side === 'left' ? removed : removed.reverse()
+  },
+]
+
+export const collectionCommands: CommandTable = {
+  HSET: [
+    3,
+    (db, [key, ...rest]) => {
+      const pairs = toPairs(rest, 'hset')
+      const hash = db.write(key, 'hash')
+      return countTrue(pairs, ([field, value]) => hash.set(field, value))
+    },
+  ],
+  HSETNX: [
+    3,
+    (db, [key, field, value]) => {
+      const hash = db.write(key, 'hash')
+      return Number(!hash.fields.has(field) && hash.set(field, value))
+    },
+  ],
+  HGET: [2, (db, [key, field]) => readHash(db, key).get(field) ?? null],
+  HMGET: [
+    2,
+    (db, [key, ...fields]) => {
+      const hash = readHash(db, key)
+      return fields.map((field) => hash.get(field) ?? null)
+    },
+  ],
+  HGETALL: [1, (db, [key]) => [...readHash(db, key)]],
+  HKEYS: [1, (db, [key]) => [...readHash(db, key).keys()]],
+  HVALS: [1, (db, [key]) => [...readHash(db, key).values()]],
+  HLEN: [1, (db, [key]) => readHash(db, key).size],
+  HEXISTS: [2, (db, [key, field]) => Number(readHash(db, key).has(field))],
+  HDEL: deleteFields('hash'),
+  HINCRBY: [
+    3,
+    (db, [key, field, text]) => {
+      const amount = parseInt64(text)
+      const hash = db.write(key, 'hash')
+      const old = parseInt64(hash.fields.get(field) ?? '0', 'hash value is not an integer')
+      const sum = addIntegers(old, amount)
+      hash.set(field, String(sum))
+      return Number(sum)
+    },
+  ],
+  HINCRBYFLOAT: [
+    3,
+    (db, [key, field, text]) => {
+      const amount = parseDouble(text)
+      const hash = db.write(key, 'hash')
+      const old = parseDouble(hash.fields.get(field) ?? '0', 'hash value is not a float')
+      hash.set(field, addDoubles(old, amount))
+      return hash.fields.get(field)
+    },
+  ],
+  SADD: [
+    2,
+    (db, [key, ...members]) => {
+      const set = db.write(key, 'set')
+      return countTrue(members, (member) => set.set(member, ''))
+    },
+  ],
+  SREM: deleteFields('set'),
+  SCARD: [1, (db, [key]) => readSet(db, key).size],
+  SMEMBERS: [1, (db, [key]) => [...readSet(db, key).keys()]],
+  SISMEMBER: [2, (db, [key, member]) => Number(readSet(db, key).has(member))],
+  SMISMEMBER: [
+    2,
+    (db, [key, ...members]) => {
+      const set = readSet(db, key)
+      return members.map((member) => Number(set.has(member)))
+    },
+  ],
+  SPOP: [
+    1,
+    (db, [key]) => {
+      const set = db.write(key, 'set')
+      const [member = null] = set.fields.keys()
+      if (member !== null) set.delete(member)
+      return member
+    },
+  ],
+  SINTER: [
+    1,
+    (db, keys) => {
+      const sets = keys.map((key) => readSet(db, key)).sort((a, b) => a.size - b.size)
+      db.stats.examined += sets[0]!.size * sets.length
+      return [...sets[0]!.keys()].filter((member) => sets.every((set) => set.has(member)))
+    },
+  ],
+  SUNION: [
+    1,
+    (db, keys) => {
+      const members = keys.flatMap((key) => [...readSet(db, key).keys()])
+      db.stats.examined += members.length
+      return [...new Set(members)]
+    },
+  ],
+  LPUSH: push('left'),
+  RPUSH: push('right'),
+  LPOP: pop('left'),
+  RPOP: pop('right'),
+  LLEN: [1, (db, [key]) => db.read(key, 'list').elements.length],
+  LRANGE: [
+    3,
+    (db, [key, start, stop]) => {
+      const bounds = [parseInteger(start), parseInteger(stop)] as const
+      const { elements } = db.read(key, 'list')
+      return elements.slice(...toSlice(...bounds, elements.length))
+    },
+  ],
+  LTRIM: [
+    3,
+    (db, [key, start, stop]) => {
+      const bounds = [parseInteger(start), parseInteger(stop)] as const
+      const list = db.write(key, 'list')
+      const [from, to] = toSlice(...bounds, list.elements.length)
+      db.stats.examined += list.splice(to, Infinity).length + list.splice(0, from).length
+      return 'OK'
+    },
+  ],
+}

@@ -1,0 +1,90 @@
+/** One edge of a CDN, which serves the objects of its origin from a cache. */
+import type { RpcCall } from '../../engine/instances/instance.ts'
+import { scheduleSleep } from '../../engine/instances/timers.ts'
+import { type HttpRequestMessage, httpHandlerMethod } from '../../trace/http-message-payloads.ts'
+import type { ComponentHost, ComponentSteps } from './component-host.ts'
+import {
+  createObjectResponse,
+  createTextResponse,
+  defaultTimeoutMs,
+  parseObjectPath,
+  type StoredObject,
+  transferBytes,
+} from './objects.ts'
+import type { ComponentConfig } from './resolve-component.ts'
+
+/** The answer of the origin for one key. */
+interface EdgeEntry {
+  /** The requests that wait for the origin, or null after it has answered. */
+  waiters: RpcCall[] | null
+  outcome: StoredObject | Error | null
+  fetchedUs: number
+  expiresUs: number
+}
+
+/** Returns the time for which a shared cache can keep an object. */
+function getTtlMs({ cacheControl = '' }: StoredObject, defaultMs: number): number {
+  if (/\b(no-store|no-cache|private)\b/i.test(cacheControl)) return 0
+  const age = /\bs-maxage=(\d+)/i.exec(cacheControl) ?? /\bmax-age=(\d+)/i.exec(cacheControl)
+  return age === null ? defaultMs : Number(age[1]) * 1000
+}
+
+export function startCdn(host: ComponentHost, config: ComponentConfig<'cdn'>): void {
+  const { sim, instance } = host
+  const entries = new Map<string, EdgeEntry>()
+
+  /** A purge removes a pending entry too, so its object is served once and is not kept. */
+  function* fetchFromOrigin(key: string): ComponentSteps<EdgeEntry> {
+    const entry: EdgeEntry = { waiters: [], outcome: null, fetchedUs: 0, expiresUs: 0 }
+    entries.set(key, entry)
+    try {
+      const object = yield host.call(config.origin, 'GetObject', key, {
+        timeoutMs: defaultTimeoutMs,
+      })
+      entry.outcome = object as StoredObject | null
+      if (entry.outcome !== null) {
+        entry.expiresUs = sim.now + getTtlMs(entry.outcome, config.ttlMs) * 1000
+      }
+    } catch (error) {
+      entry.outcome = error as Error
+    }
+    entry.fetchedUs = sim.now
+    const { request } = sim
+    for (const waiter of entry.waiters!) {
+      sim.request = waiter.request
+      scheduleSleep(sim, instance, 0, 0, waiter)
+    }
+    sim.request = request
+    entry.waiters = null
+    return entry
+  }
+
+  host.handle(httpHandlerMethod, function* ({ method, path }: HttpRequestMessage) {
+    if (config.requestMs > 0) yield host.work(config.requestMs)
+    if (method !== 'GET' && method !== 'HEAD') {
+      return createTextResponse(405, 'A CDN accepts only GET and HEAD. Upload to the object store.')
+    }
+    const key = parseObjectPath(path)
+    if (key === null) return createTextResponse(400, 'The path is not a valid key.')
+    let entry = entries.get(key)
+    const isHit = entry !== undefined && sim.now < entry.expiresUs
+    sim.metrics.count(`${instance.service.name}.${isHit ? 'hits' : 'misses'}`, 1)
+    if (entry?.waiters) yield entry.waiters.push(sim.currentCall!)
+    else if (!isHit) entry = yield* fetchFromOrigin(key)
+    const { outcome, fetchedUs } = entry!
+    if (outcome === null) return createTextResponse(404, `The object '${key}' does not exist.`)
+    if (outcome instanceof Error) {
+      return createTextResponse(502, `The origin did not respond: ${outcome.message}`)
+    }
+    const response = createObjectResponse(method, outcome)
+    response.headers['x-cache'] = isHit ? 'HIT' : 'MISS'
+    response.headers.age = String(Math.floor((sim.now - fetchedUs) / 1e6))
+    yield* transferBytes(host, config, method === 'GET' ? outcome.sizeBytes : 0)
+    return response
+  })
+  host.handle('Purge', function* ({ key, prefix }: { key?: string; prefix?: string }) {
+    if (config.requestMs > 0) yield host.work(config.requestMs)
+    if (prefix === undefined) entries.delete(key!)
+    else for (const cached of entries.keys()) if (cached.startsWith(prefix)) entries.delete(cached)
+  })
+}

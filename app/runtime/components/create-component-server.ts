@@ -1,0 +1,14 @@
+import { startCache } from './cache/cache-server.ts'
+import { startCdn } from './cdn.ts'
+import type { ComponentHost } from './component-host.ts'
+import { createBucket, startObjectStore } from './object-store.ts'
+import type { ComponentConfig } from './resolve-component.ts'
+
+/** Returns the function that starts each instance of a component during one run. */
+export function createComponentServer(config: ComponentConfig): (host: ComponentHost) => void {
+  if (config.kind === 'cache') return (host) => startCache(host, config)
+  if (config.kind === 'cdn') return (host) => startCdn(host, config)
+  // The bucket outlives the instances, which makes it durable.
+  const bucket = createBucket()
+  return (host) => startObjectStore(host, config, bucket)
+}

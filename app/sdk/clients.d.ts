@@ -1,0 +1,324 @@
+/** The clients of the components that a lab can declare. */
+
+/** The part of the `redis` package that works with a cache component. */
+declare module 'redis' {
+  type OneOrMany<Item> = Item | readonly Item[]
+  type Pairs<Value> =
+    | Readonly<Record<string, Value>>
+    | readonly (readonly [string, Value])[]
+    | readonly Value[]
+  type ExpireMode = 'NX' | 'XX' | 'GT' | 'LT'
+  /** A number, `-inf`, `+inf`, or an exclusive bound such as `(5`. */
+  type ScoreBound = number | string
+  type GeoUnits = 'm' | 'km' | 'mi' | 'ft'
+  type GeoShape = { unit: GeoUnits } & ({ radius: number } | { width: number; height: number })
+  type GeoReplyWith = 'WITHDIST' | 'WITHHASH' | 'WITHCOORD'
+
+  interface SetOptions {
+    expiration?: { type: 'EX' | 'PX' | 'EXAT' | 'PXAT'; value: number } | 'KEEPTTL'
+    /** `NX` sets only a missing key, and `XX` only an existing one. */
+    condition?: 'NX' | 'XX' | 'IFEQ' | 'IFNE'
+    /** The value with which `IFEQ` and `IFNE` compare the current value. */
+    matchValue?: string
+    /** Returns the previous value instead of `OK`. */
+    GET?: boolean
+    /** The TTL in seconds. */
+    EX?: number
+    /** The TTL in milliseconds. */
+    PX?: number
+    EXAT?: number
+    PXAT?: number
+    KEEPTTL?: boolean
+    NX?: boolean
+    XX?: boolean
+  }
+  interface AddOptions {
+    /** `NX` only adds members, and `XX` only updates them. */
+    condition?: 'NX' | 'XX'
+    /** Counts the changed members in addition to the new ones. */
+    CH?: boolean
+    NX?: boolean
+    XX?: boolean
+  }
+  interface ZAddOptions extends AddOptions {
+    /** Updates a member only if the new score is less or greater. */
+    comparison?: 'LT' | 'GT'
+    LT?: boolean
+    GT?: boolean
+  }
+  interface LimitOptions {
+    LIMIT?: { offset: number; count: number }
+  }
+  interface ZRangeOptions extends LimitOptions {
+    /** Treats the bounds as scores instead of ranks. */
+    BY?: 'SCORE'
+    /** Starts at the highest score. With `BY`, pass the upper bound first. */
+    REV?: boolean
+  }
+  interface SortedSetMember {
+    value: string
+    score: number
+  }
+  interface GeoCoordinates {
+    longitude: number
+    latitude: number
+  }
+  interface GeoSearchOptions {
+    SORT?: 'ASC' | 'DESC'
+    /** Returns the nearest members. With `ANY`, the search stops at the first ones it finds. */
+    COUNT?: number | { value: number; ANY?: boolean }
+  }
+  interface GeoReplyWithMember {
+    member: string
+    distance?: number
+    hash?: number
+    coordinates?: GeoCoordinates
+  }
+
+  /** The arguments and the reply of each command. */
+  interface Commands {
+    ping(): string
+    dbSize(): number
+    flushAll(): string
+    del(keys: OneOrMany<string>): number
+    unlink(keys: OneOrMany<string>): number
+    /** Deletes a key if its value meets the condition, which releases a lock safely. */
+    delEx(key: string, options?: { condition: 'IFEQ' | 'IFNE'; matchValue: string }): number
+    exists(keys: OneOrMany<string>): number
+    type(key: string): string
+    /** Examines every key, which blocks all other commands in the meantime. */
+    keys(pattern: string): string[]
+    /** Start with the cursor `'0'`, and continue until it is returned again. */
+    scan(
+      cursor: string,
+      options?: { MATCH?: string; COUNT?: number },
+    ): { cursor: string; keys: string[] }
+    expire(key: string, seconds: number, mode?: ExpireMode): number
+    pExpire(key: string, ms: number, mode?: ExpireMode): number
+    expireAt(key: string, unixSeconds: number | Date, mode?: ExpireMode): number
+    pExpireAt(key: string, unixMs: number | Date, mode?: ExpireMode): number
+    /** Returns the remaining seconds, −1 if the key does not expire, or −2 if it is missing. */
+    ttl(key: string): number
+    pTTL(key: string): number
+    persist(key: string): number
+
+    get(key: string): string | null
+    getDel(key: string): string | null
+    mGet(keys: readonly string[]): (string | null)[]
+    /** Returns `OK`, or null if the condition is not met. */
+    set(key: string, value: string | number, options?: SetOptions): string | null
+    setNX(key: string, value: string): number
+    setEx(key: string, seconds: number, value: string): string
+    pSetEx(key: string, ms: number, value: string): string
+    mSet(pairs: Pairs<string>): string
+    incr(key: string): number
+    decr(key: string): number
+    incrBy(key: string, increment: number): number
+    decrBy(key: string, decrement: number): number
+    incrByFloat(key: string, increment: number): string
+
+    hSet(
+      key: string,
+      ...fields:
+        | [field: string | number, value: string | number]
+        | [fields: Pairs<string | number> | ReadonlyMap<string, string | number>]
+    ): number
+    hSetNX(key: string, field: string, value: string): number
+    hGet(key: string, field: string): string | null
+    hmGet(key: string, fields: OneOrMany<string>): (string | null)[]
+    /** Returns an empty object if the key is missing. */
+    hGetAll(key: string): Record<string, string>
+    hKeys(key: string): string[]
+    hVals(key: string): string[]
+    hLen(key: string): number
+    hExists(key: string, field: string): number
+    hDel(key: string, fields: OneOrMany<string>): number
+    hIncrBy(key: string, field: string, increment: number): number
+    hIncrByFloat(key: string, field: string, increment: number): string
+
+    sAdd(key: string, members: OneOrMany<string>): number
+    sRem(key: string, members: OneOrMany<string>): number
+    sCard(key: string): number
+    sMembers(key: string): string[]
+    sIsMember(key: string, member: string): number
+    smIsMember(key: string, members: readonly string[]): number[]
+    sPop(key: string): string | null
+    sInter(keys: OneOrMany<string>): string[]
+    sUnion(keys: OneOrMany<string>): string[]
+
+    lPush(key: string, elements: OneOrMany<string>): number
+    rPush(key: string, elements: OneOrMany<string>): number
+    lPop(key: string): string | null
+    rPop(key: string): string | null
+    lPopCount(key: string, count: number): string[] | null
+    rPopCount(key: string, count: number): string[] | null
+    lLen(key: string): number
+    lRange(key: string, start: number, stop: number): string[]
+    lTrim(key: string, start: number, stop: number): string
+
+    zAdd(key: string, members: OneOrMany<SortedSetMember>, options?: ZAddOptions): number
+    zIncrBy(key: string, increment: number, member: string): number
+    zRem(key: string, members: OneOrMany<string>): number
+    zCard(key: string): number
+    zScore(key: string, member: string): number | null
+    zRank(key: string, member: string): number | null
+    zRevRank(key: string, member: string): number | null
+    zCount(key: string, min: ScoreBound, max: ScoreBound): number
+    zRange(key: string, from: ScoreBound, to: ScoreBound, options?: ZRangeOptions): string[]
+    zRangeWithScores(
+      key: string,
+      from: ScoreBound,
+      to: ScoreBound,
+      options?: ZRangeOptions,
+    ): SortedSetMember[]
+    zRangeByScore(key: string, min: ScoreBound, max: ScoreBound, options?: LimitOptions): string[]
+    zRangeByScoreWithScores(
+      key: string,
+      min: ScoreBound,
+      max: ScoreBound,
+      options?: LimitOptions,
+    ): SortedSetMember[]
+    zRemRangeByScore(key: string, min: ScoreBound, max: ScoreBound): number
+    zRemRangeByRank(key: string, start: number, stop: number): number
+    zPopMin(key: string): SortedSetMember | null
+    zPopMax(key: string): SortedSetMember | null
+    zPopMinCount(key: string, count: number): SortedSetMember[]
+    zPopMaxCount(key: string, count: number): SortedSetMember[]
+
+    /** Adds members to a sorted set of geohashes. Remove a member with `zRem`. */
+    geoAdd(
+      key: string,
+      members: OneOrMany<GeoCoordinates & { member: string }>,
+      options?: AddOptions,
+    ): number
+    geoPos(key: string, members: OneOrMany<string>): (GeoCoordinates | null)[]
+    geoDist(key: string, first: string, second: string, unit?: GeoUnits): number | null
+    /** Examines every member in the geohash cells that cover the shape. */
+    geoSearch(
+      key: string,
+      from: string | GeoCoordinates,
+      by: GeoShape,
+      options?: GeoSearchOptions,
+    ): string[]
+    geoSearchWith(
+      key: string,
+      from: string | GeoCoordinates,
+      by: GeoShape,
+      replyWith: readonly GeoReplyWith[],
+      options?: GeoSearchOptions,
+    ): GeoReplyWithMember[]
+  }
+
+  type ClientCommands = {
+    [Name in keyof Commands]: (
+      ...args: Parameters<Commands[Name]>
+    ) => Promise<ReturnType<Commands[Name]>>
+  }
+  type TransactionCommands = {
+    [Name in keyof Commands]: (...args: Parameters<Commands[Name]>) => Transaction
+  }
+  interface Transaction extends TransactionCommands {
+    /** Executes the commands without interruption. A failed command does not undo the others. */
+    exec(): Promise<unknown[]>
+    execAsPipeline(): Promise<unknown[]>
+  }
+  interface RedisClientType extends ClientCommands {
+    readonly isOpen: boolean
+    readonly isReady: boolean
+    /** Call this before the first command. It succeeds even if the cache is down. */
+    connect(): Promise<this>
+    close(): Promise<void>
+    quit(): Promise<string>
+    destroy(): void
+    /** Production code needs an `error` listener. The simulation never calls it. */
+    on(event: string, listener: (error: Error) => void): this
+    multi(): Transaction
+  }
+  interface RedisClientOptions {
+    /** The host is the name of the cache, as in `redis://cache`. */
+    url: string
+    /** `timeout` is the time in milliseconds after which a command rejects. Defaults to 5,000. */
+    commandOptions?: { timeout?: number }
+    /** The simulated client always behaves as if this were true. */
+    disableOfflineQueue?: boolean
+    socket?: object
+    username?: string
+    password?: string
+    name?: string
+  }
+  function createClient(options: RedisClientOptions): RedisClientType
+
+  const GEO_REPLY_WITH: { DISTANCE: 'WITHDIST'; HASH: 'WITHHASH'; COORDINATES: 'WITHCOORD' }
+  /** The cache refused the command. */
+  class ErrorReply extends Error {}
+  /** Some commands of a transaction failed, and the others were executed. */
+  class MultiErrorReply extends ErrorReply {
+    replies: unknown[]
+    errorIndexes: number[]
+  }
+  /** The client is not connected, so the command was not sent. */
+  class ClientClosedError extends Error {}
+  /** The cache is down, so the command was not executed. */
+  class ClientOfflineError extends Error {}
+  /** The connection broke. The command may have been executed. */
+  class SocketClosedUnexpectedlyError extends Error {}
+  /** No reply arrived in time. The command may have been executed, or may be executed later. */
+  class TimeoutError extends Error {}
+}
+
+/** The clients of an object store and a CDN. A failed request rejects with a `CallError`. */
+declare module 'orrery/storage' {
+  interface ObjectMetadata {
+    key: string
+    sizeBytes: number
+    /** Changes when the contents change. */
+    etag: string
+    lastModifiedMs: number
+    contentType: string
+    cacheControl?: string
+  }
+  interface PutOptions {
+    /** The size of the object that the body stands for. Defaults to the size of the body. */
+    sizeBytes?: number
+    contentType?: string
+    /** Controls how long a CDN keeps the object, as in `max-age=60` or `no-store`. */
+    cacheControl?: string
+  }
+  interface ObjectStoreClient {
+    /** Creates or replaces an object. The body can have at most 65,536 bytes. */
+    put(key: string, body: string, options?: PutOptions): Promise<ObjectMetadata>
+    get(key: string): Promise<(ObjectMetadata & { body: string }) | null>
+    /** Returns the metadata without transferring the object. */
+    head(key: string): Promise<ObjectMetadata | null>
+    /** Succeeds even if the object does not exist. */
+    delete(key: string): Promise<void>
+    /** Lists up to 1,000 objects in the order of their keys. */
+    list(options?: {
+      prefix?: string
+      startAfter?: string
+      limit?: number
+    }): Promise<{ objects: ObjectMetadata[]; isTruncated: boolean }>
+    /**
+     * Returns a URL with which `fetch` can use one method on one key, by default for 900 seconds.
+     * Signing sends no request.
+     */
+    getSignedUrl(
+      method: 'GET' | 'PUT',
+      key: string,
+      options?: { expiresInSeconds?: number },
+    ): string
+  }
+  interface CdnClient {
+    /** Returns the public URL of an object. */
+    getUrl(key: string): string
+    /** Removes an object from every edge. Rejects if a running edge cannot be reached. */
+    purge(key: string): Promise<void>
+    purgePrefix(prefix: string): Promise<void>
+  }
+  interface ClientOptions {
+    /** The time after which a request rejects, including its transfer. Defaults to 30,000. */
+    timeoutMs?: number
+  }
+  function createObjectStoreClient(name: string, options?: ClientOptions): ObjectStoreClient
+  function createCdnClient(name: string, options?: ClientOptions): CdnClient
+}
