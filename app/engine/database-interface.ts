@@ -60,6 +60,8 @@ export interface SimulationDatabaseApi {
    * Handles a crash that also loses the disk, which resets the database to its initial contents.
    */
   wipe(name: string, row: number): void
+  /** Lets read replicas catch up after a database has restarted. */
+  resumeReplication?(): void
   /** Explains why a statement of this instance is still waiting. Returns '' if none is waiting. */
   blockedBy(instance: ServiceInstance): string
   /**

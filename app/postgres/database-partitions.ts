@@ -1,12 +1,12 @@
-/** Delays the traffic between instances and databases while a partition separates them. */
-import { getInstanceDatabaseName } from '../engine/database-interface.ts'
+/** Delays the traffic of a database while a partition separates it from a client or a replica. */
 import { replicaMatchesTarget } from '../engine/instances/deployment.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { NetworkPartitionInterval } from '../engine/network/retransmission.ts'
+import { databaseTargetPrefix } from '../trace/fault-target-names.ts'
 
 interface DatabasePartition extends NetworkPartitionInterval {
   readonly database: string
-  /** The fault target on the other side: an instance, a service, a region, or `*`. */
+  /** The fault target on the other side: an instance, a service, a region, a database, or `*`. */
   readonly peer: string
 }
 
@@ -19,13 +19,27 @@ export class DatabasePartitions {
     this.#partitions.sort((a, b) => a.from - b.from)
   }
 
-  /** Returns when a message between an instance and its database can leave, in µs. */
-  getDepartureUs(instance: ServiceInstance, readyUs: number): number {
+  /** Returns when a message between an instance and a database can leave, in µs. */
+  getDepartureUs(instance: ServiceInstance, name: string, readyUs: number): number {
+    return this.#skipPartitions(
+      readyUs,
+      ({ database, peer }) => database === name && replicaMatchesTarget(instance.replica, peer),
+    )
+  }
+
+  /** Returns when a message between two databases can leave, in µs. */
+  getReplicationDepartureUs(a: string, b: string, readyUs: number): number {
+    return this.#skipPartitions(readyUs, ({ database, peer }) => {
+      if (database !== a && database !== b) return false
+      return peer === '*' || peer === databaseTargetPrefix + (database === a ? b : a)
+    })
+  }
+
+  #skipPartitions(readyUs: number, separates: (partition: DatabasePartition) => boolean): number {
     let timeUs = readyUs
-    for (const { database, peer, from, until } of this.#partitions) {
-      if (timeUs < from || timeUs >= until) continue
-      if (database !== getInstanceDatabaseName(instance)) continue
-      if (replicaMatchesTarget(instance.replica, peer)) timeUs = until
+    for (const partition of this.#partitions) {
+      const { from, until } = partition
+      if (timeUs >= from && timeUs < until && separates(partition)) timeUs = until
     }
     return timeUs
   }

@@ -122,7 +122,8 @@ export class DatabaseClients {
     resolve: PendingStatement['resolve'],
     reject: PendingStatement['reject'],
   ): PendingStatement {
-    const { actor: database, health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
+    const databaseName = statement.replica ?? getInstanceDatabaseName(instance)!
+    const { actor: database, health } = this.#databases.get(databaseName)!
     const { request } = this.#sim
     const outcome = { result: null, error: null, costUs: 0, hasCommitted: false, isAnswered: false }
     const { control, sql, params, driverOptions, transaction, line } = statement
@@ -138,6 +139,7 @@ export class DatabaseClients {
       ...outcome,
       instance,
       database,
+      databaseName,
       health,
       nameId,
       row,
@@ -153,6 +155,12 @@ export class DatabaseClients {
 
   waiting(instance: ServiceInstance): Iterable<PendingStatement> {
     return this.#pending.get(instance) ?? []
+  }
+
+  /** Returns the statements of all instances that a database has not answered yet. */
+  listUnanswered(database: AnyDatabaseActor): PendingStatement[] {
+    const jobs = [...this.#pending.values()].flatMap((pending) => [...pending])
+    return jobs.filter((job) => job.database === database && !job.isAnswered)
   }
 
   /**

@@ -2,20 +2,24 @@ import type { ServiceInstance } from '../engine/instances/instance.ts'
 import type { DatabaseHealth } from './database-fault-state.ts'
 import type { DriverOptions } from './driver-options.ts'
 import type { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
+import type { ReadReplica } from './replication/read-replica.ts'
 import type { ServerDatabaseActor } from './server/simulated-database.ts'
 import type { DatabaseJob, DatabaseJobKind, DbSession, DbTransaction } from './session-types.ts'
 import type { EncodedSqlParams } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
 /** An embedded database with one connection, or a server database with several. */
-export type AnyDatabaseActor =
+export type PrimaryDatabaseActor =
   | EmbeddedDatabaseActor<PendingStatement>
   | ServerDatabaseActor<PendingStatement>
+
+export type AnyDatabaseActor = PrimaryDatabaseActor | ReadReplica<PendingStatement>
 
 /** A statement in transit between an instance and its database, with the engine's bookkeeping. */
 export interface PendingStatement extends DatabaseJob {
   readonly instance: ServiceInstance
   readonly database: AnyDatabaseActor
+  readonly databaseName: string
   readonly health: DatabaseHealth
   readonly nameId: number
   /** The trace row of the query event. */
@@ -39,6 +43,8 @@ export interface StatementRequest {
   /** The session of a `pg` client. If it is absent, the instance's own session is used. */
   readonly session?: DbSession
   readonly driverOptions?: DriverOptions | undefined
+  /** The read replica that executes the statement. If it is absent, the primary does. */
+  readonly replica?: string
 }
 
 /** Returns the name under which the trace records a statement. */

@@ -11,6 +11,8 @@ export interface PreparedDatabase {
   readonly isShared: boolean
   /** Set if the database runs on a real server. In that case, `port` is the owner's connection. */
   readonly server?: PostgresServerControl | undefined
+  /** The read replicas, which are always embedded. The host adds them after it prepares them. */
+  replicas?: readonly PreparedDatabase[]
 }
 
 /**

@@ -95,6 +95,8 @@ export interface DatabaseJob {
   result: QueryResult | null
   error: DatabaseErrorFields | null
   costUs: number
+  /** How much earlier the job finishes, because its work overlapped with a round trip. */
+  overlappedUs?: number
   /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
   /** The accesses per table and index. Set only if the run also records its history. */
@@ -167,6 +169,16 @@ export interface DatabaseCostsUs {
   readonly commitUs: number
   /** The cost per table or index page accessed. If it is absent, pages are not counted. */
   readonly pageUs?: number | undefined
+  /** Replaces `statementUs` for statements that control a transaction or a session. */
+  readonly controlUs?: number | undefined
+  /** The cost per row inserted, updated, or deleted. It requires row change notices. */
+  readonly writtenRowUs?: number | undefined
+  /** The cost per row or index entry that a scan reads. */
+  readonly examinedRowUs?: number | undefined
+  /** The cost per further statement that runs inside a statement and accesses a table. */
+  readonly nestedStatementUs?: number | undefined
+  /** Whether other statements use the time in which a transaction waits for its client. */
+  readonly overlapsRoundTrips?: boolean | undefined
 }
 
 /** A committed row change. This is the trace's `RowChange` without its event. */

@@ -11,6 +11,7 @@ import type { SimulationContext } from '../engine/simulation-context.ts'
 import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
 import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
+import { databaseTargetPrefix, parseDatabaseTarget } from '../trace/fault-target-names.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
 import { CommitDelay } from './commit-delay.ts'
 import {
@@ -21,6 +22,7 @@ import {
   databaseDownError,
 } from './database-fault-state.ts'
 import { DatabasePartitions } from './database-partitions.ts'
+import type { CommittedRowListener } from './embedded/change-log.ts'
 import { EmbeddedDatabaseActor } from './embedded/simulated-database.ts'
 import { EndOfRunTableReader } from './end-of-run-tables.ts'
 import { DatabaseClients, type DatabaseWithFaultState } from './instance-database-clients.ts'
@@ -28,10 +30,14 @@ import { PageHistory } from './page-history.ts'
 import {
   getStatementName,
   type PendingStatement,
+  type PrimaryDatabaseActor,
   type StatementRequest,
 } from './pending-statement.ts'
 import type { ConnectionLossListener, DatabaseDriverPort } from './pg-module-backend.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
+import { ReadReplica } from './replication/read-replica.ts'
+import { ReplicaSet } from './replication/replica-set.ts'
+import { ReplicaStore } from './replication/replica-store.ts'
 import { ServerDatabaseActor } from './server/simulated-database.ts'
 import {
   abandonDatabaseJob,
@@ -42,6 +48,7 @@ import {
   type DbSession,
   DbTransaction,
 } from './session-types.ts'
+import { StorageLimit } from './storage-limit.ts'
 import { isBinaryParam } from './wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from './wire/response-parser.ts'
 
@@ -52,6 +59,10 @@ export interface SimulatedDatabasesOptions {
   readonly linkUs: number
   readonly history: boolean
   readonly maxConnections?: number | undefined
+  /** The storage limit of each database. */
+  readonly storageKb?: number | undefined
+  /** The time from a commit until a read replica has received it. */
+  readonly replicationDelayUs: number
   /** Maps each table in any database to the service that owns it. */
   readonly owners: ReadonlyMap<string, string>
 }
@@ -83,6 +94,14 @@ function measureParamBytes({ params }: StatementRequest): number {
     }),
   )
 }
+
+/** Returns the lane of the read replica that executes a statement, or 0 for the primary. */
+const getTargetLane = ({ database }: PendingStatement): number =>
+  database instanceof ReadReplica ? database.health.lane : 0
+
+/** Returns the actor of a statement that can wait for a transaction or a lock, or null. */
+const getPrimaryActor = ({ database }: PendingStatement): PrimaryDatabaseActor | null =>
+  database instanceof ReadReplica ? null : database
 
 /** Counts the calls of a statement's request that its instance is handling. */
 function countCallsOfRequest({ instance, request }: PendingStatement): number {
@@ -117,7 +136,12 @@ export class SimulatedDatabases
   #partitions: DatabasePartitions | null = null
   /** Null unless an `overlap` fault delays commits. */
   #commitDelays: Map<DatabaseHealth, CommitDelay> | null = null
+  /** The primaries. Unlike {@link #databases}, it has no read replicas. */
   readonly #prepared: readonly PreparedDatabase[]
+  readonly #keepsHistory: boolean
+  readonly #storage = new Map<string, StorageLimit>()
+  /** The read replicas, by the name of their primary. */
+  readonly #replicaSets = new Map<string, ReplicaSet<PendingStatement>>()
   /** The instances that have lost a connection or have been refused one by an outage. */
   readonly #disconnected = new WeakSet<ServiceInstance>()
 
@@ -126,17 +150,73 @@ export class SimulatedDatabases
     this.#linkUs = options.linkUs
     this.#prepared = options.databases
     this.#clients = new DatabaseClients(sim, this.#databases)
-    const { costs, history, owners } = options
-    for (const { name, port, server, state, services, isShared } of options.databases) {
-      const actorOptions = { dates: Date, isShared, history, costs, owners, services }
-      const actor =
-        server === undefined
-          ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
-          : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
-      if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
-      this.#databases.set(name, { actor, health: new DatabaseHealth(options.maxConnections) })
-      this.finalTables.add(services, actor)
+    this.#keepsHistory = options.history
+    for (const database of options.databases) this.#addPrimary(database, options)
+  }
+
+  #addPrimary(prepared: PreparedDatabase, options: SimulatedDatabasesOptions): void {
+    const { name, port, server, state, services, isShared, replicas = [] } = prepared
+    const { costs, owners, storageKb } = options
+    const storage = storageKb === undefined ? undefined : new StorageLimit(storageKb)
+    const replicaSet = replicas.length === 0 ? undefined : new ReplicaSet<PendingStatement>()
+    const onCommittedRow: CommittedRowListener = (schema, table, row, count) => {
+      storage?.add(row, count)
+      replicaSet?.log.addRow(schema, table, row, count)
     }
+    const actorOptions = {
+      dates: Date,
+      history: options.history || Boolean(storage || replicaSet || costs.writtenRowUs),
+      describesRelations: options.history,
+      countsStatements: Boolean(costs.nestedStatementUs),
+      ...{ isShared, costs, owners, services, storage, onCommittedRow },
+    }
+    const actor =
+      server === undefined
+        ? new EmbeddedDatabaseActor<PendingStatement>(port, this, actorOptions)
+        : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
+    if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
+    this.#databases.set(name, { actor, health: new DatabaseHealth(options.maxConnections) })
+    this.finalTables.add(services, actor)
+    if (storage !== undefined) this.#storage.set(name, storage)
+    if (replicaSet !== undefined) this.#addReplicas(prepared, replicaSet, options)
+  }
+
+  #addReplicas(
+    primary: PreparedDatabase,
+    replicaSet: ReplicaSet<PendingStatement>,
+    { costs, owners, replicationDelayUs: delayUs }: SimulatedDatabasesOptions,
+  ): void {
+    const sim = this.#sim
+    const { log } = replicaSet
+    const createLane = (name: string): number => {
+      const target = databaseTargetPrefix + name
+      return sim.recorder.lane({ name: target, service: target, kind: 'database' })
+    }
+    const primaryHealth = this.getHealth(primary.name)!
+    primaryHealth.lane = createLane(primary.name)
+    log.restart()
+    this.#replicaSets.set(primary.name, replicaSet)
+    for (const prepared of primary.replicas!) {
+      const { name } = prepared
+      const health = new DatabaseHealth()
+      health.lane = createLane(name)
+      const store = new ReplicaStore(prepared, primary, { costs, owners }, () => sim.now)
+      const getReachableUs = (): number =>
+        this.#partitions?.getReplicationDepartureUs(primary.name, name, sim.now) ?? sim.now
+      const options = { name, health, primaryHealth, log, store, costs, delayUs, getReachableUs }
+      const actor = new ReadReplica<PendingStatement>(sim, this, options)
+      replicaSet.replicas.push(actor)
+      this.#databases.set(name, { actor, health })
+    }
+  }
+
+  hasReplicas(instance: ServiceInstance): boolean {
+    return this.#replicaSets.has(getInstanceDatabaseName(instance)!)
+  }
+
+  /** Returns the name of the read replica for an instance's next read. */
+  chooseReplica(instance: ServiceInstance): string {
+    return this.#replicaSets.get(getInstanceDatabaseName(instance)!)!.choose().name
   }
 
   /** Sends a statement from an instance to its service's database. */
@@ -149,11 +229,13 @@ export class SimulatedDatabases
     const sim = this.#sim
     const nameId = sim.recorder.nameOf(getStatementName(request))
     const { lane } = instance
-    const row = sim.record(EventKind.query, lane, 0, nameId, request.line, sim.span, sim.request, 0)
+    const { line, replica } = request
+    const target = replica === undefined ? 0 : this.getHealth(replica)!.lane
+    const row = sim.record(EventKind.query, lane, target, nameId, line, sim.span, sim.request, 0)
     if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
     const job = this.#clients.addPending(instance, request, nameId, row, resolve, reject)
     sim.scheduler.add(
-      this.#getArrivalUs(instance, sim.now),
+      this.#getArrivalUs(instance, job.databaseName, sim.now),
       ScheduledActionCode.statement,
       null,
       job,
@@ -169,7 +251,7 @@ export class SimulatedDatabases
     const job = event.subject as PendingStatement
     if (job.health.deferIfPaused(event)) return false
     if (event.value === sessionTimer) {
-      job.database.expire(job)
+      getPrimaryActor(job)?.expire(job)
       return false
     }
     if (event.value === delayedCommit) {
@@ -195,9 +277,15 @@ export class SimulatedDatabases
       this.respond(job)
       return false
     }
+    const refusal = this.#replicaSets.get(job.databaseName)?.findRefusal(job)
+    if (refusal) {
+      job.error = refusal
+      this.respond(job)
+      return false
+    }
     if (this.#commitDelays !== null && this.#tryDelayCommit(job)) return false
     job.database.arrive(job)
-    const holder = job.database.blockedBy(job)
+    const holder = getPrimaryActor(job)?.blockedBy(job) ?? null
     if (holder === null) return false
     if (this.#isSameRequest(holder, job)) this.#limitWait(job, ownLockTimeoutUs, 'own')
     else this.#limitWait(job, lockTimeoutUs, 'other')
@@ -280,7 +368,7 @@ export class SimulatedDatabases
       sim.span = sim.record(
         EventKind.rows,
         lane,
-        0,
+        getTargetLane(job),
         job.nameId,
         0,
         event.span,
@@ -294,7 +382,7 @@ export class SimulatedDatabases
       sim.span = sim.record(
         EventKind.refuse,
         lane,
-        0,
+        getTargetLane(job),
         job.nameId,
         job.line,
         event.span,
@@ -333,7 +421,7 @@ export class SimulatedDatabases
     // The disconnect has the same latency and is scheduled later, so it arrives after all earlier
     // statements.
     this.#sim.scheduler.add(
-      this.#getArrivalUs(job.instance, this.#sim.now),
+      this.#getArrivalUs(job.instance, job.databaseName, this.#sim.now),
       ScheduledActionCode.gone,
       null,
       job,
@@ -343,37 +431,45 @@ export class SimulatedDatabases
     )
   }
 
-  /** Finds a database by its name, or by the name of a service that uses it. */
-  #findDatabase(name: string): PreparedDatabase | undefined {
-    const all = this.#prepared
-    return (
-      all.find((database) => database.name === name) ??
-      all.find((database) => database.services.includes(name))
-    )
+  /** Resolves the name of a database, of a read replica, or of a service that uses a database. */
+  #resolveName(name: string): string {
+    if (this.#databases.has(name)) return name
+    return this.#prepared.find(({ services }) => services.includes(name))?.name ?? name
   }
 
   getHealth(name: string): DatabaseHealth | undefined {
-    const database = this.#findDatabase(name)
-    return database && this.#databases.get(database.name)!.health
+    return this.#databases.get(this.#resolveName(name))?.health
   }
 
-  addPartition(name: string, peer: string, from: number, until: number): void {
+  addPartition(name: string, target: string, from: number, until: number): void {
+    const other = parseDatabaseTarget(target)
+    const peer = other === null ? target : databaseTargetPrefix + this.#resolveName(other)
     this.#partitions ??= new DatabasePartitions()
-    this.#partitions.add({ database: this.#findDatabase(name)!.name, peer, from, until })
+    this.#partitions.add({ database: this.#resolveName(name), peer, from, until })
   }
 
-  /** Returns when a message between an instance and its database arrives. */
-  #getArrivalUs(instance: ServiceInstance, sentUs: number): number {
-    return (this.#partitions?.getDepartureUs(instance, sentUs) ?? sentUs) + this.#linkUs
+  /** Returns when a message between an instance and a database arrives. */
+  #getArrivalUs(instance: ServiceInstance, database: string, sentUs: number): number {
+    return (this.#partitions?.getDepartureUs(instance, database, sentUs) ?? sentUs) + this.#linkUs
+  }
+
+  resumeReplication(): void {
+    for (const replicaSet of this.#replicaSets.values()) replicaSet.notifyReplicas(this.#sim.now)
   }
 
   abortConnections(name: string, row: number): void {
-    const { actor } = this.#databases.get(this.#findDatabase(name)!.name)!
+    const { actor } = this.#databases.get(this.#resolveName(name))!
     // This includes the statements of instances that have crashed, which no client is waiting for.
     actor.dropWaiting()
+    if (actor instanceof ReadReplica) {
+      for (const job of this.#clients.listUnanswered(actor))
+        this.#reject(job, crashedDuringStatementError)
+      return
+    }
     for (const instance of this.#clients.listConnected(actor)) {
       for (const job of this.#clients.waiting(instance)) {
-        if (!job.isAnswered) this.#reject(job, crashedDuringStatementError)
+        if (!job.isAnswered && job.database === actor)
+          this.#reject(job, crashedDuringStatementError)
       }
       for (const session of this.#clients.listDriverSessions(instance)) {
         this.#notifyOfLoss(instance, session, connectionLostError, row)
@@ -399,14 +495,21 @@ export class SimulatedDatabases
 
   wipe(name: string, row: number): void {
     this.abortConnections(name, row)
-    const { port, state, name: databaseName } = this.#findDatabase(name)!
-    const { actor } = this.#databases.get(databaseName)!
-    if (!(actor instanceof EmbeddedDatabaseActor) || !port.rewind(this.#sim.now)) {
-      const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
-      this.#sim.end({ code: 'database', message })
-      return
-    }
-    for (const change of actor.wipe(state)) this.changes.push({ event: row, ...change })
+    if (this.#rewind(this.#resolveName(name), row)) return
+    const message = `Cannot simulate the loss of the disk of ${name}, because its database is too large to restore or runs on a PostgreSQL server. Use a smaller embedded database, or a crash that keeps the disk.`
+    this.#sim.end({ code: 'database', message })
+  }
+
+  /** Returns a database and its read replicas to their initial contents, if that is possible. */
+  #rewind(name: string, row: number): boolean {
+    const { actor } = this.#databases.get(name)!
+    if (actor instanceof ReadReplica) return actor.rebuild()
+    const { port, state } = this.#prepared.find((database) => database.name === name)!
+    if (!(actor instanceof EmbeddedDatabaseActor) || !port.rewind(this.#sim.now)) return false
+    this.#keepChanges(actor.wipe(state), row)
+    const replicaSet = this.#replicaSets.get(name)
+    replicaSet?.log.restart()
+    return replicaSet?.replicas.every((replica) => replica.rebuild()) ?? true
   }
 
   /** Fails a statement on behalf of a database that has crashed. */
@@ -420,7 +523,7 @@ export class SimulatedDatabases
 
   blockedBy(instance: ServiceInstance): string {
     for (const job of this.#clients.waiting(instance)) {
-      const reason = job.database.waitingFor(job)
+      const reason = getPrimaryActor(job)?.waitingFor(job) ?? null
       if (reason !== null)
         return `The statement at ${formatFileAndLine(instance.program, job.line)} ${reason}.`
     }
@@ -431,19 +534,26 @@ export class SimulatedDatabases
     if (this.#disconnected.has(instance)) return true
     if (!instance.connected) return false
     // A client's own timeout ends its wait for a database that is paused or unreachable.
-    const { health } = this.#databases.get(getInstanceDatabaseName(instance)!)!
+    const name = getInstanceDatabaseName(instance)!
+    const replicas = this.#replicaSets.get(name)?.replicas ?? []
     const { now } = this.#sim
-    return health.pausedBy.size > 0 || this.#getArrivalUs(instance, now) > now + this.#linkUs
+    return [name, ...replicas.map((replica) => replica.name)].some(
+      (database) =>
+        this.getHealth(database)!.pausedBy.size > 0 ||
+        this.#getArrivalUs(instance, database, now) > now + this.#linkUs,
+    )
   }
 
   isStandby(instance: ServiceInstance): boolean {
     return [...this.#clients.waiting(instance)].some((job) =>
-      job.database.isWaitingForAdvisoryLock(job),
+      getPrimaryActor(job)?.isWaitingForAdvisoryLock(job),
     )
   }
 
   listWarnings(endUs: number): RunWarning[] {
-    return [...this.#databases.values()].flatMap(({ actor }) => actor.getWarnings(endUs))
+    return [...this.#databases.values()].flatMap(({ actor }) =>
+      actor instanceof ReadReplica ? [] : actor.getWarnings(endUs),
+    )
   }
 
   listOverlaps(): TransactionOverlap[] {
@@ -461,7 +571,12 @@ export class SimulatedDatabases
   executed(job: PendingStatement): void {
     const sim = this.#sim
     const rows = job.result?.rowCount ?? 0
-    sim.record(EventKind.execute, job.instance.lane, 0, job.nameId, 0, job.row, job.request, rows)
+    const { databaseName, nameId, row, request } = job
+    this.#replicaSets.get(databaseName)?.recordJob(job, sim.now)
+    const storage = this.#storage.get(databaseName)
+    if (storage) sim.metrics.gauge(`database/${databaseName}.storageKb`, storage.usedKb)
+    const target = getTargetLane(job)
+    sim.record(EventKind.execute, job.instance.lane, target, nameId, 0, row, request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
     if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
@@ -474,18 +589,22 @@ export class SimulatedDatabases
   }
 
   changed(rows: readonly CommittedRowChange[], _job: PendingStatement): void {
-    const event = this.#sim.recorder.count
-    for (const row of rows) this.changes.push({ event, ...row })
+    this.#keepChanges(rows, this.#sim.recorder.count)
+  }
+
+  #keepChanges(rows: readonly CommittedRowChange[], event: number): void {
+    if (this.#keepsHistory) for (const row of rows) this.changes.push({ event, ...row })
   }
 
   finishAfter(costUs: number, job: PendingStatement): void {
     const sim = this.#sim
     const us = Math.round(costUs * job.instance.slowdownFactor * job.health.slowdownFactor)
-    if (job.instance.meter !== null) {
-      sim.metrics.count(`database/${getInstanceDatabaseName(job.instance)}.busyMs`, us / 1000)
-    }
+    const { instance, database, databaseName } = job
+    const isReplicated = database instanceof ReadReplica || this.#replicaSets.has(databaseName)
+    if (instance.meter !== null || isReplicated)
+      sim.metrics.count(`database/${databaseName}.busyMs`, us / 1000)
     sim.scheduler.add(
-      sim.now + us,
+      sim.now + Math.max(0, us - (job.overlappedUs ?? 0)),
       ScheduledActionCode.finished,
       null,
       job,
@@ -526,7 +645,7 @@ export class SimulatedDatabases
     const waitsForStandby = instance.meter !== null && job.hasCommitted && job.error === null
     const waitUs = waitsForStandby ? msToUs(instance.meter!.spec.commitWaitMs ?? 0) : 0
     sim.scheduler.add(
-      this.#getArrivalUs(instance, sim.now + waitUs),
+      this.#getArrivalUs(instance, job.databaseName, sim.now + waitUs),
       ScheduledActionCode.answer,
       instance,
       job,

@@ -95,7 +95,13 @@ export const consoleMethods = [
 /** The methods of `platform`. Each has a line-tracking `$` variant. */
 export const platformSdkMethodNames = ['start', 'stop'] as const
 /** The line-tracking methods of `db` and of the parameter of a `transaction` callback. */
-export const lineTrackedDbMethods = ['query', 'migrate', 'transaction'] as const
+export const lineTrackedDbMethods = [
+  'query',
+  'migrate',
+  'transaction',
+  'queryReplica',
+  'currentPosition',
+] as const
 
 /**
  * The guard functions that every module receives. Lab files use only `$t` and `$b`.

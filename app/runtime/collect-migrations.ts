@@ -63,6 +63,12 @@ class MigrationCollector {
       this.#migrations.push({ service, sql, ...decodePositionLine(this.#moduleLines, line) })
     resolve({ rows: [], rowCount: 0 })
   }
+  hasReplicas(): boolean {
+    return true
+  }
+  chooseReplica(): string {
+    return ''
+  }
   begin(): object {
     return {}
   }

@@ -22,6 +22,7 @@ import type {
 } from '../sdk/orrery.d.ts'
 import { validateComparisonRuns } from './checks/evaluate-comparison.ts'
 import { findCpuCostProblem } from './cpu-costs.ts'
+import { findDatabaseOptionProblem } from './database-options.ts'
 import { resolveScenarioFaults } from './scenario-lists.ts'
 import { findLoadScaleProblem } from './validate-load-scale.ts'
 import { findMeteringProblem } from './validate-metering.ts'
@@ -95,12 +96,6 @@ const allowedKeys = {
   topic: ['partitions', 'retentionMs'],
 }
 
-/**
- * The maximum number of connections per instance. More would compete for few CPUs, and the server
- * allows 400 in total.
- */
-const maxSessions = 50
-
 function validateRoutes(file: string, service: string, routes: unknown): void {
   const isRoute = (route: unknown) => typeof route === 'string' && /^\/[^\s?#]*$/.test(route)
   if (Array.isArray(routes) && routes.every(isRoute)) return
@@ -162,26 +157,8 @@ export function createLabDefinition(
   for (const [name, topic] of Object.entries(spec.topics ?? {})) {
     rejectUnknownKeys(file, `Topic '${name}'`, allowedKeys.topic, topic)
   }
-  const { sessions = 1, pageMs = 0, maxConnections = 1 } = spec.database ?? {}
-  if (!Number.isSafeInteger(sessions) || sessions < 1 || sessions > maxSessions) {
-    const problem = `database.sessions must be an integer from 1 to ${maxSessions}, but is ${sessions}.`
-    throw new LabError(file, problem)
-  }
-  if (!Number.isSafeInteger(maxConnections) || maxConnections < 1) {
-    const problem = `database.maxConnections must be a positive integer, but is ${maxConnections}.`
-    throw new LabError(file, problem)
-  }
-  if (!(pageMs >= 0 && pageMs < Number.POSITIVE_INFINITY)) {
-    throw new LabError(
-      file,
-      `database.pageMs must be a finite, non-negative number, but is ${pageMs}.`,
-    )
-  }
-  if (pageMs > 0 && spec.database?.sessions !== undefined) {
-    const reason =
-      'database.pageMs requires the built-in PostgreSQL, but database.sessions selects a server.'
-    throw new LabError(file, `${reason} Remove one of the two options.`)
-  }
+  const databaseProblem = findDatabaseOptionProblem(spec)
+  if (databaseProblem !== null) throw new LabError(file, databaseProblem)
   for (const { title, windowMs } of spec.charts ?? []) {
     if (windowMs === undefined || (windowMs > 0 && windowMs < Number.POSITIVE_INFINITY)) continue
     throw new LabError(

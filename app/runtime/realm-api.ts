@@ -9,11 +9,7 @@ import { findPgExtensionBundles } from '../postgres/embedded/supported-extension
 import type { PreparedDatabase, ServiceMigration } from '../postgres/prepared-database.ts'
 import { migratePgServer } from '../postgres/server/migrations.ts'
 import type { PostgresServerControl } from '../postgres/server/server-interface.ts'
-import {
-  DbSession as Connection,
-  type DatabaseCostsUs,
-  type DatabaseJob,
-} from '../postgres/session-types.ts'
+import { DbSession as Connection, type DatabaseJob } from '../postgres/session-types.ts'
 import { SimulatedDatabases } from '../postgres/simulated-databases.ts'
 import { mentionsCurrvalOrLastval } from '../postgres/sql/infer-session-effects.ts'
 import { allowExtensionsSql } from '../postgres/sql/roles.ts'
@@ -35,6 +31,7 @@ import {
 import type { TableDefinition, TableRowChange } from '../trace/format.ts'
 import { evaluateComparisonForSeed } from './checks/evaluate-comparison.ts'
 import { startMigrationDiscovery } from './collect-migrations.ts'
+import { getDatabaseCosts, resolveReadReplicas } from './database-options.ts'
 import { evaluateLabFile, findMissingImport, type LabFileExports } from './evaluate-lab-file.ts'
 import {
   guardHostFunction,
@@ -153,6 +150,8 @@ export interface DatabasePlan {
   readonly sessions?: number | undefined
   /** Whether the services' code mentions `currval` or `lastval`. */
   readonly readsSequences?: boolean | undefined
+  /** The names of its read replicas. */
+  readonly replicaNames?: readonly string[] | undefined
 }
 
 /** Lists the databases that a lab declares, with the features that its services need. */
@@ -171,6 +170,7 @@ export function listLabDatabases(
     const name = resolveServiceDatabase(service, entry, knobs)
     if (name !== null) plans.set(name, [...(plans.get(name) ?? []), service])
   }
+  const replicas = resolveReadReplicas(spec, knobs)
   return [...plans].map(([name, services]) => {
     const files = services.map(getServiceOfInstance)
     const usesDatabase = (program: string) => files.includes(program.replace(/@.*/, ''))
@@ -183,7 +183,8 @@ export function listLabDatabases(
       (service) => typeof spec.services[service]!.database === 'function',
     )
     const isShared = dependsOnKnobs || services.length > 1
-    const plan = { name, services, isShared, extensions, sessions, maxConnections }
+    const replicaNames = replicas.get(name)
+    const plan = { name, services, isShared, extensions, sessions, maxConnections, replicaNames }
     return mentionsCurrvalOrLastval(text) ? { ...plan, readsSequences: true } : plan
   })
 }
@@ -213,13 +214,6 @@ export function applyOverlapFaults(plans: DatabasePlan[], inputs: RunInputs): Da
     leaveLabCode()
   }
 }
-
-const getDatabaseCosts = ({ database = {} }: LabSpec): DatabaseCostsUs => ({
-  statementUs: Math.round((database.statementMs ?? 0.2) * 1000),
-  rowUs: Math.round((database.rowMs ?? 0.002) * 1000),
-  commitUs: Math.round((database.commitMs ?? 0.8) * 1000),
-  pageUs: database.pageMs && database.pageMs * 1000,
-})
 
 /** The migrations to apply before a run. */
 export interface MigrationOptions {
@@ -366,6 +360,8 @@ export function createStartableRun(
               maxConnections: parts.hasUnlimitedConnections
                 ? Infinity
                 : spec.database?.maxConnections,
+              storageKb: spec.database?.storageKb,
+              replicationDelayUs: Math.round((spec.database?.replicationDelayMs ?? 5) * 1000),
               owners: mapTableOwners(databases),
             })
             return createdDatabases

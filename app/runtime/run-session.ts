@@ -40,6 +40,7 @@ import { createComponentHost } from './components/component-host.ts'
 import { createComponentServer } from './components/create-component-server.ts'
 import { resolveComponent } from './components/resolve-component.ts'
 import { createHandlerCpuCost } from './cpu-costs.ts'
+import { resolveReadReplicas } from './database-options.ts'
 import { isBuiltinObject } from './globals/builtin-isolation.ts'
 import {
   enterLabContext,
@@ -139,7 +140,8 @@ export class RunSession {
       limits,
       budgets: perEventExecutionLimits,
     }
-    validateRunTargets(definition.id, plan, input.hostName)
+    const readReplicas = [...resolveReadReplicas(definition.spec, this.knobs).values()].flat()
+    validateRunTargets(definition.id, plan, input.hostName, readReplicas)
     this.faults = plan.faults
     const { header, databases } = input
     const ports = {

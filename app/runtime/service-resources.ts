@@ -9,6 +9,14 @@ const labDatabaseOptions = [
   'rowMs',
   'commitMs',
   'linkMs',
+  'controlMs',
+  'writtenRowMs',
+  'examinedRowMs',
+  'nestedStatementMs',
+  'overlapsRoundTrips',
+  'storageKb',
+  'readReplicas',
+  'replicationDelayMs',
 ]
 
 const resolveDatabaseSetting = ({ database = false }: ServiceSpec, knobs: Knobs): unknown =>

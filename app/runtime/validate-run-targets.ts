@@ -30,7 +30,12 @@ const listDatabaseTargets = (services: SimulationConfig['services']): string[] =
 }
 
 /** Throws a {@link LabError} for the first invalid target. `host` names a real-time host. */
-export function validateRunTargets(lab: string, plan: SimulationConfig, host?: string): void {
+export function validateRunTargets(
+  lab: string,
+  plan: SimulationConfig,
+  host?: string,
+  readReplicas: readonly string[] = [],
+): void {
   const { loads, faults, services, links } = plan
   const file = `${lab}/lab.ts`
   if (host !== undefined && (plan.broker || services.some(({ meter }) => meter))) {
@@ -40,6 +45,10 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, host?: s
   const component = services.find((service) => service.component !== undefined)
   if (host !== undefined && component !== undefined) {
     const reason = `The ${component.component} '${component.name}' is a simulated component, which is not supported on ${host}`
+    throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
+  }
+  if (host !== undefined && readReplicas.length > 0) {
+    const reason = `Read replicas (database.readReplicas) are not supported on ${host}`
     throw new LabError(file, `${reason}. Run the lab in the simulation instead.`)
   }
   const serviceNames = services.map(({ name }) => name)
@@ -53,6 +62,7 @@ export function validateRunTargets(lab: string, plan: SimulationConfig, host?: s
     'broker',
     ...placeTargets,
     ...listDatabaseTargets(services),
+    ...readReplicas.map((name) => databaseTargetPrefix + name),
   ]
   const names = ['broker', 'database', '*', ...serviceNames]
   const isInstance = (name: string) =>

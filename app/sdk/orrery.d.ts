@@ -438,6 +438,16 @@ export interface Queryable {
    */
   query<Row = any>(sql: string, params?: readonly unknown[]): Promise<QueryResult<Row>>
 }
+/** The result of a statement on a read replica, with the state of the replica that executed it. */
+export interface ReplicaQueryResult<Row = any> extends QueryResult<Row> {
+  /**
+   * The position up to which the replica had applied the primary's transactions, like
+   * `pg_last_wal_replay_lsn()`. Compare it with the result of `db.currentPosition`.
+   */
+  position: number
+  /** The age of the oldest commit that the replica had not applied, or 0 if it was up to date. */
+  lagMs: number
+}
 /** The service's PostgreSQL database. To use it, set `database` for the service in `lab.ts`. */
 export const db: Queryable & {
   /**
@@ -453,6 +463,22 @@ export const db: Queryable & {
    * throws, the transaction is rolled back and the error is rethrown.
    */
   transaction<T>(body: (tx: Queryable) => Promise<T>): Promise<T>
+  /**
+   * Executes one read-only statement on one of the read replicas that are up. The result can lack
+   * recent commits, and it can be older than the result of an earlier call. A write fails with the
+   * code `25006`. If no replica is up, the statement fails with `08001`. To add replicas, set
+   * `database.readReplicas` in `lab.ts`.
+   */
+  queryReplica<Row = any>(
+    sql: string,
+    params?: readonly unknown[],
+  ): Promise<ReplicaQueryResult<Row>>
+  /**
+   * Asks the primary for the position of its latest commit, like `pg_current_wal_lsn()`. A replica
+   * result whose `position` is at least this number includes every write that committed before the
+   * call. The database must have a read replica.
+   */
+  currentPosition(): Promise<number>
 }
 /** The error for a failed SQL statement. */
 export class DatabaseError extends Error {
@@ -795,6 +821,31 @@ export interface LabSpec {
     pageMs?: number
     sessions?: number
     maxConnections?: number
+    /** The cost of `begin`, `commit`, `rollback`, a savepoint, or `set`, instead of `statementMs`. */
+    controlMs?: number
+    /** The cost of each row that is inserted, updated, or deleted, including in a function. */
+    writtenRowMs?: number
+    /** The cost of each row or index entry that a scan reads. It does not apply on a server. */
+    examinedRowMs?: number
+    /**
+     * The cost of each further statement that accesses a table inside a function, a `do` block, a
+     * trigger, or a foreign key check. It does not apply on a server.
+     */
+    nestedStatementMs?: number
+    /**
+     * If true, the time in which an open transaction waits for its client is deducted from the
+     * statements that queue behind it, so that round trips do not reduce the throughput.
+     */
+    overlapsRoundTrips?: boolean
+    /** When the rows of a database reach this size, writes that add data fail with `53100`. */
+    storageKb?: number
+    /**
+     * The number of read replicas, at most 5, by the name of the database. Services read them with
+     * `db.queryReplica`. Their fault targets are `database/<name>-replica-1` and so on.
+     */
+    readReplicas?: Record<string, number> | ((knobs: Knobs) => Record<string, number>)
+    /** The time from a commit until a read replica receives it. Defaults to 5. */
+    replicationDelayMs?: number
   }
   /** Limits the throughput and storage of the broker. By default, both are unlimited. */
   broker?: BrokerSpec

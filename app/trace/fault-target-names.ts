@@ -26,6 +26,10 @@ export const databaseTargetPrefix = 'database/'
 export const parseDatabaseTarget = (target: string): string | null =>
   target.startsWith(databaseTargetPrefix) ? target.slice(databaseTargetPrefix.length) : null
 
+/** Returns the names of a database's read replicas, such as `main-replica-1`. */
+export const listReadReplicaNames = (database: string, count: number): string[] =>
+  Array.from({ length: count }, (_, i) => `${database}-replica-${i + 1}`)
+
 /**
  * Returns whether a target matches a lane by wildcard, service, instance, or location. `order#1`
  * also matches a first instance that has no number.

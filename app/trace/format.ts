@@ -77,7 +77,7 @@ export const EventKind = {
 
   /**
    * A statement is sent to the database. name = SQL, `begin`, `commit`, or `rollback`; payload =
-   * parameters.
+   * parameters. In this event and the next three, peer = the read replica, or 0 for the primary.
    */
   query: 20,
   /**

@@ -141,6 +141,23 @@ export class DatabasePool {
     plans: readonly DatabasePlan[],
     migrating: ServerMigrationOptions,
   ): Promise<PreparedDatabase[] | RunProblem> {
+    const replicaPlans = plans.flatMap((plan) =>
+      (plan.replicaNames ?? []).map((name) => ({ ...plan, name, sessions: undefined })),
+    )
+    const prepared = await this.#prepareEach(realm, [...plans, ...replicaPlans], migrating)
+    if ('code' in prepared) return prepared
+    const replicas = prepared.splice(plans.length)
+    for (const [i, { replicaNames }] of plans.entries())
+      if (replicaNames !== undefined)
+        prepared[i]!.replicas = replicas.splice(0, replicaNames.length)
+    return prepared
+  }
+
+  async #prepareEach(
+    realm: typeof api,
+    plans: readonly DatabasePlan[],
+    migrating: ServerMigrationOptions,
+  ): Promise<PreparedDatabase[] | RunProblem> {
     const { migrations, onActivity } = migrating
     const prepared: PreparedDatabase[] = []
     const getMigrations = ({ services }: DatabasePlan) =>
@@ -200,7 +217,7 @@ export class DatabasePool {
 
   /** Restores databases to their snapshots and seeds their randomness. */
   async restore(prepared: readonly PreparedDatabase[], seed: number): Promise<void> {
-    for (const item of prepared) {
+    for (const item of prepared.flatMap((primary) => [primary, ...(primary.replicas ?? [])])) {
       if (this.#servers.restore(item, seed)) continue
       const { database } = this.#entries.find((entry) => entry.prepared === item)!
       if (!database.restore()) await database.rebuild()

@@ -55,6 +55,7 @@ export function restartDatabase(sim: DatabaseOutageContext, target: string): voi
   if (!health?.isDown) return
   sim.record(EventKind.restart, health.lane, 0, 0, 0, 0, 0, 0)
   health.isDown = false
+  sim.databases!.resumeReplication?.()
 }
 
 /** Registers a partition with the database on one of its sides, if there is one. */

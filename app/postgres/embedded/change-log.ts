@@ -21,10 +21,19 @@ type RowCounts = Map<string, number>
  */
 export type CommittedRows = Map<string, RowCounts>
 
+/** Receives each committed or initial row in its text form. `count` is negative for a removal. */
+export type CommittedRowListener = (
+  schema: string,
+  table: string,
+  row: string,
+  count: number,
+) => void
+
 /** Buffers the row changes of one connection until their transaction commits. */
 export class RowChangeLog {
   readonly #locateTable: (schema: string, table: string) => TableLocation
   readonly #rows: CommittedRows
+  readonly #onRow: CommittedRowListener | undefined
   #pending: RowChangeNotice[] = []
   #savepoints: { readonly name: string; readonly length: number }[] = []
 
@@ -32,7 +41,9 @@ export class RowChangeLog {
   constructor(
     locateTable: (schema: string, table: string) => TableLocation,
     rows: CommittedRows = new Map(),
+    onRow?: CommittedRowListener,
   ) {
+    this.#onRow = onRow
     this.#locateTable = locateTable
     this.#rows = rows
   }
@@ -165,6 +176,7 @@ export class RowChangeLog {
     changes: CommittedRowChange[],
   ): void {
     for (const [row, copies] of this.#rows.get(getTableKey(schema, table)) ?? []) {
+      this.#onRow?.(schema, table, row, -copies)
       for (let i = 0; i < copies; i++) {
         changes.push({ op: 'delete', before: parsePgRowText(row), after: null, ...location })
       }
@@ -173,6 +185,7 @@ export class RowChangeLog {
   }
 
   #adjustCount(schema: string, table: string, row: string, delta: 1 | -1): void {
+    this.#onRow?.(schema, table, row, delta)
     const key = getTableKey(schema, table)
     let rows = this.#rows.get(key)
     if (rows === undefined) {

@@ -40,6 +40,8 @@ export interface EmbeddedConnectionOptions {
   readonly isShared: boolean
   /** Whether triggers report changed rows. */
   readonly history: boolean
+  /** Whether {@link EmbeddedConnection.nestedStatements} is counted. */
+  readonly countsStatements?: boolean
 }
 
 /** The state that {@link EmbeddedConnection.reset} restores. */
@@ -55,6 +57,8 @@ export class EmbeddedConnection {
   readonly #options: EmbeddedConnectionOptions
   readonly sessions: SessionMultiplexer
   readonly #namedStatements = new WeakMap<DbSession, NamedStatements>()
+  /** The statements that accessed a table during the last {@link execute}, except the first. */
+  nestedStatements = 0
 
   constructor(port: PostgresTransport, options: EmbeddedConnectionOptions) {
     this.port = port
@@ -91,10 +95,16 @@ export class EmbeddedConnection {
     driver: DriverResult | null = null,
     name?: string,
   ): SqlStatementInfo | null {
+    const countBefore = this.#countTableStatements()
     const statement = this.#run(session, sql, params, isControl, driver, name)
+    this.nestedStatements = Math.max(0, this.#countTableStatements() - countBefore - 1)
     if (statement !== null) this.#afterStatement(statement)
     if (statement?.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     return statement
+  }
+
+  #countTableStatements(): number {
+    return this.#options.countsStatements ? (this.port.countTableStatements?.() ?? 0) : 0
   }
 
   /** Runs a command that accompanies a statement of a `pg` client, and returns its error. */

@@ -17,6 +17,8 @@ import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sessionNoticeCodes } from '../sql/save-restore-session.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
 import { flushWalSql, mentionsVacuum } from '../sql/synchronous-vacuum.ts'
+import { getBaseCostUs, getWriteCostUs } from '../statement-costs.ts'
+import type { StorageLimit } from '../storage-limit.ts'
 import {
   canRunInTransactionBlock,
   failJobAtDeadline,
@@ -41,6 +43,9 @@ export interface SqlExecutionOptions {
   readonly costs: DatabaseCostsUs
   /** Maps each table in the run to the service that owns it, for error hints. */
   readonly owners: ReadonlyMap<string, string>
+  readonly storage?: StorageLimit | undefined
+  /** Whether jobs report their accesses per table and index. The default is to follow history. */
+  readonly describesRelations?: boolean
 }
 
 /** What the execution of one job needs to know about the run. */
@@ -109,8 +114,9 @@ export class EmbeddedSqlJobExecutor {
   #hasWritten = false
   /** The deadline of the current job, until the job has been checked against it. */
   #deadline: SqlTimeoutDeadline | null = null
-  /** The page counter, or null if page accesses have no cost. */
+  /** The page counter, or null if page accesses and examined rows have no cost. */
   readonly #pages: PageAccessCounter | null
+  readonly #describesRelations: boolean
 
   constructor(
     connection: EmbeddedConnection,
@@ -125,7 +131,10 @@ export class EmbeddedSqlJobExecutor {
     this.#port = port
     this.#history = history
     this.#options = options
-    this.#pages = options.costs.pageUs ? new PageAccessCounter(connection, history !== null) : null
+    this.#describesRelations = options.describesRelations ?? history !== null
+    const { pageUs, examinedRowUs } = options.costs
+    this.#pages =
+      pageUs || examinedRowUs ? new PageAccessCounter(connection, this.#describesRelations) : null
   }
 
   /** Starts a run on a database to which these migrations have been applied. */
@@ -146,7 +155,7 @@ export class EmbeddedSqlJobExecutor {
     this.hasUnlocked = false
     job.result = null
     job.error = null
-    job.costUs = this.#options.costs.statementUs
+    job.costUs = getBaseCostUs(job, this.#options.costs)
     if (transaction !== null && control !== 'begin' && transaction !== this.holder) {
       this.#fail(job, transaction.terminatedBy ?? transactionMisuseErrors.over)
       return []
@@ -161,7 +170,7 @@ export class EmbeddedSqlJobExecutor {
     const { driverOptions } = job
     const changes = driverOptions ? this.#executeForDriver(job, driverOptions) : this.#execute(job)
     this.#chargePages(job)
-    if (job.pages && this.#history !== null) job.relations = this.#pages!.listRelations(reading)
+    if (job.pages && this.#describesRelations) job.relations = this.#pages!.listRelations(reading)
     if (timeouts === undefined) return changes
     if (this.#missesDeadline(job)) this.#context.warn(job, sqlWarningMessages.notCanceled)
     const wasIdleLimited = timeouts.valueUs('idle_session_timeout') > 0
@@ -185,9 +194,10 @@ export class EmbeddedSqlJobExecutor {
     // yet.
     const shouldSkip = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
     if (this.#pages === null || shouldSkip) return
-    const pages = this.#pages.since(job.session)
+    const { pages, examinedRows } = this.#pages.since(job.session)
+    const { pageUs = 0, examinedRowUs = 0 } = this.#options.costs
     job.pages = (job.pages ?? 0) + pages
-    job.costUs += Math.round(pages * this.#options.costs.pageUs!)
+    job.costUs += Math.round(pages * pageUs + examinedRows * examinedRowUs)
   }
 
   #missesDeadline(job: DatabaseJob): boolean {
@@ -207,6 +217,14 @@ export class EmbeddedSqlJobExecutor {
     if (isLate)
       failJobAtDeadline(job, deadline, this.#context.nowUs(), this.#context.getSlowdownFactor(job))
     return isLate
+  }
+
+  /** Makes the job fail if it added data to a full database, and returns whether it did. */
+  #enforceStorageLimit(job: DatabaseJob): boolean {
+    if (job.error !== null) return false
+    const error = this.#options.storage?.findError(this.#connection.response.rowChanges)
+    if (error) this.#fail(job, error)
+    return Boolean(error)
   }
 
   #executeForDriver(job: DatabaseJob, options: DriverOptions): readonly CommittedRowChange[] {
@@ -288,7 +306,8 @@ export class EmbeddedSqlJobExecutor {
   ): readonly CommittedRowChange[] {
     const statement = this.#executeStatement(job)
     // For a `pg` client, an error that Orrery reports fails the transaction like any other.
-    if (this.#enforceDeadline(job) || (statement === null && job.session.isDriver))
+    const isRefused = this.#enforceStorageLimit(job) || (statement === null && job.session.isDriver)
+    if (this.#enforceDeadline(job) || isRefused)
       this.#connection.execute(job.session, abortTransactionSql, [], true)
     if (job.error === null && statement !== null) {
       this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
@@ -305,7 +324,8 @@ export class EmbeddedSqlJobExecutor {
 
   #executeStandalone(job: DatabaseJob): readonly CommittedRowChange[] {
     const { session } = job
-    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
+    const mayBeUndone = this.#deadline !== null || this.#options.storage?.isFull
+    if (mayBeUndone && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = this.#executeInBlock(job)
       if (changes !== null) return changes
     }
@@ -334,6 +354,7 @@ export class EmbeddedSqlJobExecutor {
       return null
     }
     this.#history?.add(response.rowChanges)
+    this.#enforceStorageLimit(job)
     this.#enforceDeadline(job)
     connection.execute(session, job.error === null ? 'commit' : 'rollback', [], true)
     this.#history?.add(response.rowChanges)
@@ -376,6 +397,7 @@ export class EmbeddedSqlJobExecutor {
       this.#context.warn(job, sqlWarningMessages.timeInNamedQuery)
     const statement = connection.execute(session, sql, params ?? [], false, driver, name)
     this.#copyResponse(job)
+    job.costUs += connection.nestedStatements * (this.#options.costs.nestedStatementUs ?? 0)
     if (driver !== null && job.result !== null) job.result.driver = driver
     this.#hasWritten =
       isWriteCommand(statement, connection.response.tag) ||
@@ -390,6 +412,7 @@ export class EmbeddedSqlJobExecutor {
     job.error =
       response.error && addPgErrorHint(response.error, job.session.service, this.#options.owners)
     job.costUs += response.sleptUs + this.#port.waitedUs
+    job.costUs += getWriteCostUs(response.rowChanges, this.#options.costs)
     this.hasUnlocked ||= response.session.some(({ code }) => code === sessionNoticeCodes.unlock)
     if (response.error !== null) return
     const { rows, rowCount } = response

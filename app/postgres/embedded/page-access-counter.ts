@@ -13,6 +13,7 @@ const buildTotalSql = (counter: string): string =>
  */
 const buildCountersSql = (moreColumns: string): string => `
 select oid::int8::float8 as id, ${buildTotalSql('blocks_fetched')}::float8 as accesses,
+  ${buildTotalSql('tuples_returned')}::float8 as examined,
   ${buildTotalSql('tuples_inserted')}::float8 as inserted,
   (${buildTotalSql('tuples_updated')} + ${buildTotalSql('tuples_deleted')})::float8 as changed,
   case when relkind = 'r' then (pg_relation_size(oid) / 8192)::float8 end as size${moreColumns}
@@ -49,6 +50,8 @@ interface Counters {
   readonly id: number
   /** Buffer accesses, whether or not the page was in memory. */
   readonly accesses: number
+  /** The rows that sequential scans of a table have read, or the entries read from an index. */
+  readonly examined: number
   readonly inserted: number
   /** Rows updated or deleted. */
   readonly changed: number
@@ -99,18 +102,20 @@ export class PageAccessCounter {
       }))
   }
 
-  /** Returns the pages accessed since the previous call, or 0 in a failed transaction. */
-  since(session: DbSession): number {
+  /** Returns the work since the previous call, or none in a failed transaction. */
+  since(session: DbSession): { pages: number; examinedRows: number } {
     const before = this.#counters
     const after = this.#read(session)
-    if (after === null) return 0
+    if (after === null) return { pages: 0, examinedRows: 0 }
     this.#counters = after
     const increases = [...after.values()]
       .map((now) => subtract(now, before?.get(now.id)))
       .filter(({ accesses }) => accesses > 0)
     const isBulkWrite = increases.some(({ inserted, changed }) => inserted + changed > 1)
-    if (isBulkWrite) return this.#estimateDistinctPages(session, increases)
-    return increases.reduce((sum, { accesses }) => sum + accesses, 0)
+    const pages = isBulkWrite
+      ? this.#estimateDistinctPages(session, increases)
+      : increases.reduce((sum, { accesses }) => sum + accesses, 0)
+    return { pages, examinedRows: increases.reduce((sum, { examined }) => sum + examined, 0) }
   }
 
   /**
@@ -143,6 +148,7 @@ function subtract(now: Counters, before: Counters | undefined): Counters {
   return {
     id: now.id,
     accesses: Math.max(0, now.accesses - before.accesses),
+    examined: Math.max(0, now.examined - before.examined),
     inserted: Math.max(0, now.inserted - before.inserted),
     changed: Math.max(0, now.changed - before.changed),
     size: now.size === null ? null : Math.max(0, now.size - (before.size ?? 0)),

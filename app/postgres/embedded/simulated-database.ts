@@ -19,13 +19,14 @@ import { FifoQueue } from '../statement-queue.ts'
 import { isConnectionClosingTimeout, type SqlTimeoutDeadline } from '../timeouts.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { PostgresTransport } from '../wire/transport-interface.ts'
-import { RowChangeLog } from './change-log.ts'
+import { type CommittedRowListener, RowChangeLog } from './change-log.ts'
 import { classifyStatement } from './classify-statement.ts'
 import {
   EmbeddedConnection,
   type EmbeddedConnectionOptions,
   type EmbeddedConnectionState,
 } from './connection.ts'
+import { IdleTimeCredit } from './idle-time-credit.ts'
 import { EmbeddedSqlJobExecutor, type SqlExecutionOptions } from './job-executor.ts'
 import { AdvisoryLockWaiters } from './lock-waiters.ts'
 import { TransactionOverlapDetector } from './overlap-detector.ts'
@@ -50,6 +51,8 @@ export interface EmbeddedDatabaseActorOptions
   readonly services: readonly string[]
   /** Whether the code of any service mentions `currval` or `lastval`. */
   readonly readsSequences?: boolean | undefined
+  /** Called only if `history` is set. */
+  readonly onCommittedRow?: CommittedRowListener | undefined
 }
 
 /**
@@ -93,6 +96,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
   >()
   /** When the open transaction times out unless it sends another statement. */
   #idleDeadline: SqlTimeoutDeadline | null = null
+  #idleCredit: IdleTimeCredit | null = null
 
   constructor(
     port: PostgresTransport,
@@ -104,7 +108,9 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     this.#options = options
     this.connection = new EmbeddedConnection(port, options)
     this.#locateTable = createTableLocator(options.services, options.isShared)
-    this.#history = options.history ? new RowChangeLog(this.#locateTable) : null
+    this.#history = options.history
+      ? new RowChangeLog(this.#locateTable, new Map(), options.onCommittedRow)
+      : null
     this.#execution = new EmbeddedSqlJobExecutor(this.connection, port, this.#history, options, {
       nowUs: () => host.nowUs(),
       getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
@@ -293,6 +299,7 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     this.#lockWaiters.wake()
     this.#lockWaits.clear()
     this.#idleDeadline = null
+    this.#idleCredit = this.#options.costs.overlapsRoundTrips ? new IdleTimeCredit() : null
     this.#warnings.clear()
     this.connection.reset(state.connection)
     this.#initialSchema = state.catalogue
@@ -350,7 +357,10 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     while (this.#running === null) {
       const job =
         this.#execution.holder === null ? this.#queue.shift() : this.#transactionQueue.shift()
-      if (job === undefined) return
+      if (job === undefined) {
+        this.#idleCredit?.recordIdle(this.#host.nowUs(), this.#queue.length > 0)
+        return
+      }
       this.#run(job)
     }
   }
@@ -401,6 +411,10 @@ export class EmbeddedDatabaseActor<J extends DatabaseJob> {
     }
     this.#host.executed(job)
     if (changes.length > 0) this.#host.changed(changes, job)
+    if (this.#idleCredit !== null) {
+      const factor = this.#host.timers?.getSlowdownFactor(job) ?? 1
+      job.overlappedUs = this.#idleCredit.take(nowUs, Math.round(job.costUs * factor))
+    }
     this.#host.finishAfter(job.costUs, job)
   }
 

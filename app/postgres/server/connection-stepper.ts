@@ -65,7 +65,8 @@ export class PgConnectionStepper<J extends DatabaseJob> {
   }
 
   #createChangeLog(): RowChangeLog | null {
-    return this.#options.history ? new RowChangeLog(this.locateTable, this.#committed) : null
+    const { history, onCommittedRow } = this.#options
+    return history ? new RowChangeLog(this.locateTable, this.#committed, onCommittedRow) : null
   }
 
   /** All open connections. */

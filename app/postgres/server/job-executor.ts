@@ -17,6 +17,7 @@ import {
 } from '../session-types.ts'
 import { addPgErrorHint } from '../sql/error-hints.ts'
 import { sqlWarningMessages } from '../sql/sql-warnings.ts'
+import { getBaseCostUs, getWriteCostUs } from '../statement-costs.ts'
 import {
   canRunInTransactionBlock,
   failJobAtDeadline,
@@ -111,6 +112,14 @@ export class PgServerJobExecutor {
     return true
   }
 
+  /** Makes the job fail if it added data to a full database, and returns whether it did. */
+  #enforceStorageLimit(job: DatabaseJob): boolean {
+    if (job.error !== null) return false
+    const error = this.#context.storage?.findError(this.#connection.response.rowChanges)
+    if (error) fail(job, error)
+    return Boolean(error)
+  }
+
   *#executeForDriver(
     job: DatabaseJob,
     options: DriverOptions,
@@ -136,7 +145,7 @@ export class PgServerJobExecutor {
   *#execute(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     job.result = null
     job.error = null
-    job.costUs = this.#context.costs.statementUs
+    job.costUs = getBaseCostUs(job, this.#context.costs)
     switch (job.control) {
       case 'begin':
         return yield* this.#begin(job, job.transaction!)
@@ -190,8 +199,8 @@ export class PgServerJobExecutor {
   ): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
     const statement = yield* this.#executeStatement(job)
     // For a `pg` client, an error that Orrery reports fails the transaction like any other.
-    if (this.#enforceDeadline(job) || (statement === null && job.session.isDriver))
-      yield* this.#connection.abort()
+    const isRefused = this.#enforceStorageLimit(job) || (statement === null && job.session.isDriver)
+    if (this.#enforceDeadline(job) || isRefused) yield* this.#connection.abort()
     if (job.error === null && statement !== null) {
       this.#history?.recordStatement(statement, this.#connection.response.rowChanges)
     }
@@ -204,7 +213,8 @@ export class PgServerJobExecutor {
   }
 
   *#executeStandalone(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
-    if (this.#deadline !== null && canRunInTransactionBlock(classifyStatement(job.sql))) {
+    const mayBeUndone = this.#deadline !== null || this.#context.storage?.isFull
+    if (mayBeUndone && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = yield* this.#executeInBlock(job)
       if (changes !== null) return changes
     }
@@ -233,6 +243,7 @@ export class PgServerJobExecutor {
       return null
     }
     this.#history?.add(response.rowChanges)
+    this.#enforceStorageLimit(job)
     this.#enforceDeadline(job)
     yield* connection.control(job.error === null ? 'commit' : 'rollback')
     this.#history?.add(response.rowChanges)
@@ -280,7 +291,7 @@ export class PgServerJobExecutor {
     const { costs, normalizeError, owners } = this.#context
     job.error =
       response.error && addPgErrorHint(normalizeError(response.error), job.session.service, owners)
-    job.costUs += response.sleptUs
+    job.costUs += response.sleptUs + getWriteCostUs(response.rowChanges, costs)
     if (response.error !== null) return
     const { rows, rowCount } = response
     job.result = { rows, rowCount }

@@ -33,6 +33,11 @@ export interface PostgresTransport {
   readonly catalogVersion?: number
   /** The next transaction ID, if the port can read it. PostgreSQL assigns one at a first write. */
   readonly nextTransactionId?: number
+  /**
+   * Starts or continues to count the executed statements that access a table, including those in
+   * functions, and returns the total. Call it before and after each request that it should cover.
+   */
+  countTableStatements?(): number
 }
 
 /**

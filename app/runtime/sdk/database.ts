@@ -3,6 +3,7 @@ import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { withSourceLocation } from '../../engine/source-locations.ts'
 import type { StatementRequest } from '../../postgres/pending-statement.ts'
+import { currentPositionSql } from '../../postgres/replication/replica-set.ts'
 import type { DbTransaction } from '../../postgres/session-types.ts'
 import type { SimulatedDatabases } from '../../postgres/simulated-databases.ts'
 import { findNonDurableSqlProblem } from '../../postgres/sql/non-durable-sql.ts'
@@ -44,6 +45,7 @@ export function createDatabaseBindings(
     sql: string,
     argument: unknown,
     transaction: DbTransaction | null,
+    readsReplica = false,
   ): Promise<unknown> => {
     if (!instance.alive) return createNeverSettlingPromise()
     if (databases === null || instance.service.database === null) {
@@ -65,6 +67,7 @@ export function createDatabaseBindings(
       tracedParams: argument,
       transaction,
       line,
+      ...(readsReplica && { replica: databases.chooseReplica(instance) }),
     }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) =>
@@ -116,7 +119,32 @@ export function createDatabaseBindings(
     sim.request = request
     return result
   }
+  const requireReplicas = (name: string): void => {
+    const { database } = instance.service
+    if (databases === null || database === null)
+      throw new TypeError(describeMissingDatabase(service))
+    // The other hosts reject a lab that has read replicas, so their databases lack this method.
+    if (databases.hasReplicas?.(instance)) return
+    throw new TypeError(
+      `${name} needs a read replica, but the database '${database}' has none. In lab.ts, write database: { readReplicas: { '${database}': 1 } }. In the system.ts of a design, add readReplicas: ['b'] to the database.`,
+    )
+  }
+  const $queryReplica = (line: number, sql: string, params?: unknown) => {
+    requireReplicas('db.queryReplica')
+    return execute('none', line, sql, params, null, true)
+  }
+  const $currentPosition = async (line: number) => {
+    requireReplicas('db.currentPosition')
+    const { request } = sim
+    const { rows } = (await $query(line, currentPositionSql)) as QueryResult
+    sim.request = request
+    return (rows[0] as { position: number }).position
+  }
   const db = Object.freeze({
+    $queryReplica,
+    queryReplica: omitSourceLineArgument($queryReplica),
+    $currentPosition,
+    currentPosition: omitSourceLineArgument($currentPosition),
     $query,
     query: omitSourceLineArgument($query),
     $migrate,

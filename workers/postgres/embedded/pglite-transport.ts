@@ -38,6 +38,9 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
   #length = 0
   #read = 0
   #written = 0
+  /** The function pointer of the hook that counts statements, once it is needed. */
+  #countingHook: number | null = null
+  #tableStatements = 0
 
   constructor(module: PostgresModule, env: DeterministicEnv) {
     super(initialBufferBytes, initialBufferBytes)
@@ -49,6 +52,7 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
   attach(module: PostgresModule): void {
     this.#module = module
     this.ended = null
+    this.#countingHook = null
     const read = module.addFunction((at, capacity) => this.#toPostgres(at, capacity), 'ipi')
     const write = module.addFunction((at, length) => this.#fromPostgres(at, length), 'ipi')
     module._pgl_set_rw_cbs(read, write)
@@ -80,6 +84,20 @@ export class PgliteTransport extends PgWireBuffers implements PostgresTransport 
 
   get nextTransactionId(): number {
     return this.#module === null ? 0 : readNextTransactionId(this.#module)
+  }
+
+  countTableStatements(): number {
+    const module = this.#module
+    if (module === null) return this.#tableStatements
+    // The list is null if a plan reads no table, as in the triggers that report changed rows.
+    this.#countingHook ??= module.addFunction((_rangeTable, tablePermissions) => {
+      if (tablePermissions !== 0) this.#tableStatements++
+      return 1
+    }, 'ippi')
+    // Restoring a snapshot removes the hook.
+    const memory = new DataView(module.HEAPU8.buffer)
+    memory.setUint32(module._ExecutorCheckPerms_hook, this.#countingHook, true)
+    return this.#tableStatements
   }
 
   clock(timeUs: number): void {

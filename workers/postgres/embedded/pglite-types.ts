@@ -96,6 +96,8 @@ export interface PostgresModule {
   readonly MEMFS: EmscriptenMemoryFs
   /** The address of a pointer into PostgreSQL's shared memory. */
   readonly _TransamVariables: number
+  /** The address of a function pointer that PostgreSQL calls before it executes a plan. */
+  readonly _ExecutorCheckPerms_hook: number
   /** Called for each of PostgreSQL's installation files. */
   FS_createDataFile: (path: string, name: null, bytes: Uint8Array) => void
   addFunction(callback: (pointer: number, length: number) => number, signature: string): number

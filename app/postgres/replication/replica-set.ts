@@ -1,0 +1,46 @@
+import type { DatabaseJob } from '../session-types.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
+import type { ReadReplica } from './read-replica.ts'
+import { ReplicationLog } from './replication-log.ts'
+
+/** The statement of `db.currentPosition`. Its result is replaced with the end of the log. */
+export const currentPositionSql = 'select pg_current_wal_lsn() as position'
+
+/** Triggers cannot report that a handler has undone the changes of its block. */
+const exceptionHandlerPattern = /\bexception(?:\s|--.*|\/\*[\s\S]*?\*\/)+when\b/i
+
+const exceptionHandlerError = createPgError(
+  '0A000',
+  'a database with read replicas does not support EXCEPTION clauses in the simulation: use ON CONFLICT or a condition instead, or handle the error in the service',
+)
+
+/** The read replicas of one primary, and the log that they apply. */
+export class ReplicaSet<J extends DatabaseJob> {
+  readonly log = new ReplicationLog()
+  readonly replicas: ReadReplica<J>[] = []
+  #turn = 0
+
+  /** Returns the replicas that are up in turn. If none is up, the one returned refuses the read. */
+  choose(): ReadReplica<J> {
+    const running = this.replicas.filter(({ health }) => !health.isDown)
+    return running.length === 0 ? this.replicas[0]! : running[this.#turn++ % running.length]!
+  }
+
+  /** Returns the error for a statement whose changes could not be replicated, or null. */
+  findRefusal({ sql }: J): DatabaseErrorFields | null {
+    return exceptionHandlerPattern.test(sql) ? exceptionHandlerError : null
+  }
+
+  /** Records a job that the primary has just executed. */
+  recordJob(job: J, nowUs: number): void {
+    const committedUs = nowUs + Math.round(job.costUs)
+    if (this.log.addJob(job, committedUs)) this.notifyReplicas(committedUs)
+    if (job.sql === currentPositionSql && job.result !== null && !job.session.isDriver)
+      job.result.rows = [{ position: this.log.endPosition }]
+  }
+
+  /** Tells the replicas to fetch what the primary has committed until `committedUs`. */
+  notifyReplicas(committedUs: number): void {
+    for (const replica of this.replicas) replica.requestTransactions(committedUs)
+  }
+}

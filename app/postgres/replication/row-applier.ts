@@ -1,0 +1,97 @@
+import type { EmbeddedConnection } from '../embedded/connection.ts'
+import { quoteSqlIdentifier } from '../sql/roles.ts'
+import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import type { TableDelta } from './row-delta.ts'
+
+/** The quoted names of a table's columns. */
+interface TableColumns {
+  /** All columns except generated ones. */
+  readonly stored: readonly string[]
+  readonly key: readonly string[]
+}
+
+const quoteLiteral = (text: string): string => `'${text.replaceAll("'", "''")}'`
+
+const buildColumnsSql = (table: string): string => `
+select coalesce(array_agg(quote_ident(attname)) filter (where attgenerated = ''), '{}') as stored,
+  coalesce(array_agg(quote_ident(attname)) filter (where attnum = any(conkey)), '{}') as key
+from pg_catalog.pg_attribute
+left join pg_catalog.pg_constraint on conrelid = attrelid and contype = 'p'
+where attrelid = to_regclass(${quoteLiteral(table)}) and attnum > 0 and not attisdropped`
+
+/** Writes the rows that a primary has committed to a replica. */
+export class RowApplier {
+  readonly #connection: EmbeddedConnection
+  readonly #columns = new Map<string, TableColumns>()
+
+  constructor(connection: EmbeddedConnection) {
+    this.#connection = connection
+  }
+
+  /** Call this after the schema has changed. */
+  forgetColumns(): void {
+    this.#columns.clear()
+  }
+
+  /** Applies the changes of a table. Returns the number of changed rows, or the error. */
+  apply({ schema, table, counts }: TableDelta): number | DatabaseErrorFields {
+    const name = `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`
+    const { stored, key } = this.#getColumns(name)
+    const listRows = (sign: number): string[] =>
+      [...counts].flatMap(([row, count]) =>
+        Array<string>(Math.max(0, sign * count)).fill(quoteLiteral(row)),
+      )
+    const removed = listRows(-1)
+    const added = listRows(1)
+    const select = (columns: readonly string[], rows: readonly string[]): string =>
+      `select ${columns.join()} from unnest(array[${rows.join()}]::${name}[])`
+    const insert = `insert into ${name} (${stored.join()}) overriding system value
+      ${select(stored, added)}`
+    // The triggers and the foreign key actions have already run on the primary.
+    const run = (...statements: string[]): DatabaseErrorFields | null =>
+      this.#run(`set local session_replication_role = replica;
+        set local search_path = ${quoteSqlIdentifier(schema)}, public; ${statements.join(';')}`)
+    let error: DatabaseErrorFields | null
+    if (key.length === 0 || removed.length === 0) {
+      const deleteCopy = (row: string): string => `delete from ${name} where (tableoid, ctid) = (
+        select tableoid, ctid from ${name} orrery_row
+        where orrery_row::text = ${row}::${name}::text limit 1)`
+      error = run(...removed.map(deleteCopy), insert)
+    } else {
+      const deleteKeys = (keys: string): string =>
+        `delete from ${name} where (${key.join()}) in (${keys})`
+      const assignments = stored
+        .filter((column) => !key.includes(column))
+        .map((column) => `${column} = excluded.${column}`)
+      const action = assignments.length === 0 ? 'nothing' : `update set ${assignments.join()}`
+      // An update keeps the indexes as small as on the primary. It fails in rare cases, such as
+      // two rows that swap a unique value, and the rows are then replaced.
+      error =
+        run(
+          deleteKeys(`${select(key, removed)} except ${select(key, added)}`),
+          `${insert} on conflict (${key.join()}) do ${action}`,
+        ) && run(deleteKeys(select(key, removed)), insert)
+    }
+    return error ?? Math.max(removed.length, added.length)
+  }
+
+  #getColumns(table: string): TableColumns {
+    let columns = this.#columns.get(table)
+    if (columns === undefined) {
+      columns = this.#connection.queryAsOwner(buildColumnsSql(table))[0] as TableColumns
+      this.#columns.set(table, columns)
+    }
+    return columns
+  }
+
+  #run(sql: string): DatabaseErrorFields | null {
+    try {
+      this.#connection.queryAsOwner(sql)
+      return null
+    } catch (thrown) {
+      const { error } = this.#connection.response
+      if (error === null) throw thrown
+      return error
+    }
+  }
+}

@@ -1,0 +1,33 @@
+/** The net change of one table. Each row's text maps to the copies added, or removed if negative. */
+export interface TableDelta {
+  readonly schema: string
+  readonly table: string
+  readonly counts: Map<string, number>
+}
+
+/**
+ * The net effect of a transaction on the rows of all tables. It does not depend on the order in
+ * which triggers reported the changes.
+ */
+export class RowDelta {
+  readonly #tables = new Map<string, TableDelta>()
+
+  add(schema: string, table: string, row: string, count: number): void {
+    const key = `${schema}\0${table}`
+    const delta = this.#tables.get(key) ?? { schema, table, counts: new Map<string, number>() }
+    const total = (delta.counts.get(row) ?? 0) + count
+    if (total === 0) delta.counts.delete(row)
+    else delta.counts.set(row, total)
+    this.#tables.set(key, delta)
+  }
+
+  addAll(other: RowDelta): void {
+    for (const { schema, table, counts } of other.listTables())
+      for (const [row, count] of counts) this.add(schema, table, row, count)
+  }
+
+  /** Returns the tables that have changed. */
+  listTables(): TableDelta[] {
+    return [...this.#tables.values()].filter(({ counts }) => counts.size > 0)
+  }
+}

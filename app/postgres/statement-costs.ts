@@ -1,0 +1,25 @@
+/** The costs that the embedded database and a server compute in the same way. */
+import { classifyStatement } from './embedded/classify-statement.ts'
+import type { DatabaseCostsUs, DatabaseJob } from './session-types.ts'
+import { internalPgNoticeCodes } from './sql/bootstrap-sql.ts'
+import type { RowChangeNotice } from './wire/response-parser.ts'
+
+const controlCommands = new Set(['savepoint', 'release', 'rollback', 'set', 'reset', 'show'])
+
+/** Returns the cost of a job apart from its rows, its pages, and its commit. */
+export function getBaseCostUs({ control, sql }: DatabaseJob, costs: DatabaseCostsUs): number {
+  const { statementUs, controlUs } = costs
+  if (controlUs === undefined || control === 'migrate') return statementUs
+  const isControl = control !== 'none' || controlCommands.has(classifyStatement(sql).command)
+  return isControl ? controlUs : statementUs
+}
+
+/** Returns the cost of the rows that a statement wrote, including those in functions. */
+export function getWriteCostUs(
+  notices: readonly RowChangeNotice[],
+  { writtenRowUs }: DatabaseCostsUs,
+): number {
+  if (!writtenRowUs) return 0
+  // An update reports each row twice.
+  return writtenRowUs * notices.filter(({ code }) => code !== internalPgNoticeCodes.before).length
+}
