@@ -102,8 +102,8 @@ await attempt(() => cache.get('a')); await sleep(100); show(await cache.get('a')
   })
 
   test.each([
-    ["partition('api', 'cache').at(0, { forMs: 4_900 })", 4_000, 'SocketClosed', '3000'],
-    ["pause('cache').at(50, { forMs: 4_000 })", 200, 'TimeoutError', '200'],
+    ["partition('api', 'cache').from(0).until(4_900)", 4_000, 'SocketClosed', '3000'],
+    ["pause('cache').from(50).until(4_000)", 200, 'TimeoutError', '200'],
   ])('rejects in bounded time after %s', async (faults, timeout, name, ms) => {
     const code = `const other = createClient({ url: 'redis://cache', commandOptions: { timeout: ${timeout} } })
 await other.connect(); await time(() => attempt(() => other.get('a')))`

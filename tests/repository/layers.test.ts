@@ -121,7 +121,7 @@ const layers: readonly Layer[] = [
   {
     files: 'patterns/_challenges/',
     from: ['.', 'app/challenge/challenge-types.ts'],
-    packages: ['orrery'],
+    packages: ['orrery', 'redis'],
   },
   // Tests, benchmarks, and build scripts can import anything.
   { files: 'tests/', from: [''], packages: ['*'] },

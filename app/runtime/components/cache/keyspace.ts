@@ -110,7 +110,7 @@ export class Keyspace {
   }
 
   list(): Entry[] {
-    return [...this.#entries.values()].filter(({ expiresAtMs }) => this.nowMs <= expiresAtMs)
+    return [...this.#entries.values()].filter(({ key }) => this.peek(key) !== undefined)
   }
 
   /** Updates the sizes after a command, and removes the collections that it left empty. */
