@@ -64,7 +64,15 @@ test.each([
     withServices('api: { replicas: 9 }, store: { replicas: 8 }'),
     '17 instances, but the limit is 16',
   ],
-  [withServices('api: { replicas: 7, disk: true }'), '7 databases and disks'],
+  [withServices('api: { replicas: 9, disk: true }'), '9 databases, read replicas, and disks'],
+  [withServices('api: {}', "caches: { api: { zone: 'a' } }"), "already has the name 'api'"],
+  [withServices('api: {}, cdn: {}', 'objectStore: { cdn: true }'), "already has the name 'cdn'"],
+  [withServices('api: {}', "caches: { hot: { size: 'small' } }"), "Cache 'hot' needs a zone"],
+  [withServices('api: {}', 'logs: { clicks: { partitions: 2 } }'), 'The broker stores the logs'],
+  [
+    withServices('api: {}', "broker: { zone: 'a' }, logs: { clicks: { partitions: 0 } }"),
+    'must be an integer from 1 to 8',
+  ],
 ])('explains the mistake in %s', (source, message) => {
   expect(() => resolve(source)).toThrow(message)
 })

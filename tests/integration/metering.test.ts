@@ -186,6 +186,16 @@ await time('drain'); await sleep(10); await time('go')`
     expect(metrics['broker.busyMs']?.count).toBe(15)
   })
 
+  test('appends to a log at its own cost, without using the storage for messages', async () => {
+    const options = `broker: { messageMs: 2, logRecordMs: 1, kilobyteMs: 1, storageKb: 2.5 },
+topics: { clicks: { partitions: 2 } },`
+    const code = "handle('go', () => publish('clicks', 'x'.repeat(995)))"
+    const client = "await Promise.all([1, 2, 3, 4].map(() => time('go')))"
+    const { texts, metrics } = await run(code, {}, { options, client })
+    expect(texts).toEqual(['2', '4', '6', '8'])
+    expect(metrics['broker/clicks.busyMs']?.count).toBe(8)
+  })
+
   test('loses the publishes that are waiting when it crashes', async () => {
     const client = `await Promise.all([time('go'), time('go')]); await sleep(50)
 await time('go'); await time('go')`

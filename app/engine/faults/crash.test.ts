@@ -40,6 +40,25 @@ test('runs no continuation, catch block, finally block, or timer after a crash',
   `)
 })
 
+test.each([
+  { method: 'put', fromMs: 0, crashes: ['10.000'] },
+  { method: 'put', fromMs: 11, crashes: ['50.000'] },
+  { method: 'get', fromMs: 0, crashes: ['50.000'] },
+])(
+  'moves a crash to a response to $method from $fromMs ms',
+  async ({ method, fromMs, crashes }) => {
+    const afterResponse = { of: 'store', methods: [method], fromMs }
+    const result = await runTestSimulation({
+      endMs: 100,
+      services: { store: ({ handle, sleep }) => handle('put', () => sleep(10)) },
+      loads: [singleBurstLoad('store', 'put')],
+      faults: [crash('store').at(50, { restartAfterMs: 5, afterResponse })],
+    })
+    expect(result.text('crash').match(/\d+\.\d+/g)).toEqual(crashes)
+    expect(result.text('reject').trim()).toBe('')
+  },
+)
+
 test('restarts a crashed instance with fresh memory', async () => {
   const result = await runTestSimulation({
     endMs: 100,
