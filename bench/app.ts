@@ -28,6 +28,7 @@ const displayHz = 60
 async function timeSlider(page: Page): Promise<number> {
   const skip = page.getByRole('button', { name: /^Skip/ }).filter({ visible: true })
   while ((await skip.count()) > 0) await skip.first().click()
+  await page.waitForTimeout(readingMs)
   const paragraph = page.locator('[data-moment]:has(.paragraph-slider)').first()
   await paragraph.getByRole('link').first().click()
   await page.waitForTimeout(readingMs)

@@ -31,6 +31,8 @@ export class LabProcessJob {
   readonly kind: LabProcessJobKind
   readonly watch: JobWatchdog
   readonly limits: RunLimits
+  /** Runs with the same key usually need the same databases. Null for other jobs. */
+  readonly setupKey: string | null
   readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
   stopping: RunProblem | null = null
@@ -47,6 +49,7 @@ export class LabProcessJob {
     this.run = command.run
     this.kind = command.type
     this.#command = command
+    this.setupKey = command.type === 'run' ? `${command.spec.lab.id}/${command.spec.variant}` : null
     this.#listener = listener
     this.limits = { ...defaultRunLimits, ...getLimits(command) }
     this.watch = new JobWatchdog(command.type, this.limits)

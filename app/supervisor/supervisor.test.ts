@@ -218,6 +218,19 @@ describe('assigning jobs', () => {
     expect(processes[1]!.sent).toHaveLength(1)
   })
 
+  test('prefers the process that has prepared the same variant', () => {
+    const { clock, processes, supervisor } = setUp()
+    processes[0]!.report({ type: 'ready' })
+    const first = supervisor.run(spec)
+    clock.pass(3_000)
+    processes[1]!.report({ type: 'ready' })
+    const second = supervisor.run({ ...spec, variant: 'naive' })
+    processes[0]!.report(done(first.id))
+    processes[1]!.report(done(second.id))
+    supervisor.run({ ...spec, knobs: { rate: 30 } })
+    expect(processes.slice(0, 2).map(({ sent }) => sent.length)).toEqual([2, 1])
+  })
+
   test('starts no spare during a short first run, but does during later runs', () => {
     const { clock, processes, supervisor } = setUp()
     processes[0]!.report({ type: 'ready' })

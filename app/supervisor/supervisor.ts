@@ -32,6 +32,8 @@ const spareDelayMs = 200
 const firstDelayMs = 3_000
 /** A job waits this long for a process that is stopping, whose code and databases are ready. */
 const handOverMs = 400
+/** A process caches the databases of about this many setups. */
+const maxSetupKeys = 3
 /** An idle process that uses more memory than this is replaced, because it cannot shrink. */
 const maxIdleMemoryMb = 400
 /** Its replacement repeats the last run that succeeded within this time. */
@@ -99,6 +101,8 @@ interface ProcessSlot {
   job: LabProcessJob | null
   /** The IDs of the runs that this process executed. */
   readonly runIds: Set<number>
+  /** The `setupKey` of its latest finished runs, whose databases it probably still holds. */
+  setupKeys: readonly string[]
   /** A retired process accepts no jobs and remains only to serve queries about its runs. */
   isRetired: boolean
   /** Cancels the next tick of the job's watchdog. */
@@ -253,23 +257,27 @@ class ProcessSupervisor implements Supervisor {
   }
 
   #assign(job: LabProcessJob): void {
-    const slot = this.#findIdleSlot() ?? this.#addSlot()
+    const slot = this.#findIdleSlot(job.setupKey) ?? this.#addSlot()
     slot.job = job
     if (slot.ready) this.#begin(slot, job)
     this.#scheduleTick(slot, job, this.#options.clock.now())
     this.#scheduleSpares(slot.isUsed ? spareDelayMs : firstDelayMs)
   }
 
-  /** Prefers the most recently used process, because its code is already optimized. */
-  #findIdleSlot(): ProcessSlot | undefined {
+  /**
+   * Prefers a process that has prepared the job's databases, and then the most recently used one,
+   * because its code is already optimized.
+   */
+  #findIdleSlot(setupKey: string | null = null): ProcessSlot | undefined {
     const idle = [...this.#slots].filter(isIdle)
-    return idle.filter((slot) => slot.ready).at(-1) ?? idle.at(-1)
+    const prepared = idle.findLast((slot) => setupKey !== null && slot.setupKeys.includes(setupKey))
+    return prepared ?? idle.findLast((slot) => slot.ready) ?? idle.at(-1)
   }
 
   #addSlot(): ProcessSlot {
     const process = this.#options.fork()
     const idle = { job: null, isUsed: false, isRetired: false, cancelTick: () => {} }
-    const slot: ProcessSlot = { process, runIds: new Set(), ready: false, memoryMb: 0, ...idle }
+    const slot: ProcessSlot = { process, runIds: new Set(), setupKeys: [], ready: false, memoryMb: 0, ...idle }
     this.#slots.add(slot)
     process.onReport((report) => this.#onReport(slot, report))
     process.onExit((exit) => this.#onExit(slot, exit))
@@ -308,6 +316,8 @@ class ProcessSupervisor implements Supervisor {
     if (job === null || ('run' in report && report.run !== job.run)) return
     if (isFinalJobReport(report)) {
       if (report.type === 'done') slot.runIds.add(report.run)
+      if (job.setupKey !== null && job.stopping === null)
+        slot.setupKeys = [...new Set([job.setupKey, ...slot.setupKeys])].slice(0, maxSetupKeys)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)
       this.#assignWaiting([...this.#waiting][0])
