@@ -1,5 +1,5 @@
 /** The definition of a design challenge and of a design's system, as plain data. */
-import type { ServiceSpec } from '../sdk/orrery.d.ts'
+import type { LabSpec, ServiceSpec } from '../sdk/orrery.d.ts'
 
 /** The default export of a challenge's `challenge.ts`. */
 export interface ChallengeSpec {
@@ -170,6 +170,8 @@ export interface ResolvedSystem {
   readonly bill: number
 }
 
+type TransferCost = 'requestMs' | 'kilobyteMs' | 'kilobytesPerSecond'
+
 /** The settings that all challenges share. */
 export interface ChallengePlatform {
   /** Increment this when a change can affect a verdict. It is stored with each result. */
@@ -185,9 +187,10 @@ export interface ChallengePlatform {
     >
   >
   readonly cpu: Readonly<Record<'requestMs' | 'sendMs' | 'kilobyteMs' | 'stepMs', number>>
-  readonly database: Readonly<
-    Record<'linkMs' | 'statementMs' | 'pageMs' | 'rowMs' | 'commitMs', number>
-  >
+  readonly database: NonNullable<LabSpec['database']> & { readonly linkMs: number }
+  readonly cache: Readonly<Record<'commandMs' | 'elementMs', number>>
+  readonly objectStore: Readonly<Record<TransferCost | 'latencyMs', number>>
+  readonly cdn: Readonly<Record<TransferCost | 'ttlMs', number>>
   /** The time that a commit waits for a standby. */
   readonly standbyMs: number
   readonly broker: Readonly<

@@ -65,6 +65,8 @@ function listJobs(trace: TraceReader, machine: string): Job[] {
 }
 
 function getStatementTarget(trace: TraceReader, query: number): string {
+  const replica = trace.peer(query)
+  if (replica !== 0) return trace.lane(replica).name
   return databaseTargetPrefix + trace.lane(trace.instance(query)).database
 }
 

@@ -90,7 +90,32 @@ export function resolveSystem(
   requireAtMost(databases, 'databases, read replicas, and disks', storeCount)
   requireAtMost(caches, 'caches', list.filter(({ kind }) => kind === 'cache').length)
   const bill = list.reduce((sum, { price }) => sum + price, 0)
-  return { entry: declared.entry, services, files, machines: list, logs: declared.logs, bill }
+  return {
+    entry: declared.entry,
+    services: { ...services, ...declareComponents(declared) },
+    files,
+    machines: list,
+    logs: declared.logs,
+    bill,
+  }
+}
+
+/** Returns the services that run the shared caches, the object store, and the CDN. */
+function declareComponents({
+  caches = {},
+  objectStore,
+}: SystemDeclaration): Record<string, ServiceSpec> {
+  const platform = challengePlatform
+  const services: Record<string, ServiceSpec> = {}
+  for (const [name, { zone, size = 'small' }] of Object.entries(caches)) {
+    const { memoryKb } = platform.cacheSizes[size]!
+    services[name] = { places: [zone], component: { kind: 'cache', memoryKb, ...platform.cache } }
+  }
+  if (objectStore)
+    services[objectStoreName] = { component: { kind: 'object-store', ...platform.objectStore } }
+  if (objectStore?.cdn)
+    services[cdnName] = { component: { kind: 'cdn', origin: objectStoreName, ...platform.cdn } }
+  return services
 }
 
 /** Returns the machines that run none of the design's code and store none of its tables. */

@@ -277,7 +277,14 @@ class ProcessSupervisor implements Supervisor {
   #addSlot(): ProcessSlot {
     const process = this.#options.fork()
     const idle = { job: null, isUsed: false, isRetired: false, cancelTick: () => {} }
-    const slot: ProcessSlot = { process, runIds: new Set(), setupKeys: [], ready: false, memoryMb: 0, ...idle }
+    const slot: ProcessSlot = {
+      process,
+      runIds: new Set(),
+      setupKeys: [],
+      ready: false,
+      memoryMb: 0,
+      ...idle,
+    }
     this.#slots.add(slot)
     process.onReport((report) => this.#onReport(slot, report))
     process.onExit((exit) => this.#onExit(slot, exit))

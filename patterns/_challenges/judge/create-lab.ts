@@ -1,7 +1,11 @@
 /** Defines the lab of a design: its services, and a scenario for each run of a trial. */
 import type { Knobs, LabSpec, Load, ScenarioSpec } from 'orrery'
 import { burst, constant, lab, poisson, ramp, scenario } from 'orrery'
-import type { ChallengeLabSetup, TrialScenario } from '../../../app/challenge/challenge-types.ts'
+import type {
+  ChallengeLabSetup,
+  ResolvedSystem,
+  TrialScenario,
+} from '../../../app/challenge/challenge-types.ts'
 import type { Phase } from './history.ts'
 import {
   aimedWriteLeadMs,
@@ -21,7 +25,11 @@ export function createLab(setup: ChallengeLabSetup): LabSpec {
   return lab({
     services: { users: {}, ...system.services, ...Object.fromEntries(externalServices) },
     links: [{ from: '*', to: '*', latencyMs: platform.linkMs }],
-    database: { ...platform.database, ...(usesServer && { sessions: 4, pageMs: 0 }) },
+    database: {
+      ...platform.database,
+      readReplicas: countReadReplicas(system),
+      ...(usesServer && { sessions: 4, pageMs: 0 }),
+    },
     broker: platform.broker,
     topics: { ...system.logs },
     knobs: {
@@ -32,6 +40,15 @@ export function createLab(setup: ChallengeLabSetup): LabSpec {
     },
     scenarios: Object.fromEntries(scenarios.map((item) => [item.id, createScenario(setup, item)])),
   })
+}
+
+function countReadReplicas({ machines }: ResolvedSystem): Record<string, number> {
+  const counts: Record<string, number> = {}
+  for (const { primary } of machines) {
+    const name = primary?.replace('database/', '')
+    if (name !== undefined) counts[name] = (counts[name] ?? 0) + 1
+  }
+  return counts
 }
 
 function createScenario(setup: ChallengeLabSetup, item: TrialScenario): ScenarioSpec {
