@@ -151,12 +151,13 @@ describe('read replicas', () => {
         await db.query('create table copied as select random() as v')
         await db.migrate('create table late (id serial primary key); insert into late default values; create index by_v on t (v)')
         await sleep(200)
-        const tables = ['t', 'notes', 'users', 'posts', 'copied', 'late', "(select indexname from pg_indexes where schemaname = 'public')"]
+        const tables = ['t', 'notes', 'users', 'posts', 'copied', 'late', "(select indexname from pg_indexes where schemaname = current_schema())"]
         for (const table of tables) {
           const sql = 'select r::text from ' + table + ' r order by 1'
           const [a, b] = [await db.query(sql), await db.queryReplica(sql)]
           log(a.rowCount + ' ' + (JSON.stringify(a.rows) === JSON.stringify(b.rows)))
         }`,
+        { hasSchema: true },
       )
       expect(texts).toEqual([1000, 0, 3, 5, 1, 1, 5].map((count) => `${count} true`))
     })
@@ -209,6 +210,23 @@ describe('read replicas', () => {
   test('an exception handler is refused, because its rollback could not be replicated', async () => {
     const sql = 'do $$ begin delete from t; perform 1/0; exception when others then null; end $$'
     expect((await run(one, `log(await outcome(db.query('${sql}')))`)).texts).toEqual(['0A000'])
+  })
+
+  test('a row that a replica cannot apply ends the run with an explanation', async () => {
+    const { result } = await start(
+      one,
+      `await db.query('do $$ begin create table hidden (v int); end $$')
+      await db.query('insert into hidden values (1)')`,
+    )
+    expect(result.error?.message).toContain('hidden: the table exists only on the primary')
+  })
+
+  test('a run with replicas is repeatable', async () => {
+    const code = `${read} await db.query("insert into users (name) values ('cy')"); await write(2)
+      await sleep(200); await db.queryReplica('select *, random() from users')`
+    const [first, second] = [await run(one, code), await run(one, code)]
+    expect(first.result.fingerprint).toMatch(/^[0-9a-f]+$/)
+    expect(second.result.fingerprint).toBe(first.result.fingerprint)
   })
 
   test('a read without a replica explains how to add one', async () => {

@@ -7,6 +7,8 @@ export interface DatabaseLab {
   readonly migration: string
   /** The body of the handler, which is called once and starts at line 7 of `api.ts`. */
   readonly code: string
+  /** Whether the tables are in a schema of the service, as in a shared database. */
+  readonly hasSchema?: boolean
   readonly faults?: string
   readonly endMs?: number
 }
@@ -17,7 +19,7 @@ export function createDatabaseSpec(lab: DatabaseLab): RunSpec {
   const files = {
     'lab.ts': `import { burst, crash, lab, partition, pause, scenario } from 'orrery'
 export default lab({
-  services: { api: { database: 'main' } },
+  services: { api: { database: ${lab.hasSchema ? '() => ' : ''}'main' } },
   database: { ${options} },
   scenarios: {
     once: scenario({

@@ -1,6 +1,6 @@
 import type { EmbeddedConnection } from '../embedded/connection.ts'
 import { quoteSqlIdentifier } from '../sql/roles.ts'
-import type { DatabaseErrorFields } from '../wire/response-parser.ts'
+import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { TableDelta } from './row-delta.ts'
 
 /** The quoted names of a table's columns. */
@@ -37,6 +37,7 @@ export class RowApplier {
   apply({ schema, table, counts }: TableDelta): number | DatabaseErrorFields {
     const name = `${quoteSqlIdentifier(schema)}.${quoteSqlIdentifier(table)}`
     const { stored, key } = this.#getColumns(name)
+    if (stored.length === 0) return createPgError('42P01', 'the table exists only on the primary')
     const listRows = (sign: number): string[] =>
       [...counts].flatMap(([row, count]) =>
         Array<string>(Math.max(0, sign * count)).fill(quoteLiteral(row)),
