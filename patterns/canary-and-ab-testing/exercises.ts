@@ -74,6 +74,15 @@ function findSkewedSplit(run: Run): Witness | undefined {
   }
 }
 
+function findWideExposure(run: Run): Witness | undefined {
+  const exposed = [...listExposed(run).values()]
+  if (run.scenario !== 'canary' || exposed.length <= 22) return undefined
+  return {
+    event: exposed.at(-1)!,
+    because: `${listCanaryCalls(run).length} purchases from ${exposed.length} different customers reached v2. Expected the same 10 or so customers each time.`,
+  }
+}
+
 /** Each step must observe 40 purchases before the canary can advance. */
 function findShortStep(run: Run): Witness | undefined {
   const calls = listCanaryCalls(run)
@@ -119,7 +128,10 @@ function findIgnoredCrash(run: Run): Witness | undefined {
     .sort((a, b) => a.event - b.event)[0]
   if (!first || crashes.some(({ instance }) => instance === 'controller')) return undefined
   const remaining = findOtherFleet(run, 'v1')
-  if (remaining) return remaining
+  if (remaining) {
+    const cause = `${first.instance} (v2) crashed at ${Math.round(first.atMs)} ms, but the controller did not complete a rollback.`
+    return { event: first.event, because: `${cause} ${remaining.because}` }
+  }
   const lastMs = Math.max(
     ...drains.map(({ atMs }) => atMs),
     run.calls('controller', 'release')[0]?.endMs ?? run.endMs,
@@ -184,16 +196,58 @@ function findFalsePositives(run: Run): Witness | undefined {
 
 export default [
   exercise({
+    id: 'choose-customers',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Choose customers instead of requests',
+    task: '`isSelected` decides at random for each request, so a 10% canary reaches a third of the customers. Use `hash` instead.',
+    checklist: [
+      {
+        text: 'About 10% of the customers reach v2.',
+        checks: ['canary-has-its-share', 'only-chosen-share-customers'],
+      },
+      { text: 'They stay on v2, also when its share grows.', checks: ['sticky-assignment'] },
+    ],
+    hint: 'The remainder of a division by 100 turns a hash into a number from 0 to 99.',
+    success: 'The blast radius is now a fixed group of customers, however often they return.',
+    question: 'Why should the hash include the name of the release?',
+    answer:
+      'If it used only the customer’s ID, the same customers would receive every canary and encounter every defect. With the name, each release selects another group.',
+    scenario: 'canary',
+    editable: ['lib/assignment.ts'],
+    trials: [{ scenario: 'good' }],
+    check: always(
+      'The canary receives its share of the customers',
+      (run) => findUnroutedRequest(run) ?? findSkewedSplit(run) ?? findWideExposure(run),
+      { id: 'canary-has-its-share', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
     id: 'customers',
-    title: 'Split traffic by user',
-    task: `The router selects requests at random, so a 10% canary reaches about a third of the customers. Change \`isSelected\` in \`lib/assignment.ts\`, which serves both releases and experiments, to meet these requirements:
-
-- Averaged over many keys, it selects exactly \`percent\` percent of the users, for any whole percentage. It never throws.
-- A user gets the same result from every router, including one that has restarted.
-- A selected user stays selected when the percentage increases.
-- Different keys select users independently of each other.
-
-Why should two experiments not use the same split?`,
+    alias: 'write-a-hash',
+    level: 'rebuild',
+    section: 'how-it-works',
+    title: 'Give each release and experiment its own split',
+    task: 'The router selects requests at random, so a 10% canary reaches about a third of the customers. Rewrite `isSelected`, which serves both releases and experiments, with a hash function of your own.',
+    checklist: [
+      {
+        text: 'Averaged over many keys, it selects exactly `percent` percent of the users, for any whole percentage.',
+        checks: ['independent-splits', 'only-chosen-share-customers'],
+      },
+      {
+        text: 'A user gets the same result from every router, also after a restart, and stays selected when the percentage increases.',
+        checks: ['sticky-assignment', 'stable-design'],
+      },
+      {
+        text: 'Different keys select users independently of each other.',
+        told: ['in the same group'],
+      },
+    ],
+    constraints: [{ text: 'The function never throws.', told: ['reached no shop'] }],
+    success:
+      'Each release and each experiment now has its own stable group, and no router stores anything.',
+    question: 'Why should two experiments not use the same split?',
     hint: 'Derive a number from the arguments that do not change. Similar inputs must produce unrelated numbers, so a sum of character codes is not enough.',
     answer:
       'If two experiments use the same split, the same users receive both changes, and neither experiment can tell which change caused an effect. A hash of the key and the user ID gives each experiment its own split without any stored state. It also prevents the same customers from testing every release.',
@@ -226,71 +280,94 @@ Why should two experiments not use the same split?`,
   }),
 
   exercise({
-    id: 'sooner',
-    title: 'Roll back a severe defect sooner',
-    task: `Version 2 fails 60% of purchases, but the analysis waits for 40 of them before it decides. Change \`judge\` in \`lib/analysis.ts\` to meet these requirements:
-
-- At most 25 purchases reach a version that fails 60% of them, if v1 fails 1%.
-- A version that fails 25% of purchases is still rolled back, if v1 fails 1%.
-- A version with the same error rate as v1 is promoted, whether that rate is 1%, 20%, or 60%.
-- A single failed purchase never causes a rollback, even if v1 fails none.
-- A canary passes a step only after at least 40 purchases.
-
-Why can the analysis not roll back after a fixed number of errors?`,
-    hint: 'Passing and failing do not need the same amount of data. Keep comparing the canary with the baseline, and do not trust a z-score that rests on one or two errors.',
-    answer:
-      'A healthy version also produces errors, so it eventually reaches any fixed count, and it does so quickly if a dependency fails for both versions. The analysis must compare the two error rates. A large difference is significant after a few requests, whereas a few successful requests do not show that a version is healthy.',
-    scenario: 'canary',
-    knobs: { bug: 60 },
-    editable: ['lib/analysis.ts'],
-    trials: [
-      { knobs: { bug: 25 }, seeds: 2 },
-      { scenario: 'good', knobs: { bug: 1 }, seeds: 2 },
+    id: 'one-look',
+    alias: 'stop-peeking',
+    level: 'rebuild',
+    section: 'when-to-stop-an-a-b-test',
+    title: 'Limit the false positives of an A/B test',
+    task: 'Each test stops at the first of ten looks that is significant, so about 19% of the A/A tests report a winner. Change `decide` so that chance produces a winner only as often as planned.',
+    checklist: [
       {
-        scenario: 'good',
-        knobs: { bug: 0, baseErrors: 0, share: 4 },
-        faults: [drop('router', 'shop#3', 1)],
-        seeds: 1,
+        text: 'About 5% of the A/A tests report a winner, and between 1% and 10% do in every run.',
+        checks: ['valid-results', 'two-equal-versions-seldom'],
       },
-      { scenario: 'good', knobs: { bug: 20, baseErrors: 20 }, seeds: 3 },
-      { scenario: 'good', knobs: { bug: 60, baseErrors: 60 }, seeds: 1 },
+      {
+        text: "Every test has a result after `planned` visitors, and it returns `'none'` only at that size.",
+        told: ['had no result', 'ended without a winner'],
+      },
+      {
+        text: 'A group that leads by more than 2.7 standard errors at the planned size wins.',
+        told: ['has no winner at'],
+      },
+    ],
+    constraints: [
+      { text: 'A winner leads by at least 1.96 standard errors.', checks: ['significant-winners'] },
+    ],
+    success:
+      'The threshold now matches the number of looks, so about one test in twenty has a false winner.',
+    question:
+      'Why does stopping at the first significant result increase the rate of false positives?',
+    hint: 'The threshold 1.96 allows a 5% chance of a false positive for one evaluation. Change either the number of evaluations or the threshold.',
+    answer:
+      'The z-score of two equal groups varies as visitors arrive, and each look is another chance to observe it beyond the threshold. The small early samples are not the cause, because the standard error accounts for them. Either evaluate once at the planned size, or use a sequential test, such as ten looks with a threshold of 2.56.',
+    scenario: 'ab',
+    variant: 'peeking',
+    editable: ['lib/stopping-rule.ts'],
+    trials: [
+      { knobs: { lift: 9 }, seeds: 1 },
+      { knobs: { lift: 20 }, seeds: 1 },
     ],
     skip: {
-      failedRequests: differentExposure,
-      duplicate: 'The analysis is a function of the counters and receives no messages.',
-      scenarios: {
-        ab: noAnalyst,
-        good: 'The trials run this scenario with several error rates.',
-        crash: 'Health checks detect crashes without the analysis.',
-      },
+      scenarios: { canary: noExperiment, crash: noExperiment, good: noExperiment },
     },
     check: eventually(
-      'The analysis rejects a severe defect quickly and promotes a healthy version',
-      (run) => findShortStep(run) ?? findWrongVerdict(run) ?? findSlowVerdict(run),
-      { id: 'fast-verdict', role: 'performance' },
+      'Each test reaches a supported result, and few A/A tests report a winner',
+      (run) => findWrongResult(run) ?? findFalsePositives(run),
+      { id: 'valid-results', role: 'invariant' },
     ),
-    targets: [
-      {
-        title: 'Purchases sent to the defective version',
-        atMost: 25,
-        measure: countCanaryPurchases,
-      },
-    ],
   }),
 
   exercise({
     id: 'detect-crashes',
+    level: 'rebuild',
+    section: 'detect-a-version-that-crashes',
     title: 'Roll back a release that crashes',
-    task: `The controller promotes a version that crashes, because it reads only error rates. Its rollback also stops only the newest canary instance. Change \`controller.ts\` to meet these requirements:
-
-- If a canary instance crashes, the controller stops every instance of v2 and responds within 1 s, even if the instance restarts after a few milliseconds.
-- If the controller itself restarts during or after a release, two instances of a single version remain at the end.
-- The routers receive new routes before an instance is stopped, and a restarted router still receives its routes.
-- A release still has two steps, each of which adds one canary instance and needs at least 40 purchases.
-- A healthy release is still promoted, and a high error rate still causes a rollback. The response \`{ promoted }\` reports the outcome, also for a repeated request.
-- The controller makes at most 1,000 calls in a run.
-
-Why does the error rate not reveal these crashes?`,
+    task: 'The controller promotes a version that crashes, because it reads only error rates, and its rollback stops only the newest canary instance. Change `controller.ts` so that a crash causes a complete rollback.',
+    checklist: [
+      {
+        text: 'If a canary instance crashes, the controller stops every instance of v2 and responds within 1 s.',
+        checks: ['fast-crash-rollback', 'crash-rolls-back'],
+      },
+      {
+        text: 'This holds even if the instance restarts after a few milliseconds.',
+        trials: ['quick-restart'],
+      },
+      {
+        text: 'If the controller itself restarts during or after a release, two instances of a single version remain at the end.',
+        checks: ['one-version'],
+      },
+      {
+        text: 'The routers receive new routes before an instance is stopped.',
+        checks: ['nobody-sent-version-gone'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A release still has two steps, each of which adds one canary instance and needs at least 40 purchases.',
+        told: ['passed a step after'],
+      },
+      { text: 'A healthy release is still promoted.', told: ['was not promoted'] },
+      { text: 'A high error rate still causes a rollback.', checks: ['broken-version-taken-back'] },
+      {
+        text: 'The response `{ promoted }` reports the outcome, also for a repeated request.',
+        told: ['returned no outcome'],
+      },
+      { text: 'A restarted router still receives its routes.', checks: ['failed-requests'] },
+      { text: 'The controller makes at most 1,000 calls in a run.', told: ['The controller made'] },
+    ],
+    success:
+      'The controller now checks its instances directly, and it completes a rollback even after its own crash.',
+    question: 'Why does the error rate not reveal these crashes?',
     hint: 'Read the `health` handler in `shop@v2.ts`. A restarted controller has no list of canary instances, but it can compare `instances` with `listStable`.',
     answer:
       'A crashed instance refuses connections, so the router sends each request to another instance, where it succeeds. Only the requests in flight fail, which are too few to be significant. The controller must check the instances directly and compare their boot IDs, because an instance can restart between two checks. It reads each ID as soon as the instance has started and keeps it for the whole release.',
@@ -302,15 +379,30 @@ Why does the error rate not reveal these crashes?`,
       { knobs: { crashAfter: 10 }, seeds: 1 },
       { scenario: 'canary', knobs: { crashes: 'no', bug: 30 }, seeds: 1 },
       { scenario: 'good', seeds: 1 },
-      { scenario: 'good', faults: [crash('shop#4').at(4_300, { restartAfterMs: 5 })], seeds: 1 },
+      {
+        name: 'quick-restart',
+        scenario: 'good',
+        faults: [crash('shop#4').at(4_300, { restartAfterMs: 5 })],
+        seeds: 1,
+      },
       {
         scenario: 'good',
         faults: [crash('controller').at(9_000, { restartAfterMs: 50 })],
         seeds: 1,
       },
       // The first instance restarts just after it has started, or while the second one starts.
-      { scenario: 'good', faults: [crash('shop#3').at(650, { restartAfterMs: 5 })], seeds: 1 },
-      { scenario: 'good', faults: [crash('shop#3').at(3_700, { restartAfterMs: 5 })], seeds: 1 },
+      {
+        name: 'quick-restart',
+        scenario: 'good',
+        faults: [crash('shop#3').at(650, { restartAfterMs: 5 })],
+        seeds: 1,
+      },
+      {
+        name: 'quick-restart',
+        scenario: 'good',
+        faults: [crash('shop#3').at(3_700, { restartAfterMs: 5 })],
+        seeds: 1,
+      },
       { scenario: 'good', faults: [crash('controller').at(450, { restartAfterMs: 20 })], seeds: 1 },
       {
         scenario: 'good',
@@ -351,32 +443,77 @@ Why does the error rate not reveal these crashes?`,
   }),
 
   exercise({
-    id: 'one-look',
-    title: 'Limit the false positives of an A/B test',
-    task: `Each test stops at the first of ten looks that is significant, so about 19% of the A/A tests report a winner. Change \`decide\` in \`lib/stopping-rule.ts\` to meet these requirements:
-
-- About 5% of the A/A tests report a winner, and between 1% and 10% do in every run.
-- Every test has a result after \`planned\` visitors, and it returns \`'none'\` only at that size.
-- A winner leads by at least 1.96 standard errors. A group that leads by more than 2.7 at the planned size must win.
-
-Why does stopping at the first significant result increase the rate of false positives?`,
-    hint: 'The threshold 1.96 allows a 5% chance of a false positive for one evaluation. Change either the number of evaluations or the threshold.',
+    id: 'sooner',
+    alias: 'reject-severe-defects',
+    level: 'extension',
+    section: 'the-steps-of-a-release',
+    title: 'Roll back a severe defect sooner',
+    task: 'Version 2 fails 60% of purchases, but the analysis waits for 40 of them before it decides. Change `judge` so that it rejects a severe defect sooner and still promotes healthy versions.',
+    checklist: [
+      {
+        text: 'At most 25 purchases reach a version that fails 60% of them, if v1 fails 1%.',
+        trials: ['main'],
+      },
+      {
+        text: 'A version that fails 25% of purchases is still rolled back, if v1 fails 1%.',
+        trials: ['smaller-defect'],
+      },
+      {
+        text: 'A single failed purchase never causes a rollback, even if v1 fails none.',
+        trials: ['single-error'],
+      },
+      {
+        text: 'A version with the same error rate as v1 is promoted, whether that rate is 1%, 20%, or 60%.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'A canary passes a step only after at least 40 purchases.',
+        told: ['passed a step after'],
+      },
+    ],
+    success:
+      'The analysis now needs little data to reject a severe defect, and as much as before to pass a step.',
+    question: 'Why can the analysis not roll back after a fixed number of errors?',
+    hint: 'Passing and failing do not need the same amount of data. Keep comparing the canary with the baseline, and do not trust a z-score that rests on one or two errors.',
     answer:
-      'The z-score of two equal groups varies as visitors arrive, and each look is another chance to observe it beyond the threshold. The small early samples are not the cause, because the standard error accounts for them. Either evaluate once at the planned size, or use a sequential test, such as ten looks with a threshold of 2.56.',
-    scenario: 'ab',
-    variant: 'peeking',
-    editable: ['lib/stopping-rule.ts'],
+      'A healthy version also produces errors, so it eventually reaches any fixed count, and it does so quickly if a dependency fails for both versions. The analysis must compare the two error rates. A large difference is significant after a few requests, whereas a few successful requests do not show that a version is healthy.',
+    scenario: 'canary',
+    knobs: { bug: 60 },
+    editable: ['lib/analysis.ts'],
     trials: [
-      { knobs: { lift: 9 }, seeds: 1 },
-      { knobs: { lift: 20 }, seeds: 1 },
+      { name: 'smaller-defect', knobs: { bug: 25 }, seeds: 2 },
+      { scenario: 'good', knobs: { bug: 1 }, seeds: 2 },
+      {
+        name: 'single-error',
+        scenario: 'good',
+        knobs: { bug: 0, baseErrors: 0, share: 4 },
+        faults: [drop('router', 'shop#3', 1)],
+        seeds: 1,
+      },
+      { scenario: 'good', knobs: { bug: 20, baseErrors: 20 }, seeds: 3 },
+      { scenario: 'good', knobs: { bug: 60, baseErrors: 60 }, seeds: 1 },
     ],
     skip: {
-      scenarios: { canary: noExperiment, crash: noExperiment, good: noExperiment },
+      failedRequests: differentExposure,
+      duplicate: 'The analysis is a function of the counters and receives no messages.',
+      scenarios: {
+        ab: noAnalyst,
+        good: 'The trials run this scenario with several error rates.',
+        crash: 'Health checks detect crashes without the analysis.',
+      },
     },
     check: eventually(
-      'Each test reaches a supported result, and few A/A tests report a winner',
-      (run) => findWrongResult(run) ?? findFalsePositives(run),
-      { id: 'valid-results', role: 'invariant' },
+      'The analysis rejects a severe defect quickly and promotes a healthy version',
+      (run) => findShortStep(run) ?? findWrongVerdict(run) ?? findSlowVerdict(run),
+      { id: 'fast-verdict', role: 'performance' },
     ),
+    targets: [
+      {
+        title: 'Purchases sent to the defective version',
+        atMost: 25,
+        measure: countCanaryPurchases,
+      },
+    ],
   }),
 ]

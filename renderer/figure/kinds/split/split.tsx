@@ -1,4 +1,32 @@
+/** Routing tables send requests to instances. Each layout draws one aspect of that. */
 import type { SplitData } from '../../../../app/sdk/orrery.d.ts'
-import type { FigureKind } from '../../frame.ts'
+import { t } from '../../../i18n/translate.ts'
+import { type FigureKind, marginPx } from '../../frame.ts'
+import { BigNumber } from '../../parts/text.tsx'
+import { ClientsLayout } from './ClientsLayout.tsx'
+import { InstancesLayout } from './InstancesLayout.tsx'
+import { computeTally } from './split-state.ts'
+import { TestsLayout } from './TestsLayout.tsx'
 
-export const split: FigureKind<SplitData> = { Drawing: () => null, describe: () => '' }
+const layouts = { instances: InstancesLayout, clients: ClientsLayout, tests: TestsLayout }
+
+export const split: FigureKind<SplitData> = {
+  Drawing({ data, frame }) {
+    const Layout = layouts[data.layout ?? 'instances']
+    const { count, total } = computeTally(data, frame)
+    return (
+      <>
+        <Layout data={data} frame={frame} />
+        <BigNumber
+          x={marginPx}
+          y={34}
+          value={String(count)}
+          label={t('splitFigure.tally', { total, text: data.tally })}
+          isFailure={count > (data.tallyLimit ?? 0)}
+        />
+      </>
+    )
+  },
+  describe: (data, frame) =>
+    t('splitFigure.summary', { ...computeTally(data, frame), text: data.tally }),
+}

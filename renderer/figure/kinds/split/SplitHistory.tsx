@@ -1,0 +1,224 @@
+/** The requests over time, as bars or in a lane for each target, with a gauge and the marks. */
+import type { SplitData, SplitGauge } from '../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../i18n/translate.ts'
+import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+import { getDotState, getTone, isHarmed, listSent, packRows } from './split-state.ts'
+
+const marksPx = 26
+const getLanePitch = ({ height }: Frame) => Math.max(17, height * 0.034)
+const getGaugeHeight = ({ gauge }: SplitData, { height }: Frame) => (gauge ? height * 0.23 : 0)
+
+export function measureHistory(data: SplitData, frame: Frame, laneCount: number): number {
+  const body = data.history === 'bars' ? frame.height * 0.22 : laneCount * getLanePitch(frame)
+  return marksPx + body + getGaugeHeight(data, frame) + axisHeightPx + 4
+}
+
+type TrackProps = DrawingProps<SplitData> & { top: number; bottom: number }
+
+export function SplitHistory(props: DrawingProps<SplitData> & { names: string[]; top: number }) {
+  const { data, frame, names } = props
+  const top = props.top + marksPx
+  const axisY = frame.height - axisHeightPx
+  const bottom = axisY - 4 - getGaugeHeight(data, frame)
+  let freeX = 0
+  return (
+    <>
+      {data.history === 'bars' ? (
+        <Bars {...{ data, frame, top, bottom }} />
+      ) : (
+        names.map((name, i) => (
+          <Lane key={name} {...{ data, frame, name }} y={top + (i + 0.5) * getLanePitch(frame)} />
+        ))
+      )}
+      {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 12} bottom={axisY} />}
+      {data.marks?.map(({ event, text }) => {
+        const ms = frame.run.getMs(event)
+        if (event === 0 || !frame.has(event) || ms < frame.period.fromMs) return null
+        const x = frame.getX(ms)
+        const width = measureText(text)
+        // A label moves aside for its predecessor, as long as it stays above its own line.
+        const left = Math.max(freeX, Math.min(x - width / 2, frame.width - width - 4))
+        const fits = left <= x + 12 && left + width <= frame.width
+        if (fits) freeX = left + width + 8
+        return (
+          <g key={`${event} ${text}`}>
+            <path d={`M${x} ${top - 6}V${axisY}`} stroke="var(--line2)" strokeDasharray="2 3" />
+            {fits && (
+              <Label x={left} y={top - 11} ink="strong">
+                {text}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      <Highlight
+        frame={frame}
+        part="history"
+        x={marginPx - 8}
+        y={top - 4}
+        width={frame.width - 2 * marginPx + 16}
+        height={axisY - top + 4}
+      />
+      <TimeAxis frame={frame} top={top} />
+    </>
+  )
+}
+
+function Bars({ data, frame, top, bottom }: TrackProps) {
+  const { run, period } = frame
+  const requests = (data.requests ?? []).filter(
+    ({ event, endEvent }) =>
+      run.getMs(endEvent) >= period.fromMs && run.getMs(event) <= period.toMs,
+  )
+  const getX = (event: number | undefined) => frame.getX(run.getMs(event))
+  const rows = packRows(requests.map(({ event, endEvent }) => [getX(event), getX(endEvent) + 5]))
+  const pitch = Math.min(9, (bottom - top) / (Math.max(0, ...rows) + 1))
+  return (
+    <>
+      <TrackLabel
+        y={(top + bottom) / 2}
+        title={t('splitFigure.bars')}
+        detail={t('splitFigure.barsDetail')}
+      />
+      {requests.map((request, i) => {
+        const { event, endEvent, group, outcome } = request
+        if (!frame.has(event)) return null
+        const y = bottom - (rows[i]! + 0.5) * pitch
+        const endX = frame.has(endEvent) ? getX(endEvent) : frame.getX(frame.nowMs)
+        const isFailed = isHarmed(request, frame)
+        return (
+          <g key={event}>
+            <path
+              d={`M${getX(event)} ${y}H${endX}`}
+              stroke={tones[isFailed ? 'failure' : getTone(data, group)].line}
+              strokeWidth={Math.max(1, pitch * 0.5)}
+              opacity={isFailed || outcome === 'retried' ? 0.45 : 0.8}
+            />
+            {isFailed && (
+              <RequestDot x={endX} y={y} radius={Math.max(2.5, pitch * 0.42)} state="failed" />
+            )}
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+/** The versions that an instance ran, its outages, and the outcome of each request to it. */
+function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string; y: number }) {
+  const { run } = frame
+  const getX = (event: number | undefined) =>
+    frame.getX(frame.has(event) ? run.getMs(event) : frame.nowMs)
+  const getBox = (from: number, to: number | undefined) => {
+    const height = getLanePitch(frame) - 3
+    return { x: getX(from), y: y - height / 2, width: getX(to) - getX(from), height }
+  }
+  const own = data.targets?.filter((target) => target.name === name && frame.has(target.event))
+  const outages = run
+    .listOutages(name)
+    .filter(({ kind, from }) => frame.has(from) && kind !== 'partition' && kind !== 'draining')
+  return (
+    <>
+      <Label x={axisLeftPx - 10} y={y + 4.5} anchor="end" maxWidth={140}>
+        {name.replace('#', ' ')}
+      </Label>
+      {own?.map(({ event, group }, i) => (
+        <rect
+          key={event}
+          {...getBox(event, own[i + 1]?.event)}
+          fill={tones[getTone(data, group)].line}
+          opacity={0.22}
+        />
+      ))}
+      {outages.map(({ kind, from, to }) => {
+        const box = getBox(from, to)
+        if (kind === 'gone' || kind === 'starting')
+          return <rect key={`${kind} ${from}`} {...box} fill="var(--paper)" />
+        return (
+          box.width > 0 && <Cell key={`${kind} ${from}`} {...box} tone="failure" state="stale" />
+        )
+      })}
+      {listSent(data, frame).map((request) => {
+        const { event, target, endEvent, group } = request
+        if (target !== name || !frame.has(endEvent) || run.getMs(endEvent) < frame.period.fromMs)
+          return null
+        return (
+          <RequestDot
+            key={event}
+            x={getX(endEvent)}
+            y={y}
+            radius={isHarmed(request, frame) ? 4.5 : 3}
+            tone={getTone(data, group)}
+            state={getDotState(request, frame)}
+            isFocus={frame.isFocus(event)}
+          />
+        )
+      })}
+    </>
+  )
+}
+
+function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: number }) {
+  const { gauge, frame, top, bottom } = props
+  const known = gauge.points.filter(({ event }) => event <= (frame.coverRow ?? event))
+  const lowest = Math.min(70, ...known.map(({ value }) => Math.floor(value / 10) * 10))
+  const getY = (value: number) => interpolate(bottom - 4, top, (value - lowest) / (100 - lowest))
+  const points = known.filter(({ event }) => frame.has(event))
+  const limit = gauge.limits[0]?.value ?? 0
+  const paths = { subject: '', failure: '' }
+  for (const [i, { event, value }] of points.entries()) {
+    const x = frame.getX(frame.run.getMs(event))
+    const endX = frame.getX(Math.min(frame.nowMs, frame.run.getMs(points[i + 1]?.event)))
+    const fromY = getY(points[i - 1]?.value ?? value)
+    if (endX > axisLeftPx)
+      paths[value < limit ? 'failure' : 'subject'] += `M${x} ${fromY}V${getY(value)}H${endX}`
+  }
+  const current = points.at(-1)?.value
+  return (
+    <>
+      <Label x={marginPx} y={top + 30} size={14} isBold maxWidth={140}>
+        {gauge.name}
+      </Label>
+      {current !== undefined && (
+        <Label
+          x={marginPx}
+          y={top + 58}
+          size={24}
+          isBold
+          ink={current < limit ? 'failure' : 'strong'}
+        >
+          {`${Math.round(current)}%`}
+        </Label>
+      )}
+      {[100, lowest].map((value) => (
+        <Label key={value} x={axisLeftPx - 8} y={getY(value) + 4} anchor="end" ink="faint">
+          {`${value}%`}
+        </Label>
+      ))}
+      {gauge.limits.map(({ label, value }, i) => (
+        <g key={label} display={value < lowest ? 'none' : undefined}>
+          <path
+            d={`M${axisLeftPx} ${getY(value)}H${frame.width - marginPx}`}
+            stroke="var(--ink2)"
+            strokeDasharray={i === 0 ? undefined : '5 4'}
+          />
+          <Label
+            x={i === 0 ? axisLeftPx + 6 : frame.width - marginPx}
+            y={Math.min(getY(value) + 15, bottom - 4)}
+            anchor={i === 0 ? 'start' : 'end'}
+            maxWidth={260}
+            hasHalo
+          >
+            {label}
+          </Label>
+        </g>
+      ))}
+      <path d={paths.subject} stroke={tones.subject.line} strokeWidth={2.5} />
+      <path d={paths.failure} stroke={tones.failure.line} strokeWidth={2.5} />
+    </>
+  )
+}
