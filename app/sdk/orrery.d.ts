@@ -821,7 +821,7 @@ export interface LabSpec {
     pageMs?: number
     sessions?: number
     maxConnections?: number
-    /** The cost of `begin`, `commit`, `rollback`, a savepoint, or `set`, instead of `statementMs`. */
+    /** Replaces `statementMs` for `begin`, `commit`, `rollback`, savepoints, and `set`. */
     controlMs?: number
     /** The cost of each row that is inserted, updated, or deleted, including in a function. */
     writtenRowMs?: number

@@ -1,4 +1,4 @@
-/** The net change of one table. Each row's text maps to the copies added, or removed if negative. */
+/** The net change of one table: the copies of each row that were added, or removed if negative. */
 export interface TableDelta {
   readonly schema: string
   readonly table: string
