@@ -148,7 +148,7 @@ for (const task of [
         "TypeError: set(): the option 'ex' is not available. Available options: expiration, condition, matchValue, GET, NX, XX, KEEPTTL, EX, PX, EXAT, PXAT.",
         "TypeError: createClient(): there is no cache named 'localhost'. Use one of these names: cache.",
         "ClientClosedError: The client is closed. Call connect() first.",
-        "TypeError: createCdnClient(): there is no cdn named 'cdn'. Declare one in lab.ts with component: { kind: 'cdn' }, or in the system.ts of a design.",
+        "TypeError: createCdnClient(): there is no cdn named 'cdn'. Declare one in lab.ts with component: { kind: 'cdn' }, or in a design's system.ts.",
       ]
     `)
   })

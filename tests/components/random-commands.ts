@@ -32,7 +32,10 @@ export function createArgumentGenerators(random: SeededRandom): Map<string, () =
   const point = () => {
     const [longitude, latitude] = pick([13.4, 52.5], [179.9, -17], [0, 0], [20, 81])
     const offset = () => (random.float() - 0.5) * pick(0.02, 0.5)
-    return { longitude: ((longitude! + offset() + 540) % 360) - 180, latitude: latitude! + offset() }
+    return {
+      longitude: ((longitude! + offset() + 540) % 360) - 180,
+      latitude: latitude! + offset(),
+    }
   }
   const size = () => pick(0.5, 2, 10, 40, 300, 6_000) * (1 + random.float())
   const shape = () => ({
@@ -67,7 +70,12 @@ export function createArgumentGenerators(random: SeededRandom): Map<string, () =
     setNX: () => [key('string'), value()],
     setEx: () => [key('string'), seconds(), value()],
     pSetEx: () => [key('string'), seconds() * 1000, value()],
-    mSet: () => [pick<unknown>({ [key('string')]: value() }, some(() => [key('string'), value()]))],
+    mSet: () => [
+      pick<unknown>(
+        { [key('string')]: value() },
+        some(() => [key('string'), value()]),
+      ),
+    ],
     'incrBy decrBy incrByFloat': () => [key('string'), pick(index(), index(), 0.25)],
     hSet: () =>
       pick(
@@ -93,7 +101,11 @@ export function createArgumentGenerators(random: SeededRandom): Map<string, () =
     zAdd: () => [
       key('zset'),
       Array.from({ length: integer(1, 9) }, () => ({ value: member(), score: score() })),
-      { ...condition(), ...pick({}, {}, { GT: true }, { comparison: 'LT' }), CH: pick(true, false) },
+      {
+        ...condition(),
+        ...pick({}, {}, { GT: true }, { comparison: 'LT' }),
+        CH: pick(true, false),
+      },
     ],
     zIncrBy: () => [key('zset'), score(), member()],
     zRem: () => [key(pick('zset', 'hash')), oneOrSome(member)],

@@ -38,18 +38,20 @@ function normalize(method: string, reply: unknown): unknown {
   return JSON.parse(JSON.stringify(reply, round))
 }
 
-const invoke = (target: object, [method, ...args]: ClientCall) =>
-  Reflect.apply(Reflect.get(target, method), target, args)
+const invoke = <Result>(target: object, [method, ...args]: ClientCall): Result =>
+  Reflect.apply(Reflect.get(target, method), target, args) as Result
 
 /** Executes one call, or several as a transaction. */
 async function execute(client: object, calls: ClientCall[]): Promise<unknown> {
   if (calls.length === 1) {
-    return normalize(calls[0]![0], await invoke(client, calls[0]!).catch((error: Error) => error))
+    const reply = await invoke<Promise<unknown>>(client, calls[0]!).catch((error: Error) => error)
+    return normalize(calls[0]![0], reply)
   }
-  const replies: unknown[] | undefined = await calls
-    .reduce(invoke, invoke(client, ['multi']))
-    .exec()
-    .catch((error: { replies?: unknown[] }) => error.replies)
+  const transaction = invoke<object>(client, ['multi'])
+  for (const call of calls) invoke(transaction, call)
+  const replies = await invoke<Promise<unknown[]>>(transaction, ['exec']).catch(
+    (error: { replies?: unknown[] }) => error.replies,
+  )
   return replies?.map((reply, index) => normalize(calls[index]![0], reply)) ?? 'discarded'
 }
 

@@ -67,7 +67,8 @@ export function resolveComponent(
       (other) => services[other]!.component?.kind === 'object-store',
     )
     if (!stores.includes(component.origin)) {
-      const problem = `needs an object store as its origin, but has ${describeValue(component.origin)}`
+      const origin = describeValue(component.origin)
+      const problem = `needs an object store as its origin, but has ${origin}`
       fail(`${problem}. Object stores in this lab: ${stores.join(', ') || 'none'}.`)
     }
   }

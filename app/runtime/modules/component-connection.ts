@@ -19,7 +19,7 @@ export function findComponent(
   const advice =
     candidates.length > 0
       ? `Use one of these names: ${candidates.map((candidate) => candidate.name).join(', ')}.`
-      : `Declare one in lab.ts with component: { kind: '${kind}' }, or in the system.ts of a design.`
+      : `Declare one in lab.ts with component: { kind: '${kind}' }, or in a design's system.ts.`
   throw new TypeError(`${caller}(): there is no ${kind} named ${describeValue(name)}. ${advice}`)
 }
 

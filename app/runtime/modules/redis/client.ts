@@ -63,9 +63,8 @@ export function createRedisClasses() {
     readonly errorIndexes: number[]
 
     constructor(replies: unknown[], errorIndexes: number[]) {
-      super(
-        `${errorIndexes.length} commands failed, see .replies and .errorIndexes for more information`,
-      )
+      const advice = 'see .replies and .errorIndexes for more information'
+      super(`${errorIndexes.length} commands failed, ${advice}`)
       this.replies = replies
       this.errorIndexes = errorIndexes
     }
