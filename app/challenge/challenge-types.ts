@@ -222,7 +222,7 @@ export interface ChallengeLabSetup {
   readonly scenarios: readonly TrialScenario[]
   /** Whether the databases run on a PostgreSQL server. */
   readonly usesServer: boolean
-  /** A hash of the design's code, from which the workload derives values that cannot be recorded. */
+  /** A hash of the design's code, from which the workload derives unrecordable values. */
   readonly salt?: number
 }
 

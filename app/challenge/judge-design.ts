@@ -19,7 +19,7 @@ import {
 } from './list-requirements.ts'
 import { analyzeOverload } from './overload.ts'
 import { challengePlatform } from './platform.ts'
-import { findBottleneck, measureResourceUsage } from './resource-usage.ts'
+import { findBottleneck, isSaturated, measureResourceUsage } from './resource-usage.ts'
 import type {
   DesignVerdict,
   JudgingProgress,
@@ -131,7 +131,10 @@ class Judging {
       }
       this.#runs++
       this.#hasFailed = result.checks.some(({ held }) => !held)
-      const problem = findFatalProblem(result, this.#hasFailed)
+      // An instance that restarts behind an overloaded database may never become ready.
+      const isOverloaded =
+        this.#hasFailed && isSaturated(measureResourceUsage(report, design.system))
+      const problem = findFatalProblem(result, this.#hasFailed && !isOverloaded)
       if (problem !== null) {
         this.error = toDesignProblem(problem, design)
         return this.#skip(trial, 'The design did not run to the end.')

@@ -60,6 +60,9 @@ export function measureResourceUsage(report: RunDoneReport, system: ResolvedSyst
   }
 }
 
+export const isSaturated = ({ machines }: ResourceUsage): boolean =>
+  machines.some(({ utilization }) => utilization >= saturation)
+
 export interface Bottleneck {
   readonly text: string
   /** The lab about the exhausted resource, if the trial's own remedy does not apply. */
@@ -68,7 +71,7 @@ export interface Bottleneck {
   readonly machine?: string
 }
 
-/** A saturated machine comes first, because the requests that wait for it also exhaust the memory. */
+/** A saturated machine comes first, because its waiting requests also exhaust the memory. */
 export function findBottleneck(
   { machines: loads, outOfMemory: [service] }: ResourceUsage,
   { machines }: ResolvedSystem,

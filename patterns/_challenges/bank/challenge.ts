@@ -29,7 +29,12 @@ export default {
     {
       question: 'Is the traffic spread evenly?',
       answer:
-        "Yes, until stage 4. There, 70% of the transfers go to one merchant's savings account, and you are not told which one. Its statement grows to about 300 entries.",
+        "Yes, until stage 4. There, 70% of the transfers go to one merchant's savings account, and you are not told which one. Its statement grows to about 450 entries.",
+    },
+    {
+      question: 'How is the age of a summary tested?',
+      answer:
+        'A new customer reads a summary, sends a transfer, and reads the summary again just after 3 s. In stage 2, six such customers do this around each fault.',
     },
     {
       question: 'What does the audit read?',
@@ -53,7 +58,7 @@ export default {
       title: 'It works',
       about: 'Four customers transfer money. Some transfers compete for the same savings.',
       trials: ['basic', 'isolation'],
-      budget: 60,
+      budget: 80,
       hints: [
         'Two transfers read the same savings balance at the same instant. What prevents both from spending it?',
         'Check the balance and post both entries in one transaction that locks the accounts. Consider two customers who pay each other.',
@@ -61,12 +66,33 @@ export default {
       ],
       explanation:
         'One transaction locks both accounts, checks the balance, records the outcome, and posts both entries. Locking the accounts in the order of their IDs prevents a deadlock when two customers pay each other. A statement is one query, so its balance and its entries come from the same snapshot.',
+      debrief: {
+        arithmetic:
+          'A bank with 1 million customers who each make one transfer per day handles 1,000,000 / 86,400, or about 12 transfers per second. A peak of ten times that is 120 per second, which one PostgreSQL server handles easily. With 500 bytes for a transfer, its two entries, and their indexes, the ledger grows by 0.5 GB per day, or about 180 GB per year.',
+        alternatives: [
+          '**Reading the balance without a lock.** Two transfers can both pass the check and overdraw the account.',
+          '**Storing only balances.** Without entries, the bank cannot produce a statement or audit a balance.',
+          '**Serializable isolation without explicit locks.** It is also correct, but the service must retry the transactions that PostgreSQL aborts.',
+        ],
+        followUps: [
+          {
+            question: 'Why are the accounts locked in the order of their IDs?',
+            answer:
+              'If two customers pay each other and each transaction first locks its sender, each waits for the other. A common order prevents that cycle.',
+          },
+          {
+            question: 'Why are amounts integers?',
+            answer:
+              'Binary floating-point numbers cannot represent most decimal fractions exactly, so their sums drift. Use the smallest unit of the currency or a decimal type.',
+          },
+        ],
+      },
     },
     {
       title: 'Crashes and repeated requests',
-      about: 'Machines crash, clients retry, and some transfers are sent twice.',
+      about: 'Machines crash and pause, clients retry, and some transfers are sent twice.',
       trials: ['crashes'],
-      budget: 70,
+      budget: 100,
       hints: [
         'A transfer is declined, money arrives, and the client repeats the request. What must it receive?',
         'Store the outcome under the idempotency key, including a decline.',
@@ -74,34 +100,107 @@ export default {
       ],
       explanation:
         'The outcome is stored under the idempotency key, in the same transaction as the entries. A repeated request returns the stored outcome, which includes a decline. A second instance covers a crash.',
+      debrief: {
+        arithmetic:
+          'Suppose that 1 in 10,000 responses is lost. With 1 million transfers per day, 100 clients per day retry a transfer that has already been committed, and without idempotency keys each of them pays twice. At 100 bytes per key, keeping the keys for 30 days takes 30 million times 100 bytes, or 3 GB.',
+        alternatives: [
+          '**Keys in a cache.** The key and the transfer would not commit together, and a crash or an eviction would lose the key.',
+          '**Looking up the key before the transaction.** Two simultaneous requests both find nothing. A unique constraint lets only one of them succeed.',
+          '**Responding before the commit.** It saves a few milliseconds, but a crash then loses a transfer that the customer saw accepted.',
+        ],
+        followUps: [
+          {
+            question: 'Who creates the idempotency key?',
+            answer:
+              'The client creates it before the first attempt and reuses it for every retry. The server cannot tell a retry from a second, identical payment.',
+          },
+          {
+            question: 'What if a key arrives again with another amount?',
+            answer:
+              'Reject the request. Store the arguments or their hash with the key, and compare them.',
+          },
+        ],
+      },
     },
     {
       title: 'Payday',
       about:
         'Thirty customers keep checking their balances. One database cannot run a transaction for each transfer and a query for each summary.',
       trials: ['peak'],
-      budget: 220,
+      budget: 290,
       hints: [
         'Estimate the database time for the summaries and for the transfers separately. How old may a summary be?',
         'Cache the summaries, and shard by customer so that a summary reads one shard. A transfer between shards has 5 s to deliver its credit.',
-        "Debit the sender and write the credit to an outbox in one statement. A relay sends it to the recipient's shard, which ignores a key that it has already posted.",
+        "Put the summaries in a shared cache, and use three shards. Debit the sender and write the credit to an outbox in one transaction. A relay sends it to the recipient's shard, which ignores a key that it has already posted.",
       ],
       explanation:
-        "Customers are sharded over two databases, so a summary reads one shard, and the API caches it for 2 s. A transfer can span two shards, so it becomes a saga. One statement debits the sender and writes the credit to an outbox. A relay delivers each credit at least once, and the recipient's shard ignores duplicates. A credit cannot be refused, so no compensation is needed.",
+        "Customers are sharded over three databases, so a summary reads one shard, and a shared cache keeps it for 2.5 s. A transfer can span two shards, so it becomes a saga. One transaction debits the sender and writes the credit to an outbox. A relay delivers each credit at least once, and the recipient's shard ignores duplicates. A credit cannot be refused, so no compensation is needed.",
+      debrief: {
+        arithmetic:
+          'Take 50 million customers who make 100 million transfers on payday. That is about 1,200 per second, or 12,000 at a peak of ten times the mean. If one primary sustains 3,000 transfers per second and should be at most 60% busy, the bank needs 12,000 / 1,800, or 7 shards. Five balance checks per transfer add 60,000 reads per second. With a hit ratio of 80%, 12,000 of them reach the shards, so plan for about 10.',
+        alternatives: [
+          '**A larger database, or batching on one.** It is simpler and often the right first step, but it only postpones the limit, which the next stage exceeds.',
+          '**Two-phase commit between shards.** It makes the credit immediate, but it holds locks on two shards and blocks them if the coordinator fails.',
+          "**Calling the recipient's shard after the commit.** A crash between the two steps loses the credit. The outbox stores it with the debit.",
+        ],
+        followUps: [
+          {
+            question: 'Where is the money while a credit waits in the outbox?',
+            answer:
+              'It is in transit. A real ledger posts it to a clearing account on each shard, so that every shard balances and reconciliation can find a stuck transfer.',
+          },
+          {
+            question: 'Can a transfer use the cached balance?',
+            answer:
+              'No. The cache serves only the summary, which may be 3 s old. A transfer checks the balance on its shard, under a lock.',
+          },
+          {
+            question: "What if the recipient's account has been closed?",
+            answer:
+              'The credit can then be refused, so the saga needs a compensation that returns the money to the sender.',
+          },
+        ],
+      },
     },
     {
       title: 'One merchant, and faults at peak load',
       about:
-        'A sale adds transfers, and one merchant receives 70% of them. Machines fail and the network is partitioned under this load.',
+        'A sale triples the transfers, which is more than one database can write, and one merchant receives 70% of them. Machines fail and the network is partitioned under this load.',
       trials: ['merchant'],
-      budget: 260,
+      budget: 450,
       hints: [
         "Which shard receives the merchant's credits, and how many commits per second does that need?",
         'One account cannot be sharded, but its credits may wait. Also check that the remaining instances can carry the load if one crashes.',
-        'Let the relay send each shard one batch of credits, which that shard posts with one commit. Keep each transaction to one statement, so that a partitioned instance holds no locks.',
+        'Let the relay send each shard one batch of credits, which that shard posts with one commit. Use six shards, or four if the debit is one statement, which also holds no locks during a partition.',
       ],
       explanation:
-        "Sharding cannot spread the credits of one account, and a commit for each credit overloads the merchant's shard. The relay now sends one batch to each shard, which posts it with one commit. Larger API instances leave enough capacity when one of them crashes. No transaction spans several statements, so a partitioned instance holds no locks. With group commit, a single database also passes, for $84.",
+        'A fourth shard takes more of the debits, and each debit is now one statement, which halves its cost and holds no locks while an instance is partitioned. Sharding cannot spread the credits of one account, so the relay sends one batch to each shard, which posts it with one commit. Larger API instances leave enough capacity when one of them crashes.',
+      debrief: {
+        arithmetic:
+          'An update holds its row lock until its commit is durable. If that takes 2 ms with a synchronous standby, one row accepts about 500 updates per second, however large the server is. A merchant that receives 70% of 12,000 transfers per second needs 8,400 credits per second. In batches of 100, they take 84 updates of the balance per second. All 8,400 entries still go to one shard.',
+        alternatives: [
+          '**One database with batching.** Batching saves statements and commits, but each transfer still writes five rows, and one machine cannot write them all.',
+          '**Only adding shards.** That spreads the debits, but all credits of the merchant still reach one shard.',
+          "**Splitting the merchant's account into subaccounts.** This spreads the entries too, and it is the next step. Reading the balance then needs a sum over several shards.",
+        ],
+        followUps: [
+          {
+            question: 'Why can credits be batched more easily than debits?',
+            answer:
+              'A credit cannot be declined and may be late. A debit must check the current balance while the customer waits.',
+          },
+          {
+            question: 'How would you notice that a relay has stopped?',
+            answer:
+              'Alert on the age of the oldest row in each outbox. The requests still succeed, so the error rate shows nothing.',
+          },
+          {
+            question: 'How would you add a shard?',
+            answer:
+              'Map customers to many logical partitions, and map those to databases. Copy a partition, let the copy catch up, pause its writes briefly, and change the mapping.',
+          },
+        ],
+      },
     },
   ],
   trials: {
@@ -112,6 +211,7 @@ export default {
       seconds: 6,
       setup: 12,
       setupRate: 30,
+      probes: true,
       ending: 'restart',
       auditSeconds: 8,
       p99Ms: 400,
@@ -141,7 +241,8 @@ export default {
       seconds: 6,
       setup: 12,
       setupRate: 30,
-      faults: ['each-machine'],
+      faults: ['pause', 'cache-outage', 'each-machine'],
+      probes: true,
       ending: 'power-cut',
       settleSeconds: 7,
       auditSeconds: 8,
@@ -167,8 +268,8 @@ export default {
     },
     merchant: {
       title: 'Busy merchant',
-      rate: 40,
-      streams: { summaries: 40 },
+      rate: 70,
+      streams: { summaries: 20 },
       seconds: 6,
       setup: 90,
       setupRate: 30,
@@ -178,7 +279,7 @@ export default {
       auditSeconds: 8,
       p99Ms: 1500,
       success: 0.995,
-      remedy: 'transactional-outbox',
+      remedy: 'sharding',
       workload: { races: 0.02, followUps: 0.04, repeats: 0.05, merchantShare: 0.7 },
     },
   },

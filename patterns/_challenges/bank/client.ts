@@ -1,7 +1,14 @@
 /** The workload: customers who transfer money, compete for their savings, and read summaries. */
 import { random, sleep } from 'orrery'
-import { randomToken, runWorkload, type SendOptions, type Session } from '../judge/workload.ts'
-import { type Account, creditDeadlineMs, type Transfer } from './ledger.ts'
+import { probeStaleness } from '../judge/staleness-probe.ts'
+import {
+  randomToken,
+  runWorkload,
+  type SendOptions,
+  type Session,
+  saltedInteger,
+} from '../judge/workload.ts'
+import { type Account, creditDeadlineMs, summaryAgeLimitMs, type Transfer } from './ledger.ts'
 
 const kinds = ['savings', 'card', 'loan']
 const auditLanes = 4
@@ -16,6 +23,8 @@ const answered = new Set<Transfer>()
 const unanswered = new Set<Transfer>()
 let transferCount = 0
 let newCustomerCount = 0
+/** The stream of summaries does not read these customers, so no cache holds them. */
+let probedCustomer = 5000
 let merchant = 1
 let hasScheduledLastTransfers = false
 
@@ -125,7 +134,7 @@ runWorkload({
     if (n === 1) merchant = pickCustomer(session)
     const kind = kinds[(n - 1) % kinds.length]!
     const balance =
-      kind === 'savings' ? random.integer(500_000, 900_000) : -random.integer(1, 90_000)
+      kind === 'savings' ? saltedInteger(500_000, 800_000) : -random.integer(1, 90_000)
     return open(session, { account: getAccount(Math.ceil(n / kinds.length), kind), kind, balance })
   },
   traffic(session) {
@@ -144,6 +153,18 @@ runWorkload({
     },
   },
   fault: (session) => send(session, createSavingsTransfer(session)),
+  probe(session, atMs) {
+    const create = async () => {
+      const account = getAccount(++probedCustomer, 'savings')
+      await open(session, { account, kind: 'savings', balance: saltedInteger(20_000, 90_000) })
+      return account
+    }
+    const read = (account: number) =>
+      session.send('summary', { customer: Math.floor(account / 10) })
+    const write = (account: number) => send(session, createTransfer(account, pickSavings(session)))
+    const probe = { limitMs: summaryAgeLimitMs, create, read, write }
+    return probeStaleness(probe, atMs, session.trial.faults !== undefined)
+  },
   async audit(session) {
     const recent = [...answered].slice(-20)
     if (session.setting('repeats') > 0) await sendAtOnce(session, ...recent.slice(0, 3))

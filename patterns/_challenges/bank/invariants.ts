@@ -9,6 +9,7 @@ import {
   isDeclined,
   readLedger,
   sumAmounts,
+  summaryAgeLimitMs,
   tookEffect,
 } from './ledger.ts'
 import { findSummaryAges, readSummaries } from './summaries.ts'
@@ -246,6 +247,6 @@ export const invariants: Invariant[] = [
   {
     id: 'fresh-summaries',
     name: 'Summaries are correct and at most 3 s old',
-    ...limitDelays(3000, findSummaryAges),
+    ...limitDelays(summaryAgeLimitMs, findSummaryAges),
   },
 ]

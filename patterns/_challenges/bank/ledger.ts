@@ -3,6 +3,7 @@ import type { History, Operation } from '../judge/history.ts'
 import { selectAnswered, selectSent } from '../judge/history.ts'
 
 export const creditDeadlineMs = 5000
+export const summaryAgeLimitMs = 3000
 
 export interface Account {
   account: number

@@ -37,7 +37,82 @@ const creditWithoutOutbox = (
 export const cases: ChallengeCases = {
   nextStageFailures: ['availability', 'latency', 'latency'],
   designs: [
-    { name: 'one-database-batched', base: 2, stage: 4 },
+    { name: 'one-database-batched', base: 2, stage: 3 },
+    { name: 'one-database-batched', base: 2, stage: 4, fails: 'latency', variable: 'batch' },
+    { name: 'plain', ...crashes, variable: 'sql' },
+    { name: 'sharded', base: 3, stage: 3, variable: 'lock' },
+    {
+      name: 'six-shards-with-transactions',
+      base: 3,
+      stage: 4,
+      edits: [
+        ['system.ts', 'shards: 3', 'shards: 6'],
+        [
+          'system.ts',
+          "api: { replicas: 2, size: 'small' }",
+          "api: { replicas: 2, size: 'medium' }",
+        ],
+        ['lib/shards.ts', '[0, 1, 2]', '[0, 1, 2, 3, 4, 5]'],
+        ['ledger.ts', 'getAccountShard }', 'getAccountShard, shards }'],
+        [
+          'ledger.ts',
+          'credits.map(async (credit) => {',
+          `shards.map(async (shard) => {
+          const batch = credits.filter(({ account }) => getAccountShard(account) === shard)`,
+        ],
+        [
+          'ledger.ts',
+          "await callShard(getAccountShard(credit.account), 'credit', [credit])",
+          "if (batch.length > 0) await callShard(shard, 'credit', batch)",
+        ],
+        ['ledger.ts', 'return [credit]', 'return batch'],
+      ],
+    },
+    { name: 'no-idempotency', base: 1, stage: 2, fails: 'availability', variable: 'tx' },
+    {
+      name: 'responds-inside-transaction',
+      ...crashes,
+      fails: 'confirmed-data',
+      variable: 'sql',
+      edits: [
+        ['api.ts', '  db.transaction(', '  new Promise((resolve, reject) => db.transaction('],
+        ['api.ts', post, `resolve({ status })\n${post}`],
+        ['api.ts', '  }),\n)', '  }).then(resolve, reject)),\n)'],
+      ],
+    },
+    {
+      name: 'torn-statement',
+      ...crashes,
+      fails: 'statement-adds-up',
+      variable: 'sql',
+      edits: [
+        [
+          'api.ts',
+          "handle('statement', readStatement)",
+          `handle('statement', async (request) => {
+            const { balance } = await readStatement(request)
+            return { balance, entries: (await readStatement(request)).entries }
+          })`,
+        ],
+      ],
+    },
+    {
+      name: 'invalidation-without-ttl',
+      base: 3,
+      stage: 2,
+      fails: 'fresh-summaries',
+      edits: [
+        ['api.ts', 'maxAgeMs = 2500', 'maxAgeMs = 7000'],
+        [
+          'api.ts',
+          "'transfer', transfer),",
+          `'transfer', transfer).then(async (outcome) => {
+            await cache.del('summary:' + Math.floor(transfer.from / 10)).catch(() => {})
+            return outcome
+          }),`,
+        ],
+      ],
+    },
     {
       name: 'one-statement-per-request',
       base: 2,
@@ -165,6 +240,7 @@ export const cases: ChallengeCases = {
       ...basic,
       trial: 'isolation',
       fails: 'no-overdraft',
+      variable: 'tx',
       edits: [[steps, ' for update', '']],
     },
     {
@@ -226,6 +302,7 @@ export const cases: ChallengeCases = {
       name: 'relies-on-retries',
       ...crashes,
       fails: 'money-conserved',
+      variable: 'outcome',
       files: { 'api.ts': creditWithoutOutbox('await') },
     },
     {
@@ -234,7 +311,8 @@ export const cases: ChallengeCases = {
       stage: 1,
       trial: 'basic',
       fails: 'fresh-summaries',
-      edits: [['api.ts', '45, 2000', '45, 6000']],
+      variable: 'cached',
+      edits: [['api.ts', 'maxAgeMs = 2500', 'maxAgeMs = 3300']],
     },
     {
       name: 'empty-summaries',

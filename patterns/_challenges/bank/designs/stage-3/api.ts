@@ -1,5 +1,5 @@
 import { handle } from 'orrery'
-import { cache } from './blocks/cache.ts'
+import { createClient } from 'redis'
 import { callShard, getAccountShard, getCustomerShard, shards } from './lib/shards.ts'
 import type { Transfer, TransferStatus } from './lib/types.ts'
 
@@ -23,9 +23,19 @@ handle('status', async (request: { key: string }) => {
   return responses.find(({ status }) => status !== 'unknown') ?? { status: 'unknown' }
 })
 
-const summaries = cache(45, 2000, (key) => {
-  const customer = Number(key)
-  return callShard(getCustomerShard(customer), 'summary', { customer })
-})
+const maxAgeMs = 2500
+const cache = createClient({ url: 'redis://cache', commandOptions: { timeout: 100 } })
+await cache.connect()
 
-handle('summary', ({ customer }: { customer: number }) => summaries.get(String(customer)))
+// The cache only saves work, so its errors count as misses.
+handle('summary', async ({ customer }: { customer: number }) => {
+  const key = `summary:${customer}`
+  const cached = await cache.get(key).catch(() => null)
+  if (cached !== null) return JSON.parse(cached)
+  // The expiry is fixed before the read, so a slow fill cannot
+  // extend the life of an old value.
+  const PXAT = Date.now() + maxAgeMs
+  const summary = await callShard(getCustomerShard(customer), 'summary', { customer })
+  cache.set(key, JSON.stringify(summary), { PXAT }).catch(() => {})
+  return summary
+})

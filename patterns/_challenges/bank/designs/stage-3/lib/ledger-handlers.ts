@@ -1,6 +1,7 @@
 import { handle } from 'orrery'
 import { open, readStatement, readStatus, readSummary } from './accounts.ts'
-import { credit, debit } from './saga.ts'
+import { debit } from './debit.ts'
+import { credit } from './saga.ts'
 
 handle('open', open)
 handle('transfer', debit)

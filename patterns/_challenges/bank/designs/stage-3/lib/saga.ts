@@ -1,33 +1,11 @@
-/** A transfer in two steps: a debit, and later a credit. */
+/** The second step of a transfer, which delivers the credit. */
 import { db, every, log, random, sleep } from 'orrery'
-import { readStatus } from './accounts.ts'
-import type { Entry, Transfer, TransferStatus } from './types.ts'
+import './accounts.ts'
+import type { Entry } from './types.ts'
 
 await db.migrate(`
   create table outbox (account int not null, key text not null, cents int not null,
                        leased_until timestamptz not null default '-infinity')`)
-
-/**
- * One statement records the outcome, debits the sender, and queues
- * the credit, so a crash cannot separate them. A repeated key
- * inserts nothing and gets the stored outcome.
- */
-export async function debit({ key, from, to, cents }: Transfer): Promise<TransferStatus> {
-  const { rows } = await db.query<TransferStatus>(
-    `with source as (select kind <> 'savings' or balance >= $4::int as is_covered
-                     from accounts where id = $2 for update),
-     decided as (insert into transfers
-                 select $1, case when is_covered then 'accepted' else 'declined' end from source
-                 on conflict do nothing returning status),
-     posted as (insert into entries select $2, $1, -$4 from decided where status = 'accepted'
-                returning key),
-     debited as (update accounts set balance = balance - $4 from posted where id = $2),
-     queued as (insert into outbox select $3, key, $4 from posted)
-     select status from decided`,
-    [key, from, to, cents],
-  )
-  return rows[0] ?? readStatus(key)
-}
 
 /**
  * Posts credits and ignores those that were already posted. The

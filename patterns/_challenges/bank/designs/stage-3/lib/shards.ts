@@ -1,6 +1,6 @@
 import { shardRouter } from '../blocks/shard-router.ts'
 
-export const shards = [0, 1]
+export const shards = [0, 1, 2]
 
 export const callShard = shardRouter('ledger', shards.length)
 
