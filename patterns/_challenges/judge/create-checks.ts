@@ -84,7 +84,7 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
         value: payload,
         at: { event, startMs: atMs, endMs: atMs },
       }))
-  const context = { trial, timeline, externalRecords }
+  const context = { trial, timeline, incidents, externalRecords }
   return { context, incidents, actions, history, measured }
 }
 

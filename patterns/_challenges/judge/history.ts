@@ -1,7 +1,7 @@
 /** What the users observed, which is all that the judge knows about a design. */
 import type { Measurement } from 'orrery'
 import type { ChallengeTrial } from '../../../app/challenge/challenge-types.ts'
-import type { Timeline } from './schedule.ts'
+import type { Incident, Timeline } from './schedule.ts'
 
 /** `fault` marks the writes that are sent just before and after each fault. */
 export type Phase = 'setup' | 'traffic' | 'fault' | 'probe' | 'audit'
@@ -33,6 +33,7 @@ export type History = readonly Operation[]
 export interface JudgingContext {
   readonly trial: ChallengeTrial
   readonly timeline: Timeline
+  readonly incidents: readonly Incident[]
   /** Returns each value that an external service assigned to `state[name]`, in order. */
   externalRecords<T>(service: string, name: string): { value: T; at: Violation['at'] }[]
 }

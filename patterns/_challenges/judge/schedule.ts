@@ -26,6 +26,8 @@ export interface Incident {
   readonly untilMs: number
   /** A clause such as `api#2 was down`. */
   readonly text: string
+  /** Present if the fault is the crash of one machine. */
+  readonly crashed?: Machine
 }
 
 export interface Schedule {
@@ -142,7 +144,7 @@ class FaultPlanner {
   #crashNext(machine: Machine): void {
     const { restartMs, recoveryMs } = this.#platform
     const downMs = machine.kind === 'instance' ? restartMs : recoveryMs
-    const { fromMs } = this.#reserve(downMs + responseWaitMs, `${machine.name} was down`)
+    const { fromMs } = this.#reserve(downMs + responseWaitMs, `${machine.name} was down`, machine)
     // A design that confirms a write before it is durable loses it in this crash.
     const afterResponse = {
       of: this.#isEntry(machine) ? machine.name : this.#entry,
@@ -165,9 +167,9 @@ class FaultPlanner {
     }
   }
 
-  #reserve(durationMs: number, text: string): Incident {
+  #reserve(durationMs: number, text: string, crashed?: Machine): Incident {
     const fromMs = this.nextMs + this.draw(300)
-    const incident = { fromMs, untilMs: fromMs + durationMs, text }
+    const incident = { fromMs, untilMs: fromMs + durationMs, text, ...(crashed && { crashed }) }
     this.incidents.push(incident)
     this.nextMs = incident.untilMs + this.#platform.faultGapMs
     return incident
