@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SystemDeclaration } from './challenge-types.ts'
-import { editSystem, planDatabaseRemoval, type SystemEdit } from './edit-system.ts'
+import { editSystem, planAddition, planRemoval, type SystemEdit } from './edit-system.ts'
 import { parseDefaultExport } from './parse-literal.ts'
 
 const source = `// My design
@@ -33,8 +33,15 @@ test.each<[string, SystemEdit, string, string]>([
   expect(editSystem(source, [edit])).toBe(source.replace(before, after))
 })
 
+test('a log brings the broker with it, and it is removed with the broker', () => {
+  const plain = "export default { entry: 'api', services: { api: {} } }"
+  const added = editSystem(plain, planAddition(parse(plain), { kind: 'log', name: 'clicks' }))
+  expect(parse(added)).toMatchObject({ broker: { zone: 'a' }, logs: { clicks: { partitions: 4 } } })
+  expect(editSystem(added, planRemoval(parse(added), { kind: 'broker', name: 'broker' }))).toBe(plain)
+})
+
 test('removing a database disconnects its services', () => {
-  const edited = editSystem(source, planDatabaseRemoval(parse(source), 'main'))
+  const edited = editSystem(source, planRemoval(parse(source), { kind: 'database', name: 'main' }))
   expect(parse(edited)).toEqual({
     entry: 'api',
     services: { api: { replicas: 1, size: 'small' }, jobs: {} },

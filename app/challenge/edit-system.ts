@@ -12,13 +12,43 @@ export function editSystem(source: string, edits: readonly SystemEdit[]): string
   return edits.reduce(applyEdit, source)
 }
 
-/** Returns the edits that remove a database and disconnect the services that use it. */
-export function planDatabaseRemoval({ services }: SystemDeclaration, name: string): SystemEdit[] {
-  const users = Object.keys(services).filter((service) => services[service]!.database === name)
-  return [
-    ...users.map((service): SystemEdit => [['services', service, 'database'], undefined]),
-    [['databases', name], undefined],
-  ]
+/** Something that `system.ts` declares. The broker and the object store have fixed names. */
+export interface SystemPart {
+  readonly kind: 'service' | 'database' | 'cache' | 'broker' | 'log' | 'objectStore'
+  readonly name: string
+}
+
+const getPartPath = ({ kind, name }: SystemPart): string[] =>
+  kind === 'broker' || kind === 'objectStore' ? [kind] : [`${kind}s`, name]
+
+export function hasPart(system: SystemDeclaration, { kind, name }: SystemPart): boolean {
+  if (kind === 'broker' || kind === 'objectStore') return system[kind] !== undefined
+  return Object.hasOwn(system[`${kind}s`] ?? {}, name)
+}
+
+const initialSettings = {
+  service: {},
+  database: { zone: 'a' },
+  cache: { zone: 'a' },
+  broker: { zone: 'a' },
+  log: { partitions: 4 },
+  objectStore: {},
+} as const
+
+/** Returns the edits that add a part. A log also needs the broker, which stores it. */
+export function planAddition(system: SystemDeclaration, part: SystemPart): SystemEdit[] {
+  const edit: SystemEdit = [getPartPath(part), initialSettings[part.kind]]
+  const needsBroker = part.kind === 'log' && system.broker === undefined
+  return needsBroker ? [[['broker'], initialSettings.broker], edit] : [edit]
+}
+
+/** Returns the edits that remove a part, and the logs or the references that depend on it. */
+export function planRemoval({ services }: SystemDeclaration, part: SystemPart): SystemEdit[] {
+  const dependents = Object.keys(services)
+    .filter((name) => part.kind === 'database' && services[name]!.database === part.name)
+    .map((name) => ['services', name, 'database'])
+  if (part.kind === 'broker') dependents.push(['logs'])
+  return [...dependents, getPartPath(part)].map((path) => [path, undefined])
 }
 
 function applyEdit(source: string, [path, value]: SystemEdit): string {

@@ -158,8 +158,13 @@ export const challengeMethods = {
   },
   referenceDesign: {
     params: z.strictObject(stageKey),
-    result: z.object({ files, ...capacity }),
-    says: 'Returns the files of a stage’s reference design, with its bill and its usage in a practice run.',
+    result: z.object({
+      files,
+      ...capacity,
+      machines: z.array(z.object({ name: z.string(), utilization: z.number() })).readonly(),
+      calls: z.array(z.object({ from: z.string(), to: z.string(), perSecond: z.number() })),
+    }),
+    says: 'Returns the files of a stage’s reference design, with its bill, and its usage and call rates in a practice run.',
   },
 }
 

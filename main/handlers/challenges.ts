@@ -1,4 +1,8 @@
 /** Judges designs, and stores the estimates and results of design challenges. */
+import { createDesignRunSpec, prepareDesign } from '../../app/challenge/assemble-lab.ts'
+import { countCalls } from '../../app/challenge/count-calls.ts'
+import { findMeasuredPeriod, measureResourceUsage } from '../../app/challenge/resource-usage.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
 import {
   type Challenge,
   type DesignFiles,
@@ -143,20 +147,20 @@ export function createChallengeHandlers(
 function judge(
   supervisor: Supervisor,
   request: JudgingRequest,
-  signal?: AbortSignal,
-  onProgress: (progress: JudgingProgress) => void = () => {},
+  signal: AbortSignal,
+  onProgress: (progress: JudgingProgress) => void,
 ): Promise<DesignVerdict> {
   const id = getChallengeLabId(request.challenge)
   const run: JudgingHost['run'] = async (spec, onTrace) => {
-    signal?.throwIfAborted()
+    signal.throwIfAborted()
     const job = supervisor.run({ ...spec, lab: { ...spec.lab, id } }, (report) => {
       if (report.type === 'trace') onTrace(report)
     })
     const stop = () => job.stop()
-    signal?.addEventListener('abort', stop)
+    signal.addEventListener('abort', stop)
     const report = await job.done
-    signal?.removeEventListener('abort', stop)
-    signal?.throwIfAborted()
+    signal.removeEventListener('abort', stop)
+    signal.throwIfAborted()
     return report
   }
   return judgeDesign(request, { run, onProgress })
@@ -168,12 +172,21 @@ async function measureReference(
   stage: number,
 ): Promise<ApiResult<'referenceDesign'>> {
   const files = getReferenceDesign(challenge, stage)
-  const practice = { trials: [findEstimatedTrial(challenge.spec, stage)], seed: 1 }
-  const { usage, bill, error } = await judge(supervisor, { challenge, files, stage, practice })
-  const [measured] = usage
-  if (measured === undefined || bill === null) {
-    const message = 'The reference design could not be measured.'
-    throw createOrreryError('invalid', `${message} ${error?.message ?? ''}`.trim())
+  const design = prepareDesign(challenge, files)
+  const trial = findEstimatedTrial(challenge.spec, stage)
+  const scenario = design.scenarios.find((candidate) => candidate.trial === trial)!
+  const spec = createDesignRunSpec(design, scenario.id, 1)
+  const lab = { ...spec.lab, id: getChallengeLabId(challenge) }
+  const trace = new TraceReader()
+  const report = await supervisor.run({ ...spec, lab }, (part) => {
+    if (part.type === 'trace') trace.append(part)
+  }).done
+  const { error } = report.result
+  if (error !== null) {
+    const message = `The reference design could not be measured. ${error.message}`
+    throw createOrreryError('invalid', message)
   }
-  return { files: { ...files }, cores: measured.cores, databases: measured.databases, bill }
+  const { cores, databases, machines } = measureResourceUsage(report, design.system)
+  const calls = countCalls(trace, findMeasuredPeriod(report))
+  return { files: { ...files }, cores, databases, bill: design.system.bill, machines, calls }
 }

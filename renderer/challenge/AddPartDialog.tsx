@@ -1,37 +1,37 @@
 import { useId, useState } from 'react'
 import type { ChallengeSpec, SystemDeclaration } from '../../app/challenge/challenge-types.ts'
+import { hasPart } from '../../app/challenge/edit-system.ts'
 import { findNameProblem } from '../../app/challenge/parse-system.ts'
 import { Button } from '../controls/Button.tsx'
 import { Dialog } from '../controls/Dialog.tsx'
 import { t } from '../i18n/translate.ts'
-import type { SystemPart } from './architecture-layout.ts'
-import { changeSystem } from './design-edits.ts'
 
-/** Asks for the name of a new service or database, and adds it to the system. */
+export type NamedKind = 'service' | 'database' | 'cache' | 'log'
+
+/** Asks for the name of a new part. `onClose` receives null if the user cancels. */
 export function AddPartDialog(props: {
-  kind: 'service' | 'database'
+  kind: NamedKind
   spec: ChallengeSpec
   system: SystemDeclaration
-  onClose: (added: SystemPart | null) => void
+  onClose: (name: string | null) => void
 }) {
   const { kind, spec, system, onClose } = props
   const [input, setInput] = useState('')
   const hintId = useId()
   const name = input.trim()
-  const key = kind === 'service' ? 'services' : 'databases'
-  const isTaken = Object.hasOwn(system[key] ?? {}, name)
+  // Services and caches are both called by their names.
+  const rivals = kind === 'service' || kind === 'cache' ? (['service', 'cache'] as const) : [kind]
+  const isTaken = rivals.some((rival) => hasPart(system, { kind: rival, name }))
   const problem = isTaken ? t('challenge.nameTaken', { name }) : findNameProblem(name, spec)
   const isInvalid = name !== '' && problem !== null
-  const title = kind === 'service' ? t('challenge.addService') : t('challenge.addDatabase')
-  const help = kind === 'service' ? t('challenge.serviceHelp') : t('challenge.databaseHelp')
+  const title = t('challenge.addPart', { kind })
+  const help = t('challenge.partHelp', { kind })
   return (
     <Dialog open onClose={() => onClose(null)} title={title} className="new-file">
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          if (problem !== null) return
-          changeSystem([[key, name], kind === 'service' ? {} : { zone: 'a' }])
-          onClose({ kind, name })
+          if (problem === null) onClose(name)
         }}
       >
         <div className="row">

@@ -8,7 +8,7 @@ import type { ChallengeContents } from '../../app/contract/challenges.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { showError } from '../store/rpc-client-and-notices.ts'
-import { BriefText } from './BriefText.tsx'
+import { BriefText, QuestionList } from './BriefText.tsx'
 import type { ChallengeProgress } from './challenge-store.ts'
 import { replaceDesign } from './design-edits.ts'
 import { EstimateForm } from './EstimateForm.tsx'
@@ -65,12 +65,7 @@ export function Brief(props: {
       </details>
       <p className="slow-machines">{t('challenge.slowMachines')}</p>
       <h2>{t('challenge.questions')}</h2>
-      {spec.questions.map(({ question, answer }) => (
-        <details key={question}>
-          <summary lang="en">{question}</summary>
-          <BriefText markdown={answer} />
-        </details>
-      ))}
+      <QuestionList questions={spec.questions} />
       {progress && (
         <EstimateForm
           key={`estimate-${stage}`}

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import type { ChallengeSpec } from '../../app/challenge/challenge-types.ts'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { emptyLessonContext, MarkdownBlocks } from '../note/MarkdownBlocks.tsx'
 
@@ -10,4 +11,14 @@ export function BriefText({ markdown }: { markdown: string }) {
       <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
     </div>
   )
+}
+
+/** Lists questions, each with a collapsed answer. */
+export function QuestionList({ questions }: Pick<ChallengeSpec, 'questions'>) {
+  return questions.map(({ question, answer }) => (
+    <details key={question}>
+      <summary lang="en">{question}</summary>
+      <BriefText markdown={answer} />
+    </details>
+  ))
 }

@@ -10,6 +10,8 @@ import { t } from '../i18n/translate.ts'
 import { LabProblems } from '../note/LabProblems.tsx'
 import { UserNoteEditor } from '../note/UserNoteEditor.tsx'
 import { showError } from '../store/rpc-client-and-notices.ts'
+import { showRunView } from '../store/visible-panes.ts'
+import { showWindowView } from '../store/window-view.ts'
 import { Brief } from './Brief.tsx'
 import {
   cancelSubmission,
@@ -34,6 +36,7 @@ export function ChallengePane(props: { contents: LabContents; challenge: Challen
   useEffect(() => {
     // A brief has no runs of its own that the panes could follow.
     exitLessonFollowMode()
+    showRunView('map')
     loadChallengeProgress(id).catch(showError)
   }, [id])
   const canSubmit = progress !== undefined && !contents.needsConsent
@@ -42,11 +45,18 @@ export function ChallengePane(props: { contents: LabContents; challenge: Challen
     void submitDesign(stage)
   }
   useCommandHandlers(canSubmit && !isJudging ? { 'submit-design': submit } : {})
+  useCommandHandlers({
+    'edit-architecture': () => {
+      showWindowView('run')
+      showRunView('map')
+      requestAnimationFrame(() => document.querySelector<SVGElement>('.design-diagram [role=button]')?.focus())
+    },
+  })
   const showStage = (next: number) => {
     selectStage(next)
     setTab('brief')
   }
-  const picker = <StagePicker challenge={challenge} passedStages={progress?.passedStages ?? 0} />
+  const picker = <StagePicker challenge={challenge} progress={progress} />
   return (
     <section className="note challenge" aria-label={t('challenge.challenge')} data-pane="note">
       <Tabs

@@ -1,16 +1,13 @@
-import { useEffect, useState } from 'react'
 import { findEstimatedTrial } from '../../app/challenge/design-workspace.ts'
-import type { ApiResult } from '../../app/contract/api.ts'
 import type {
   CapacityEstimate,
   ChallengeContents,
   DesignResult,
 } from '../../app/contract/challenges.ts'
-import { toApiFailure } from '../../app/contract/errors.ts'
 import { t } from '../i18n/translate.ts'
-import { getRpcClient } from '../store/rpc-client-and-notices.ts'
 import { estimatedQuantities } from './EstimateForm.tsx'
 import { ReferenceDesign } from './ReferenceDesign.tsx'
+import { useReferenceRun } from './use-reference-run.ts'
 
 /** Compares the estimate, the user's passing design, and the reference design. */
 export function ReferenceComparison(props: {
@@ -21,13 +18,7 @@ export function ReferenceComparison(props: {
 }) {
   const { challenge, stage, estimate, result } = props
   const { id, spec } = challenge
-  const [reference, setReference] = useState<ApiResult<'referenceDesign'>>()
-  const [problem, setProblem] = useState<string>()
-  useEffect(() => {
-    getRpcClient()
-      .referenceDesign({ challenge: id, stage })
-      .then(setReference, (error: unknown) => setProblem(toApiFailure(error).message))
-  }, [id, stage])
+  const { measured: reference, problem } = useReferenceRun(id, stage)
   const trial = findEstimatedTrial(spec, stage)
   const usage = result?.usage.find((item) => item.trial === trial)
   const measured = { cores: usage?.cores, databases: usage?.databases, bill: result?.bill }

@@ -16,7 +16,8 @@ import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
-import { type ChallengeProgress, challengeStore, findJudgedDesign } from './challenge-store.ts'
+import { type ChallengeProgress, challengeStore, findEarlierPassVersion, findJudgedDesign } from './challenge-store.ts'
+import { OverloadTable } from './OverloadTable.tsx'
 import { ReferenceComparison } from './ReferenceComparison.tsx'
 import { RequirementList } from './RequirementList.tsx'
 
@@ -38,6 +39,7 @@ export function StageResult(props: {
   const result = results.at(-1)
   const lastPass = results.findLast(({ passed }) => passed)
   const isPassed = stage <= progress.passedStages
+  const passVersion = findEarlierPassVersion(progress.results, stage)
   const comparison = isPassed && (
     <ReferenceComparison
       challenge={challenge}
@@ -59,7 +61,10 @@ export function StageResult(props: {
       </div>
       {!isJudging && (
         <>
-          {result ? <Summary result={result} files={files} /> : <p>{t('challenge.submitHelp')}</p>}
+          {passVersion !== undefined && (
+            <p className="caveat">{t('challenge.earlierPass', { version: passVersion })}</p>
+          )}
+          {result ? <Summary lab={contents.summary.id} result={result} files={files} /> : <p>{t('challenge.submitHelp')}</p>}
           {lastPass && lastPass.designHash !== hashDesign(files) && (
             <p>
               <Button icon="undo" onClick={() => showCodeBackups(stage)}>
@@ -108,9 +113,10 @@ function Progress({ progress }: { progress: JudgingProgress | null }) {
   )
 }
 
-function Summary({ result, files }: { result: DesignResult; files: FileTextsByName }) {
+function Summary(props: { lab: string; result: DesignResult; files: FileTextsByName }) {
+  const { result, files } = props
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
-  const { error, bottleneck, requirements } = result
+  const { error, bottleneck, overload, requirements, platformVersion } = result
   const first = findFirstViolation(requirements)
   // A stored result can name a lab that this version lacks.
   const lab = catalogue?.labs.find(({ id }) => id === first?.lab)
@@ -120,8 +126,8 @@ function Summary({ result, files }: { result: DesignResult; files: FileTextsByNa
       {hashDesign(files) !== result.designHash && (
         <p className="caveat">{t('challenge.designChanged')}</p>
       )}
-      {result.platformVersion !== challengePlatform.version && (
-        <p className="caveat">{t('challenge.platformChanged')}</p>
+      {!result.passed && platformVersion !== challengePlatform.version && (
+        <p className="caveat">{t('challenge.platformChanged', { version: platformVersion })}</p>
       )}
       {result.passed && !result.complete && <p className="caveat">{t('challenge.incomplete')}</p>}
       {error && (
@@ -145,6 +151,9 @@ function Summary({ result, files }: { result: DesignResult; files: FileTextsByNa
         <p>
           <b>{t('challenge.bottleneck')}</b> <span lang="en">{bottleneck}</span>
         </p>
+      )}
+      {overload && (
+        <OverloadTable lab={props.lab} overload={overload} judged={findJudgedDesign(result, files)} current={files} />
       )}
       {lab && (
         <p>

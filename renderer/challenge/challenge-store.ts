@@ -1,5 +1,6 @@
 /** Tracks the user's progress in each challenge, and the submission that is being judged. */
 import { findEstimatedTrial, hashDesign } from '../../app/challenge/design-workspace.ts'
+import { challengePlatform } from '../../app/challenge/platform.ts'
 import type { JudgingProgress, RunMoment } from '../../app/challenge/verdict-types.ts'
 import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import type { DesignResult } from '../../app/contract/challenges.ts'
@@ -113,6 +114,17 @@ export function findJudgedDesign(
   return hashDesign(current) === designHash ? current : submittedDesigns.get(designHash)
 }
 
+/** Returns the platform version of a stage's pass, unless the current version has one too. */
+export function findEarlierPassVersion(
+  results: readonly DesignResult[],
+  stage: number,
+): number | undefined {
+  const versions = results
+    .filter((result) => result.passed && result.stage >= stage)
+    .map(({ platformVersion }) => platformVersion)
+  return versions.includes(challengePlatform.version) ? undefined : versions.at(-1)
+}
+
 /** Repeats the run in which a requirement failed, and seeks to the failure. */
 export function showFailingMoment(
   lab: string,
@@ -120,8 +132,8 @@ export function showFailingMoment(
   { scenario, seed, event }: RunMoment,
 ): void {
   const settings = { scenario, seed, knobs: { schedule: seed }, faults: [], history: true }
-  // A maximized editor hides the map and the timeline, which show the failure.
+  // A maximized editor hides the diagram and the timeline, which show the failure.
   panesStore.set({ isCodeMaximized: false })
-  showRunView('checks')
+  showRunView('map')
   startRunAndSeek({ lab, variant: userVariant, code: { ...code }, ...settings }, event)
 }

@@ -1,6 +1,7 @@
 import { useCommandHandlers } from '../commands/command-registry.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { useRunStore } from '../current-run/use-run.ts'
+import { labStore } from '../store/lab.ts'
 import { labLayoutStore } from '../store/lab-layout.ts'
 import { getActiveRunView, panesStore, runViewIds } from '../store/visible-panes.ts'
 import { exportMenuStore, showErrorOnFailure } from './ExportMenu.tsx'
@@ -14,6 +15,7 @@ export function useExportCommands(): void {
   const view = () => {
     const { instrument, recent } = panesStore.get()
     if (labLayoutStore.get().layout !== 'explore') return instrument?.view ?? 'lab-view'
+    if (labStore.get().contents?.challenge && recent[0] === 'map') return 'lab-view'
     return getActiveRunView(recent, exportableViews)
   }
   useCommandHandlers({

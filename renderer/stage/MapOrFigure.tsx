@@ -12,15 +12,11 @@ const DesignMap = createLazyComponent(
   async () => (await import('../challenge/DesignMap.tsx')).DesignMap,
 )
 
-/** Adds the lab's figure, or the architecture of a design, to the map in `children`. */
+/** Adds the lab's figure to the map in `children`. A challenge shows its design instead. */
 export function MapOrFigure({ children }: { children: ReactNode }) {
   const challenge = useStore(labStore, ({ contents }) => contents?.challenge)
   if (challenge === undefined) return <FigureSwitch>{children}</FigureSwitch>
-  return (
-    <DesignMap key={challenge.id} challenge={challenge}>
-      {children}
-    </DesignMap>
-  )
+  return <DesignMap key={challenge.id} challenge={challenge} />
 }
 
 function FigureSwitch({ children }: { children: ReactNode }) {

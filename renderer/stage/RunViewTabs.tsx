@@ -45,6 +45,7 @@ const maxTabs = 6
 export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
   const view = useStore(panesStore, ({ recent }) => getActiveRunView(recent, ids))
   const isComparing = useStore(labStore, isFileCompared) && view === 'code'
+  const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
   const hidden =
     ids.length > maxTabs ? ids.filter((id) => overflowViews.includes(id) && id !== view) : []
   const items = ids
@@ -53,7 +54,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
     .map(
       (id): TabItem => ({
         id,
-        label: getViewDisplayName(id),
+        label: id === 'map' && isChallenge ? t('challenge.design') : getViewDisplayName(id),
         // The editor stays mounted to preserve its position and undo history.
         keep: id === 'code',
         badge: id === 'checks' && <FailedCheckCount />,
@@ -66,7 +67,7 @@ export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
       value={view}
       onChange={(id) => showRunView(id as RunView)}
       after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
-      tools={<RunViewTools view={view} />}
+      tools={!(view === 'map' && isChallenge) && <RunViewTools view={view} />}
     >
       {(id) => <RunViewContent id={id as RunView} />}
     </Tabs>

@@ -59,6 +59,9 @@ export function SimulationView({
   useSimulationViewCommands()
   const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const isCodeMaximized = useStore(panesStore, (state) => state.isCodeMaximized)
+  const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
+  // The diagram of a design needs the whole height, so it is a tab beside the code.
+  const mapViews: readonly RunView[] = isChallenge && !isCodeMaximized ? ['map'] : []
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
   const time = <TimeSection showsTimeline={!isCodeMaximized} />
@@ -87,14 +90,14 @@ export function SimulationView({
             id="stage"
             orientation="vertical"
             panes={[
-              ...(isComparing || isCodeMaximized ? [] : [map]),
+              ...(isComparing || isCodeMaximized || isChallenge ? [] : [map]),
               {
                 id: 'below',
                 label: t('stage.paneHeight'),
                 min: 120,
                 content: (
                   <LowerArea>
-                    {panes === 'two' ? <TwoPanes /> : <RunViewTabs ids={tabbedViews.one} />}
+                    {panes === 'two' ? <TwoPanes mapViews={mapViews} /> : <RunViewTabs ids={[...mapViews, ...tabbedViews.one]} />}
                   </LowerArea>
                 ),
               },
@@ -194,7 +197,7 @@ function LowerArea({ children }: { children: ReactNode }) {
   )
 }
 
-function TwoPanes() {
+function TwoPanes({ mapViews }: { mapViews: readonly RunView[] }) {
   return (
     <SplitPanes
       id="below"
@@ -204,7 +207,7 @@ function TwoPanes() {
           id: 'views',
           label: t('stage.viewsWidth'),
           min: 420,
-          content: <RunViewTabs ids={tabbedViews.two} />,
+          content: <RunViewTabs ids={[...mapViews, ...tabbedViews.two]} />,
         },
         {
           id: 'side',

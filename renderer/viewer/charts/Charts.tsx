@@ -27,6 +27,7 @@ import { ChartLegend } from './ChartLegend.tsx'
 import { ChartPointerLayer } from './ChartPointerLayer.tsx'
 import { ChartDataTable } from './ChartTable.tsx'
 import { LatencyDistributionCharts } from './Distributions.tsx'
+import { prepareDesignSeries } from './design-series.ts'
 import { limitChartToCursor } from './limit-chart-to-cursor.ts'
 import { assignLineStyles } from './line-styles.ts'
 import { chartPlotInsets, MetricLineChart } from './MetricLineChart.tsx'
@@ -43,23 +44,25 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
   const declaredCharts = useStore(labStore, (state) =>
     state.contents?.summary.id === lab ? state.contents?.summary.description?.charts : undefined,
   )
+  const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
   const services = useMemo(() => listServicesInColorOrder(reader), [reader])
   const diff = useRunDiff()
   const indexes = useRun((run) => run.indexes)
   const observationCount = useRun((run) => run.indexes.eventTimeMetrics.rows.length)
   const charts = useMemo(() => {
-    const buildCharts = (
-      metrics: typeof series,
-      { eventTimeMetrics: eventTimeIndex }: typeof indexes,
-    ) =>
-      buildMetricCharts(metrics, declaredCharts ?? [], services, (metric) =>
-        eventTimeIndex.getSamples(metric),
+    const buildCharts = (metrics: typeof series, { eventTimeMetrics, trace }: typeof indexes) => {
+      const shown = isChallenge
+        ? prepareDesignSeries(metrics, trace)
+        : { series: metrics, charts: declaredCharts ?? [] }
+      return buildMetricCharts(shown.series, shown.charts, services, (metric) =>
+        eventTimeMetrics.getSamples(metric),
       )
+    }
     const currentCharts = buildCharts(series, indexes)
     return diff
       ? pairComparedCharts(currentCharts, buildCharts(diff.b.series, diff.b.indexes))
       : currentCharts
-  }, [series, declaredCharts, services, diff, indexes, observationCount])
+  }, [series, declaredCharts, services, diff, indexes, observationCount, isChallenge])
   const containerRef = useRef<HTMLElement>(null)
   const chartRequest = useStore(panesStore, (state) => state.chart)
   const requestedChart =
@@ -116,9 +119,8 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
           <StateTimelineChart />
         </>
       )}
-      <LatencyDistributionCharts
-        request={chartRequest?.name === 'histogram' ? chartRequest : null}
-      />
+      {/* The distributions describe the loads, which in a challenge belong to the judge. */}
+      {!isChallenge && <LatencyDistributionCharts request={chartRequest?.name === 'histogram' ? chartRequest : null} />}
     </section>
   )
 }

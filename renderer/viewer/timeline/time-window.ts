@@ -29,6 +29,7 @@ export function findTimeRangeAroundRow(
   indexes: IndexedTrace,
   row: number,
   endUs: number,
+  minPaddingUs = minSpanUs,
 ): TimeRangeUs | null {
   const { steps, trace, outages } = indexes
   if (steps.count <= maxStepsForFullView) return null
@@ -46,7 +47,7 @@ export function findTimeRangeAroundRow(
     const endsUs = Number.isFinite(outage.to) ? trace.time(outage.to) : endUs
     if (endsUs - nowUs < 4 * (toUs - fromUs)) toUs = Math.max(toUs, endsUs)
   }
-  const pad = Math.max(minSpanUs, (toUs - fromUs) * 0.06)
+  const pad = Math.max(minPaddingUs, (toUs - fromUs) * 0.06)
   const span = { fromUs: Math.max(0, fromUs - pad), toUs: Math.min(endUs, toUs + pad) }
   return span.toUs - span.fromUs > endUs * 0.75 ? null : span
 }

@@ -1,4 +1,6 @@
 import { useEffect, useMemo } from 'react'
+import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import { labStore } from '../../store/lab.ts'
 import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { useCommandHandlers } from '../../commands/command-registry.ts'
 import { useStore } from '../../create-store.ts'
@@ -38,6 +40,14 @@ const longUs = 1_000_000
 /** Shorter idle periods are never collapsed, because that would hide most of an outage. */
 const minFoldUs = 500_000
 
+/** The queues and outages of a design last for seconds, however many events occur in that time. */
+const challengePaddingUs = 1_500_000
+
+function findContextRange(indexes: IndexedTrace, row: number, endUs: number): TimeRangeUs | null {
+  const paddingUs = labStore.get().contents?.challenge && challengePaddingUs
+  return findTimeRangeAroundRow(indexes, row, endUs, paddingUs)
+}
+
 /** The run's duration, the visible range, and the mapping from time to position. */
 export interface TimelineWindow {
   readonly endUs: number
@@ -64,7 +74,7 @@ export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineW
     'whole-time': () => {
       const { cursorRow } = store.state
       const contextSpan =
-        selectedSpan === null ? findTimeRangeAroundRow(indexes, cursorRow, endUs) : null
+        selectedSpan === null ? findContextRange(indexes, cursorRow, endUs) : null
       timeWindowStore.set({ span: contextSpan, run: indexes })
     },
   })
@@ -101,7 +111,7 @@ function useFollowedCursor(endUs: number): void {
     const { span, run } = timeWindowStore.get()
     if (run !== indexes) {
       timeWindowStore.set({
-        span: findTimeRangeAroundRow(indexes, cursorRow, endUs),
+        span: findContextRange(indexes, cursorRow, endUs),
         run: indexes,
       })
       return
@@ -111,7 +121,7 @@ function useFollowedCursor(endUs: number): void {
     if (nowUs >= span.fromUs && nowUs <= span.toUs - edge) return
     const next = playing
       ? panTimeRange(span, nowUs - span.fromUs - (span.toUs - span.fromUs) / 6, endUs)
-      : findTimeRangeAroundRow(indexes, cursorRow, endUs)
+      : findContextRange(indexes, cursorRow, endUs)
     if (next?.fromUs !== span.fromUs || next?.toUs !== span.toUs)
       timeWindowStore.set({ span: next })
   }, [indexes, isDone, cursorRow, nowUs, playing, endUs])

@@ -1,4 +1,6 @@
 import { useMemo } from 'react'
+import { useStore } from '../../create-store.ts'
+import { labStore } from '../../store/lab.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { useDisplayedLanes } from '../use-displayed-lanes.ts'
 import { layOutTimelineLanes, type TimelineLaneGeometry } from './dimensions.ts'
@@ -24,10 +26,12 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
   const lanes = useDisplayedLanes(true)
   const order = useRun((run) => (run.cover?.run ?? run).indexes.lanes)
   const usedCount = useRun(() => order.usedLanes.size)
+  // In a challenge, the load only triggers the service that represents the users.
+  const hidesLoads = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
   // The index is mutated in place, so the number of used lanes signals when to recompute.
   return useMemo(() => {
     const limit = limits[isCompared ? 'compared' : 'single']
-    const used = lanes.filter(({ number }) => usedCount === 0 || order.usedLanes.has(number))
+    const used = lanes.filter(({ number }) => usedCount === 0 || order.usedLanes.has(number)).filter(({ lane }) => !hidesLoads || lane.kind !== 'load')
     const tracks = buildTimelineTracks(used, limit.tracks)
     const trackByLane = new Map(
       tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
@@ -35,5 +39,5 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
     const trackOf = (lane: number) => trackByLane.get(lane) ?? -1
     const heightPx = Math.min(limit.heightPx, innerHeight * maxWindowShare)
     return { tracks, trackOf, ...layOutTimelineLanes(tracks.length, heightPx) }
-  }, [lanes, order, usedCount, isCompared])
+  }, [lanes, order, usedCount, isCompared, hidesLoads])
 }

@@ -1,0 +1,115 @@
+import { useMemo } from 'react'
+import type { ChallengeSpec } from '../../app/challenge/challenge-types.ts'
+import { analyzeSystem, hashDesign } from '../../app/challenge/design-workspace.ts'
+import type { SystemPart } from '../../app/challenge/edit-system.ts'
+import { systemFile } from '../../app/challenge/parse-system.ts'
+import { formatTime } from '../../app/trace/text/format-value.ts'
+import { useElementSize } from '../controls/use-element-size.ts'
+import { useStore } from '../create-store.ts'
+import { useRun } from '../current-run/use-run.ts'
+import { t } from '../i18n/translate.ts'
+import { getDesignFiles } from '../store/design-files.ts'
+import { labStore } from '../store/lab.ts'
+import { DesignDiagram } from './diagram/DesignDiagram.tsx'
+import { buildDesignGraph, type Design } from './diagram/design-graph.ts'
+import { DesignRun } from './diagram/design-run.ts'
+
+/** The height of the caption and the legend together. */
+const textHeightPx = 56
+
+/** Returns the displayed run if it belongs to the open challenge and has ended. */
+export function useDesignRun(): DesignRun | null {
+  const contents = useStore(labStore, (lab) => lab.contents)
+  const indexes = useRun((run) => run.indexes)
+  const series = useRun((run) => run.series)
+  const request = useRun((run) => run.runRequest)
+  const result = useRun(({ result, rows, reader }) => (rows === reader.count ? result : null))
+  return useMemo(() => {
+    if (!contents?.challenge || !result || request?.lab !== contents.summary.id) return null
+    const { spec } = contents.challenge
+    const files = getDesignFiles(contents, request.code ?? {})
+    const { resolved } = analyzeSystem(files[systemFile]!, spec)
+    // The scenarios of a trial that loses a zone end in the letter of that zone.
+    const trial = spec.trials[request.scenario] ?? spec.trials[request.scenario.slice(0, -2)]
+    return resolved && trial ? new DesignRun(indexes, { series, result }, resolved, trial) : null
+  }, [contents, indexes, series, request, result])
+}
+
+/** Shows the diagram of the open design at the playhead, with a caption and a legend. */
+export function DesignFigure(props: {
+  design: Design
+  spec: ChallengeSpec
+  run: DesignRun | null
+  selected: SystemPart | null
+  onSelect: ((part: SystemPart | null) => void) | undefined
+}) {
+  const { design, spec, run, selected, onSelect } = props
+  const { ref, widthPx, heightPx } = useElementSize<HTMLElement>()
+  const graph = useMemo(() => buildDesignGraph(design, spec, run?.calls ?? []), [design, spec, run])
+  const description = useStore(labStore, ({ contents }) => contents?.summary.description)
+  const scenario = useRun(({ runRequest }) => runRequest?.scenario)
+  const row = useRun(({ cursorRow }) => cursorRow)
+  const nowUs = useRun((state) => state.nowUs)
+  // Nothing is busy at either end of a run, so the diagram shows the means there.
+  const showsMeans = useRun(({ cursorRow, rows }) => cursorRow === 0 || cursorRow >= rows)
+  const isOutdated = useIsRunOutdated()
+  const load = run && {
+    bottleneck: run.bottleneck,
+    getState: (machine: string) =>
+      showsMeans ? (run.means.find(({ name }) => name === machine) ?? {}) : run.getState(machine, row, nowUs / 1_000),
+  }
+  const title = description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario
+  const moment = showsMeans ? t('challenge.meanLoad') : formatTime(nowUs)
+  return (
+    <figure ref={ref} className="design-figure" data-pictured="lab-view">
+      <figcaption>
+        {run === null ? (
+          <span className="cut">{t('challenge.noRun')}</span>
+        ) : (
+          <>
+            <b>{describeBusiestMachine(run)}</b>
+            <span className="cut num">
+              {[isOutdated && t('challenge.outdatedRun'), title, moment].filter(Boolean).join(' · ')}
+            </span>
+          </>
+        )}
+      </figcaption>
+      {widthPx > 0 && (
+        <DesignDiagram
+          {...{ graph, widthPx, selected, onSelect }}
+          load={load ?? undefined}
+          services={description?.services ?? []}
+          heightPx={heightPx - textHeightPx}
+        />
+      )}
+      <p className="design-legend" aria-hidden="true">
+        <span>
+          <i data-mark="zone">{design.machines[0]?.zones[0]}</i> {t('challenge.zone')}
+        </span>
+        {run !== null &&
+          (['calls', 'busy', 'queue'] as const).map((mark) => (
+            <span key={mark}>
+              <i data-mark={mark} /> {t('challenge.legend', { mark })}
+            </span>
+          ))}
+      </p>
+    </figure>
+  )
+}
+
+function describeBusiestMachine({ means: [busiest], bottleneck }: DesignRun): string {
+  const values = { machine: busiest!.name, share: busiest!.utilization }
+  return bottleneck ? t('challenge.bottleneckCaption', values) : t('challenge.busiestCaption', values)
+}
+
+/** Returns whether the design has changed since the run that the panes show. */
+function useIsRunOutdated(): boolean {
+  const contents = useStore(labStore, (lab) => lab.contents)
+  const edits = useStore(labStore, (lab) => lab.edits)
+  const code = useRun(({ runRequest }) => runRequest?.code)
+  return useMemo(() => {
+    if (!contents || !code) return false
+    const hash = hashDesign(getDesignFiles(contents, code))
+    return hash !== hashDesign(getDesignFiles(contents, edits))
+  }, [contents, edits, code])
+}
