@@ -20,7 +20,10 @@ export function getQueriedDatabase(trace: TraceReader, row: number): string {
   return databaseTargetPrefix + database
 }
 
-export function countCalls(trace: TraceReader, { fromMs, untilMs }: { fromMs: number; untilMs: number }): CallRate[] {
+export function countCalls(
+  trace: TraceReader,
+  { fromMs, untilMs }: { fromMs: number; untilMs: number },
+): CallRate[] {
   const links = new Map<string, { from: string; to: string; count: number }>()
   for (let row = 1; row <= trace.count; row++) {
     const ends = findEnds(trace, row)

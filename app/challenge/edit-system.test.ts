@@ -37,7 +37,9 @@ test('a log brings the broker with it, and it is removed with the broker', () =>
   const plain = "export default { entry: 'api', services: { api: {} } }"
   const added = editSystem(plain, planAddition(parse(plain), { kind: 'log', name: 'clicks' }))
   expect(parse(added)).toMatchObject({ broker: { zone: 'a' }, logs: { clicks: { partitions: 4 } } })
-  expect(editSystem(added, planRemoval(parse(added), { kind: 'broker', name: 'broker' }))).toBe(plain)
+  expect(editSystem(added, planRemoval(parse(added), { kind: 'broker', name: 'broker' }))).toBe(
+    plain,
+  )
 })
 
 test('removing a database disconnects its services', () => {

@@ -1,19 +1,18 @@
 /** Judges designs, and stores the estimates and results of design challenges. */
 import { createDesignRunSpec, prepareDesign } from '../../app/challenge/assemble-lab.ts'
-import { countCalls } from '../../app/challenge/count-calls.ts'
-import { findMeasuredPeriod, measureResourceUsage } from '../../app/challenge/resource-usage.ts'
-import { TraceReader } from '../../app/trace/reader.ts'
 import {
   type Challenge,
   type DesignFiles,
   getReferenceDesign,
 } from '../../app/challenge/challenge-library.ts'
+import { countCalls } from '../../app/challenge/count-calls.ts'
 import { findEstimatedTrial, hashDesign } from '../../app/challenge/design-workspace.ts'
 import {
   type JudgingHost,
   type JudgingRequest,
   judgeDesign,
 } from '../../app/challenge/judge-design.ts'
+import { findMeasuredPeriod, measureResourceUsage } from '../../app/challenge/resource-usage.ts'
 import type { DesignVerdict, JudgingProgress } from '../../app/challenge/verdict-types.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
 import type { ChallengeSummary, challengeMethods } from '../../app/contract/challenges.ts'
@@ -21,6 +20,7 @@ import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
 import type { ApiCallerWindow, ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError, toApiFailure } from '../../app/contract/errors.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
 import { type ChallengeLabs, getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { ChallengeRecordStore } from '../storage/challenge-records.ts'

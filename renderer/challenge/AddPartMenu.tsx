@@ -24,7 +24,11 @@ export function AddPartMenu(props: {
   }
   const offerNamed = (kind: NamedKind) => <Offer kind={kind} onSelect={() => setNaming(kind)} />
   const offerSingle = (part: SystemPart) => (
-    <Offer kind={part.kind} disabled={!system || hasPart(system, part)} onSelect={() => add(part)} />
+    <Offer
+      kind={part.kind}
+      disabled={!system || hasPart(system, part)}
+      onSelect={() => add(part)}
+    />
   )
   const databases = Object.entries(system?.databases ?? {})
   return (
@@ -44,7 +48,10 @@ export function AddPartMenu(props: {
             kind="readReplica"
             title={t('challenge.readReplicaOf', { name })}
             onSelect={() => {
-              changeSystem([['databases', name, 'readReplicas'], [...readReplicas, zone]])
+              changeSystem([
+                ['databases', name, 'readReplicas'],
+                [...readReplicas, zone],
+              ])
               requestAnimationFrame(() => onAdded({ kind: 'database', name }))
             }}
           />

@@ -49,7 +49,9 @@ export function ChallengePane(props: { contents: LabContents; challenge: Challen
     'edit-architecture': () => {
       showWindowView('run')
       showRunView('map')
-      requestAnimationFrame(() => document.querySelector<SVGElement>('.design-diagram [role=button]')?.focus())
+      requestAnimationFrame(() =>
+        document.querySelector<SVGElement>('.design-diagram [role=button]')?.focus(),
+      )
     },
   })
   const showStage = (next: number) => {

@@ -56,7 +56,9 @@ export function DesignFigure(props: {
   const load = run && {
     bottleneck: run.bottleneck,
     getState: (machine: string) =>
-      showsMeans ? (run.means.find(({ name }) => name === machine) ?? {}) : run.getState(machine, row, nowUs / 1_000),
+      showsMeans
+        ? (run.means.find(({ name }) => name === machine) ?? {})
+        : run.getState(machine, row, nowUs / 1_000),
   }
   const title = description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario
   const moment = showsMeans ? t('challenge.meanLoad') : formatTime(nowUs)
@@ -69,7 +71,9 @@ export function DesignFigure(props: {
           <>
             <b>{describeBusiestMachine(run)}</b>
             <span className="cut num">
-              {[isOutdated && t('challenge.outdatedRun'), title, moment].filter(Boolean).join(' · ')}
+              {[isOutdated && t('challenge.outdatedRun'), title, moment]
+                .filter(Boolean)
+                .join(' · ')}
             </span>
           </>
         )}
@@ -99,7 +103,9 @@ export function DesignFigure(props: {
 
 function describeBusiestMachine({ means: [busiest], bottleneck }: DesignRun): string {
   const values = { machine: busiest!.name, share: busiest!.utilization }
-  return bottleneck ? t('challenge.bottleneckCaption', values) : t('challenge.busiestCaption', values)
+  return bottleneck
+    ? t('challenge.bottleneckCaption', values)
+    : t('challenge.busiestCaption', values)
 }
 
 /** Returns whether the design has changed since the run that the panes show. */

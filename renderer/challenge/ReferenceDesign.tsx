@@ -59,7 +59,9 @@ function ReferenceDiagram({ challenge, stage }: StageProps) {
       {widthPx > 0 && <DesignDiagram {...{ graph, load, services, widthPx }} />}
       <figcaption className="dim" aria-live="polite">
         {problem ??
-          (measured ? t('challenge.referenceCaption', { title }) : t('challenge.measuringReference'))}
+          (measured
+            ? t('challenge.referenceCaption', { title })
+            : t('challenge.measuringReference'))}
       </figcaption>
     </figure>
   )

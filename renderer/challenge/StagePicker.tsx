@@ -1,10 +1,18 @@
 import type { ChallengeContents } from '../../app/contract/challenges.ts'
 import { Button } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
-import { type ChallengeProgress, findEarlierPassVersion, selectStage, useSelectedStage } from './challenge-store.ts'
+import {
+  type ChallengeProgress,
+  findEarlierPassVersion,
+  selectStage,
+  useSelectedStage,
+} from './challenge-store.ts'
 
 /** Selects a stage, and marks those that the user has passed. */
-export function StagePicker(props: { challenge: ChallengeContents; progress: ChallengeProgress | undefined }) {
+export function StagePicker(props: {
+  challenge: ChallengeContents
+  progress: ChallengeProgress | undefined
+}) {
   const { challenge, progress } = props
   const { passedStages = 0, results = [] } = progress ?? {}
   const selected = useSelectedStage(challenge.id)
@@ -14,7 +22,10 @@ export function StagePicker(props: { challenge: ChallengeContents; progress: Cha
         const stage = index + 1
         const isPassed = stage <= passedStages
         const version = findEarlierPassVersion(results, stage)
-        const label = version === undefined ? t('challenge.passed', { stage }) : t('challenge.passedUnder', { stage, version })
+        const label =
+          version === undefined
+            ? t('challenge.passed', { stage })
+            : t('challenge.passedUnder', { stage, version })
         return (
           <Button
             key={stage}
@@ -23,7 +34,9 @@ export function StagePicker(props: { challenge: ChallengeContents; progress: Cha
             onClick={() => selectStage(stage)}
           >
             {t('challenge.stage', { stage })}
-            {version !== undefined && <span className="dim">{t('challenge.version', { version })}</span>}
+            {version !== undefined && (
+              <span className="dim">{t('challenge.version', { version })}</span>
+            )}
           </Button>
         )
       })}

@@ -16,7 +16,12 @@ import { revealSourceLocation } from '../store/editor-position.ts'
 import { labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { type FileTextsByName, userVariant } from '../store/variant-files.ts'
-import { type ChallengeProgress, challengeStore, findEarlierPassVersion, findJudgedDesign } from './challenge-store.ts'
+import {
+  type ChallengeProgress,
+  challengeStore,
+  findEarlierPassVersion,
+  findJudgedDesign,
+} from './challenge-store.ts'
 import { OverloadTable } from './OverloadTable.tsx'
 import { ReferenceComparison } from './ReferenceComparison.tsx'
 import { RequirementList } from './RequirementList.tsx'
@@ -64,7 +69,11 @@ export function StageResult(props: {
           {passVersion !== undefined && (
             <p className="caveat">{t('challenge.earlierPass', { version: passVersion })}</p>
           )}
-          {result ? <Summary lab={contents.summary.id} result={result} files={files} /> : <p>{t('challenge.submitHelp')}</p>}
+          {result ? (
+            <Summary lab={contents.summary.id} result={result} files={files} />
+          ) : (
+            <p>{t('challenge.submitHelp')}</p>
+          )}
           {lastPass && lastPass.designHash !== hashDesign(files) && (
             <p>
               <Button icon="undo" onClick={() => showCodeBackups(stage)}>
@@ -153,7 +162,12 @@ function Summary(props: { lab: string; result: DesignResult; files: FileTextsByN
         </p>
       )}
       {overload && (
-        <OverloadTable lab={props.lab} overload={overload} judged={findJudgedDesign(result, files)} current={files} />
+        <OverloadTable
+          lab={props.lab}
+          overload={overload}
+          judged={findJudgedDesign(result, files)}
+          current={files}
+        />
       )}
       {lab && (
         <p>

@@ -14,12 +14,21 @@ export function describeOffer(kind: SystemPart['kind'] | 'readReplica', size = '
       return { price: dollars(price), capacity: t('challenge.serviceCapacity', { rate, memoryKb }) }
     }
     case 'database':
-      return { price: dollars(prices.database), capacity: t('challenge.databaseCapacity', { reads: 135, writes: 50 }) }
+      return {
+        price: dollars(prices.database),
+        capacity: t('challenge.databaseCapacity', { reads: 135, writes: 50 }),
+      }
     case 'readReplica':
-      return { price: dollars(prices.readReplica), capacity: t('challenge.replicaCapacity', { reads: 135 }) }
+      return {
+        price: dollars(prices.readReplica),
+        capacity: t('challenge.replicaCapacity', { reads: 135 }),
+      }
     case 'cache': {
       const { price, memoryKb } = cacheSizes[size]!
-      return { price: dollars(price), capacity: t('challenge.cacheCapacity', { rate: 1000, memoryKb }) }
+      return {
+        price: dollars(price),
+        capacity: t('challenge.cacheCapacity', { rate: 1000, memoryKb }),
+      }
     }
     case 'broker': {
       const values = { rate: toRate(broker.messageMs), storageKb: broker.storageKb }

@@ -97,7 +97,11 @@ export function SimulationView({
                 min: 120,
                 content: (
                   <LowerArea>
-                    {panes === 'two' ? <TwoPanes mapViews={mapViews} /> : <RunViewTabs ids={[...mapViews, ...tabbedViews.one]} />}
+                    {panes === 'two' ? (
+                      <TwoPanes mapViews={mapViews} />
+                    ) : (
+                      <RunViewTabs ids={[...mapViews, ...tabbedViews.one]} />
+                    )}
                   </LowerArea>
                 ),
               },

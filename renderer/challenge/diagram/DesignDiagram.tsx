@@ -89,7 +89,9 @@ function Band({ link, path, width, tip, isForward }: PlacedLink) {
         strokeOpacity={0.9}
         strokeLinecap="butt"
       />
-      {!(isMeasured && isForward) && <ArrowHead {...tip} tone={isMeasured ? 'subject' : 'context'} />}
+      {!(isMeasured && isForward) && (
+        <ArrowHead {...tip} tone={isMeasured ? 'subject' : 'context'} />
+      )}
     </g>
   )
 }
@@ -119,5 +121,7 @@ function describeNode(node: DesignNode, graph: DesignGraph, load: DiagramLoad | 
     detail !== kindName && detail,
     price > 0 && t('challenge.dollars', { amount: price }),
   ]
-  return [summary, ...machines, ...links].map((words) => words.filter(Boolean).join(', ')).join('; ')
+  return [summary, ...machines, ...links]
+    .map((words) => words.filter(Boolean).join(', '))
+    .join('; ')
 }

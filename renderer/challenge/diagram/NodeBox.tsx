@@ -131,7 +131,13 @@ function Balancer({ box, title }: { box: Box; title: string }) {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   return (
     <>
-      <rect {...box} rx={8} fill={tones.context.fill} stroke={tones.context.line} strokeWidth={1.25} />
+      <rect
+        {...box}
+        rx={8}
+        fill={tones.context.fill}
+        stroke={tones.context.line}
+        strokeWidth={1.25}
+      />
       <g transform={box.height > box.width ? `rotate(-90 ${x} ${y})` : undefined}>
         <Label x={x} y={y + 4.5} anchor="middle" isBold>
           {title}

@@ -105,7 +105,11 @@ function listDeclaredLinks({ declared, machines }: Design): (readonly [string, s
     return database ? [[service, databaseTargetPrefix + database + shard] as const] : []
   })
   const delivery = [[usersService, cdnName] as const, [cdnName, objectStoreName] as const]
-  return [[usersService, declared.entry], ...storage, ...(declared.objectStore?.cdn ? delivery : [])]
+  return [
+    [usersService, declared.entry],
+    ...storage,
+    ...(declared.objectStore?.cdn ? delivery : []),
+  ]
 }
 
 function listNodes(design: Design, externalServices: readonly string[]): DesignNode[] {

@@ -1,7 +1,15 @@
 /** Reads from a finished run what the diagram of its design shows. */
 import type { ChallengeTrial, ResolvedSystem } from '../../../app/challenge/challenge-types.ts'
-import { type CallRate, countCalls, getQueriedDatabase } from '../../../app/challenge/count-calls.ts'
-import { findBottleneck, findMeasuredPeriod, measureResourceUsage } from '../../../app/challenge/resource-usage.ts'
+import {
+  type CallRate,
+  countCalls,
+  getQueriedDatabase,
+} from '../../../app/challenge/count-calls.ts'
+import {
+  findBottleneck,
+  findMeasuredPeriod,
+  measureResourceUsage,
+} from '../../../app/challenge/resource-usage.ts'
 import type { ResourceUsage } from '../../../app/challenge/verdict-types.ts'
 import type { RunDoneReport } from '../../../app/protocol/run-types.ts'
 import { parseDatabaseTarget } from '../../../app/trace/fault-target-names.ts'

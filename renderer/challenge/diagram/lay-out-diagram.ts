@@ -114,7 +114,9 @@ function layOut(
   const breadth = Math.max(...tiers.map((tier) => sumSizes(tier, density.gap)))
   for (const tier of tiers) placeTier(tier, breadth, density.gap)
 
-  const depths = tiers.map((tier) => Math.max(...tier.map(({ node }) => (node ? measure(node)[0] : 0))))
+  const depths = tiers.map((tier) =>
+    Math.max(...tier.map(({ node }) => (node ? measure(node)[0] : 0))),
+  )
   const starts = [margin]
   for (const [tier, depth] of depths.entries())
     starts.push(starts[tier]! + depth + (tier === 0 ? tierGap.min : gap))
@@ -131,7 +133,14 @@ function layOut(
     const to = toPoint(getEnd(slot), slot.center + slot.size / 2)
     return { node: slot.node, ...from, width: to.x - from.x, height: to.y - from.y }
   })
-  return { width: corner.x + margin, height: corner.y + margin, density, tierGap: gap, nodes, links }
+  return {
+    width: corner.x + margin,
+    height: corner.y + margin,
+    density,
+    tierGap: gap,
+    nodes,
+    links,
+  }
 }
 
 /** Adds a slot for each tier that a link crosses, so that no link runs behind a node. */

@@ -120,7 +120,11 @@ export function RunChartsPane({ SaveMenu }: { SaveMenu: ComponentType<{ title: s
         </>
       )}
       {/* The distributions describe the loads, which in a challenge belong to the judge. */}
-      {!isChallenge && <LatencyDistributionCharts request={chartRequest?.name === 'histogram' ? chartRequest : null} />}
+      {!isChallenge && (
+        <LatencyDistributionCharts
+          request={chartRequest?.name === 'histogram' ? chartRequest : null}
+        />
+      )}
     </section>
   )
 }

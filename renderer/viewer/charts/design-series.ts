@@ -25,7 +25,11 @@ export function prepareDesignSeries(
   return {
     series: [...latencies, ...usage, ...others.filter(({ name }) => !names.has(name))],
     charts: [
-      { title: t('charts.apiLatency'), unit: 'ms', series: [...names].map((name) => `${name}.p99`) },
+      {
+        title: t('charts.apiLatency'),
+        unit: 'ms',
+        series: [...names].map((name) => `${name}.p99`),
+      },
       { title: t('charts.machineUtilization'), unit: '%', series: usage.map(({ name }) => name) },
     ],
   }

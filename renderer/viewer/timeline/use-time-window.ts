@@ -1,11 +1,11 @@
 import { useEffect, useMemo } from 'react'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
-import { labStore } from '../../store/lab.ts'
 import type { TimelineScale } from '../../../app/trace/timeline-scale.ts'
 import { useCommandHandlers } from '../../commands/command-registry.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../current-run/run-state.ts'
 import { useRun, useRunStore } from '../../current-run/use-run.ts'
+import { labStore } from '../../store/lab.ts'
 import {
   findTimeRangeAroundRow,
   panTimeRange,
@@ -73,8 +73,7 @@ export function useTimeWindow(widthPx: number, collapseIdle: boolean): TimelineW
   useCommandHandlers({
     'whole-time': () => {
       const { cursorRow } = store.state
-      const contextSpan =
-        selectedSpan === null ? findContextRange(indexes, cursorRow, endUs) : null
+      const contextSpan = selectedSpan === null ? findContextRange(indexes, cursorRow, endUs) : null
       timeWindowStore.set({ span: contextSpan, run: indexes })
     },
   })

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useStore } from '../../create-store.ts'
-import { labStore } from '../../store/lab.ts'
 import { useRun } from '../../current-run/use-run.ts'
+import { labStore } from '../../store/lab.ts'
 import { useDisplayedLanes } from '../use-displayed-lanes.ts'
 import { layOutTimelineLanes, type TimelineLaneGeometry } from './dimensions.ts'
 import { buildTimelineTracks, type TimelineTrack } from './timeline-tracks.ts'
@@ -31,7 +31,9 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
   // The index is mutated in place, so the number of used lanes signals when to recompute.
   return useMemo(() => {
     const limit = limits[isCompared ? 'compared' : 'single']
-    const used = lanes.filter(({ number }) => usedCount === 0 || order.usedLanes.has(number)).filter(({ lane }) => !hidesLoads || lane.kind !== 'load')
+    const used = lanes
+      .filter(({ number }) => usedCount === 0 || order.usedLanes.has(number))
+      .filter(({ lane }) => !hidesLoads || lane.kind !== 'load')
     const tracks = buildTimelineTracks(used, limit.tracks)
     const trackByLane = new Map(
       tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
