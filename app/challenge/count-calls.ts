@@ -16,8 +16,9 @@ export interface CallRate {
 
 /** Returns the database that executes the statement of a `query` row. */
 export function getQueriedDatabase(trace: TraceReader, row: number): string {
-  const { database } = trace.lane(trace.peer(row) || trace.instance(row))
-  return databaseTargetPrefix + database
+  const replica = trace.peer(row)
+  if (replica !== 0) return trace.lane(replica).name
+  return databaseTargetPrefix + trace.lane(trace.instance(row)).database
 }
 
 export function countCalls(

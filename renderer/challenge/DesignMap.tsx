@@ -3,8 +3,7 @@ import { analyzeSystem } from '../../app/challenge/design-workspace.ts'
 import { hasPart, type SystemPart } from '../../app/challenge/edit-system.ts'
 import { systemFile } from '../../app/challenge/parse-system.ts'
 import type { ChallengeContents } from '../../app/contract/challenges.ts'
-import { formatShortcut, runCommand } from '../commands/command-registry.ts'
-import { Button, IconButton } from '../controls/Button.tsx'
+import { Button } from '../controls/Button.tsx'
 import { CodeText } from '../controls/CodeText.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { Menu, MenuItem } from '../controls/Menu.tsx'
@@ -93,14 +92,6 @@ export function DesignMap({ challenge }: { challenge: ChallengeContents }) {
           </Button>
         )}
         <Bill challenge={challenge} bill={resolved?.bill} />
-        <IconButton
-          icon="bolt"
-          label={t('mapFaults.title')}
-          keys={formatShortcut('inject-fault')}
-          aria-haspopup="menu"
-          disabled={run === null}
-          onClick={() => runCommand('inject-fault')}
-        />
         <ExportViewMenu view="lab-view" />
       </div>
       {problem && (

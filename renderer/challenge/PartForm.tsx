@@ -5,7 +5,7 @@ import { IconButton } from '../controls/Button.tsx'
 import { t } from '../i18n/translate.ts'
 import { showNotice } from '../store/rpc-client-and-notices.ts'
 import { changeSystem, openServiceFile } from './design-edits.ts'
-import { describeOffer } from './part-descriptions.ts'
+import { describeOffer, getClientExample } from './part-descriptions.ts'
 import { fieldsByKind } from './part-fields.tsx'
 
 /** Edits the selected part. Each change is written to `system.ts`. */
@@ -64,6 +64,11 @@ export function PartForm(props: {
       </div>
       <div className="part-fields">
         <Fields name={name} system={system} />
+        {!isEntry && (
+          <pre className="part-example">
+            <code>{getClientExample(part, system)}</code>
+          </pre>
+        )}
       </div>
     </section>
   )

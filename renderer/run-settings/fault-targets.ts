@@ -81,7 +81,10 @@ export function listFaultTargets(
     ]),
     loads: lanes.filter(({ kind }) => kind === 'load').map(({ name }) => name),
     databases: unique(
-      lanes.flatMap(({ database }) => (database ? databaseTargetPrefix + database : [])),
+      lanes.flatMap(({ kind, name, database }) => {
+        if (kind === 'database') return name
+        return database ? databaseTargetPrefix + database : []
+      }),
     ),
     topics: unique(traffic.all.flatMap(({ to, name }) => (to === 0 ? name : []))),
     links: traffic.all

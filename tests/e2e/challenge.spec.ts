@@ -1,11 +1,18 @@
 /** A learner goes from the catalogue to a failed submission, its failing moment, and a pass. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { challengePlatform } from '../../app/challenge/platform.ts'
+import challenge from '../../patterns/_challenges/url-shortener/challenge.ts'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'
 
-test.use({ viewport: { width: 1280, height: 720 } })
+test.use({ viewport: { width: 1280, height: 800 } })
+
+const { sizes, prices, cacheSizes } = challengePlatform
+const baseBill = sizes.small!.price + prices.database
+/** Returns the start of a Markdown text, up to its first markup. */
+const getPlainStart = (markdown: string) => /^[^`*[]{8,60}|[\w ,]{20,60}/.exec(markdown)![0].trim()
 
 const solution = `import { db, handle } from 'orrery'
 await db.migrate('create table links (id serial primary key, key text unique, url text)')
@@ -16,11 +23,19 @@ handle('shorten', async ({ key, url }) => ({ code: String((await find(insert, [k
 handle('resolve', async ({ code }) => ({ url: (await find('select url from links where id = $1', [toId(code)]))?.url ?? null }))
 handle('disable', async ({ code }) => (await find('update links set url = null where id = $1', [toId(code)])) ?? {})
 // Done.`
+// Each request now needs a quarter of a second of the only core, on line 4.
+const overloaded = solution
+  .replace('db, handle', 'db, handle, work')
+  .replace('=> (await db.query(sql', '=> (await work(250), await db.query(sql')
 
 test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
   test.slow()
   // A challenge has its own layout, whichever one the labs open in.
   orrery.preferExplore({ lastLab: 'indexing', opensInExplore: false, lessonInExplore: false })
+  // An earlier release recorded this pass. It moves to the bank, so that the shortener is new.
+  const stored = JSON.parse(readFileSync('tests/compatibility/2c0eb50f/data-folder.json', 'utf8'))
+  const records = path.join(orrery.dataFolder, 'challenges.jsonl')
+  writeFileSync(records, stored['challenges.jsonl'].replaceAll('url-shortener', 'bank'))
   const page = await orrery.open()
   const app = new AppPageObject(page)
   const brief = app.note
@@ -50,12 +65,13 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await challenges.scrollIntoViewIfNeeded()
     await screenshot('catalogue')
     await challenges.getByRole('link', { name: /URL shortener Stage 1 of 4/ }).click()
-    await app.expectCode("handle('shorten'")
+    await expect(map.getByRole('img', { name: 'Users; to Load balancer' })).toBeVisible()
     await expect(page.getByRole('dialog')).toHaveCount(0)
     await screenshot('start')
     await expect(brief.getByText(/^The machines are deliberately slow/).last()).toBeVisible()
-    await brief.getByText('How stale may a disabled link be?').click()
-    await expect(brief.getByText(/It may still resolve/)).toBeVisible()
+    const { question, answer } = challenge.questions[0]!
+    await brief.getByText(question).click()
+    await expect(brief.getByText(getPlainStart(answer))).toBeVisible()
     await brief.getByLabel('Busy cores').fill('0.25')
     await brief.getByLabel('Busy databases').fill('0.5')
     await brief.getByLabel('Monthly bill').fill('55')
@@ -63,94 +79,132 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(brief).toContainText('The estimate is saved.')
   })
 
-  await test.step('the map edits system.ts, and the bill follows', async () => {
-    await expect(map).toContainText('$50 per month')
+  await test.step('the diagram edits system.ts, and the bill follows', async () => {
+    const add = async (item: RegExp, name?: string) => {
+      await button('Add machine').click()
+      await page.getByRole('menuitem', { name: item }).click()
+      if (name === undefined) return
+      await page.getByRole('textbox', { name: 'Name' }).fill(name)
+      await page.keyboard.press('Enter')
+    }
+    await expect(map).toContainText(`$${baseBill} per month`)
     await button(/^Service api/).press('Enter')
     await choose('Replicas', '3')
-    await expect(map).toContainText('$70 per month Over the budget of $60')
-    await button('Add machine').click()
-    await page.getByRole('menuitem', { name: 'Add service' }).click()
-    await page.getByRole('textbox', { name: 'Name' }).fill('store')
-    await page.keyboard.press('Enter')
-    await app.expectCode("handle('ping'")
+    const bill = baseBill + 2 * sizes.small!.price
+    await expect(map).toContainText(`$${bill} per month`)
+    await add(/^Service \$/, 'store')
     await choose('Storage', 'main')
+    await expect(button(/^Service store.*to main/)).toBeVisible()
+    await button('Remove store').click()
+    await add(/^Shared cache \$/, 'hot')
+    await expect(map).toContainText('redis://hot')
+    await expect(map).toContainText(`$${bill + cacheSizes.small!.price} per month`)
+    await add(/^Read replica of main/)
+    await expect(map).toContainText('db.queryReplica')
+    await add(/^Partitioned log/, 'clicks')
+    await expect(button(/^Log clicks/)).toBeVisible()
+    await add(/^Object store/)
+    await choose('CDN', /^CDN/)
+    await expect(map.getByRole('img', { name: /^Users.*to cdn/ })).toBeVisible()
+    await expect(map).toContainText('Over the budget')
+    await screenshot('architecture')
+    await expectAccessible('.design-map')
     await button('Add block').click()
     await page.getByRole('menuitem', { name: /^blocks\/cache.ts Keeps recently used/ }).click()
     await app.expectCode('read-through LRU cache')
-    await screenshot('architecture')
-    await expectAccessible('.design-map')
-    await button('Remove store').click()
-    await expect(map).toContainText('$70 per month')
     await expect(app.status).toContainText('Saved')
     expect(readFile('store.ts')).toContain('ping')
-    expect(readFile('api.ts')).toContain('shorten')
-    expect(readFile('system.ts')).toContain("api: { replicas: 3, size: 'small'")
+    expect(readFile('system.ts')).toMatch(/api: \{ replicas: 3.*readReplicas: \['a'\].*cdn: true/s)
   })
 
-  await test.step('typing in system.ts updates the map or shows the error', async () => {
+  await test.step('typing in system.ts updates the diagram or shows the error', async () => {
     // The editor closes a bracket at the end of a typed line, so the object is on one line.
     const declare = (size: string) =>
       `// Typed\nexport default { entry: 'api', services: { api: { size: '${size}', database: 'main' } }, databases: { main: { zone: 'a' } } }\n// ${size}`
     await page.getByRole('tab', { name: 'system.ts' }).click()
     await app.replaceCode(declare('huge'))
-    await expect(map).toContainText('system.ts, line 2')
-    await screenshot('invalid')
+    await app.show('Design')
+    await button('Open system.ts, line 2').click()
     await app.replaceCode(declare('small'))
-    await expect(map).toContainText('$50 per month')
+    await app.show('Design')
+    await expect(map).toContainText(`$${baseBill} per month`)
   })
 
-  await test.step('a failed requirement opens its failing moment', async () => {
+  await test.step('an overload names its cause and opens its beginning', async () => {
+    await app.show('Code')
+    await page.getByRole('tab', { name: 'api.ts' }).click()
+    await app.replaceCode(overloaded)
     await submit('Stage 1 failed')
-    // No lab is recommended for a handler that throws.
-    await expect(brief).toContainText('Write the handler for shorten.')
-    await expect(brief.getByRole('link')).toHaveCount(0)
     await button('Maximize the editor').click()
-    await button('Show the failure').first().click()
-    await app.waitForRunEnd()
-    await expect(map.getByRole('button', { name: 'Last run', exact: true })).toBeVisible()
-    const line = readFileSync(path.join(orrery.dataFolder, 'challenges.jsonl'), 'utf8')
-    const event = Number(/"event":(\d+)/.exec(line)![1])
-    await expect.poll(async () => (await app.event()).at).toBe(event)
+    await button(/^Show the start of the overload/).click()
+    await expect(map).toContainText('api is the bottleneck', { timeout: 120_000 })
+    const { overload } = JSON.parse(readFileSync(records, 'utf8').trim().split('\n').at(-1)!)
+    await expect.poll(async () => (await app.event()).at).toBe(overload.moment.event)
+    await expect(button(/^Service api.*Bottleneck; to main, [\d.]+\/s/)).toBeVisible()
+    await expect(map).not.toContainText(/configure|\buser\b/)
+    // With reduced motion, this goes to the end of the traffic, where the queue is longest.
+    await button('Play the trial').click()
+    await expect(button(/^Service api.*\d+ waiting/)).toBeVisible()
     await screenshot('failure')
     await expectAccessible('.challenge')
+    await expectAccessible('.design-map')
+    await button('Save Figure').click()
+    const download = page.waitForEvent('download')
+    await page.getByRole('menuitem', { name: /SVG/ }).click()
+    expect(readFileSync(await (await download).path(), 'utf8')).toContain('Load balancer')
+    await app.show('Charts')
+    const titles = page.locator('.chart figcaption b')
+    await expect(titles.nth(0)).toHaveText('P99 latency of each API method')
+    await expect(titles.nth(1)).toHaveText('Utilization of each machine')
+    await screenshot('charts')
+    await brief.getByRole('button', { name: 'api.ts:4' }).first().click()
+    await app.expectCode('work(250)')
   })
 
   await test.step('a pass reveals the reference design and the next stage', async () => {
-    await app.show('Code')
-    await page.getByRole('tab', { name: 'api.ts' }).click()
     await app.replaceCode(solution)
     await expect(brief).toContainText('The design has changed since this verdict.')
-    await expect(button('Last run (outdated)')).toBeVisible()
+    await app.show('Design')
+    await expect(map).toContainText('Outdated run')
     await page.emulateMedia({ colorScheme: 'dark' })
     await submit('Stage 1 passed')
-    await expect(brief.getByRole('row', { name: /^Monthly bill/ })).toHaveText(/555050$/)
-    await brief.getByText('lib/links.ts', { exact: true }).click()
-    await expect(brief.getByText(/function createLink/)).toBeVisible()
+    const bills = brief.getByRole('row', { name: /^Monthly bill/ })
+    await expect(bills).toHaveText(new RegExp(`55${baseBill}\\d+$`))
+    await expect(brief.getByRole('img', { name: /^Load balancer; to .*\/s$/ })).toBeVisible()
     await brief.getByRole('heading', { name: 'Stage 1 passed' }).scrollIntoViewIfNeeded()
     await screenshot('passed')
+    await brief.getByText('system.ts', { exact: true }).click()
+    await expect(brief.getByText(/entry: '/).first()).toBeVisible()
     await button('Continue to stage 2').click()
-    await expect(map).toContainText('Budget: $70')
-    await expect(button('Scenario: Crashes')).toBeVisible()
-    await screenshot('next-stage')
+    await expect(map).toContainText(`Budget: $${challenge.stages[1]!.budget}`)
     await page.keyboard.press('ControlOrMeta+b')
     await expect(challenges).toContainText('URL shortener Stage 2 of 4')
-    await challenges.scrollIntoViewIfNeeded()
-    await screenshot('switcher')
     await page.keyboard.press('Escape')
   })
 
   await test.step('a later stage has hints and can start from the previous reference', async () => {
+    const { hints, explanation, debrief } = challenge.stages[3]!
     await brief.getByRole('button', { name: 'Stage 4', exact: true }).click()
     await brief.getByText('Hints', { exact: true }).click()
-    await expect(brief).not.toContainText('stored in two zones')
+    await expect(brief).not.toContainText(getPlainStart(hints[1]))
     await button('Show the next hint').click()
-    await expect(brief).toContainText('stored in two zones')
+    await expect(brief).toContainText(getPlainStart(hints[1]))
     await button('Start from the reference design of stage 3').click()
-    await expect(() => expect(readFile('api.ts')).toContain('blocks/cache.ts')).toPass()
-    await brief.getByText('Reveal the reference design').click()
-    await expect(brief).toContainText('Three stores in three zones')
-    await screenshot('hints')
+    await expect(() => expect(readFile('api.ts')).not.toContain('// Done.')).toPass()
     await button('Show backups').click()
     await expect(page.getByRole('dialog')).toContainText('// Done.')
+    await page.keyboard.press('Escape')
+    await brief.getByText('Reveal the reference design').click()
+    await expect(brief).toContainText(getPlainStart(explanation))
+    for (const { question } of debrief?.followUps ?? []) await expect(brief).toContainText(question)
+    await screenshot('hints')
+  })
+
+  await test.step('a pass under an earlier platform version remains, with its label', async () => {
+    await page.keyboard.press('ControlOrMeta+b')
+    await challenges.getByRole('link', { name: /Bank Stage 2 of 4/ }).click()
+    await button('Stage 1 passed under platform version 1').click()
+    await brief.getByRole('tab', { name: 'Results' }).click()
+    await expect(brief).toContainText('You passed this stage under platform version 1')
   })
 })

@@ -1,4 +1,7 @@
 import { useMemo } from 'react'
+import { usersService } from '../../../app/challenge/count-calls.ts'
+import type { TraceLane } from '../../../app/trace/format.ts'
+import { panesStore } from '../../store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { labStore } from '../../store/lab.ts'
@@ -26,14 +29,17 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
   const lanes = useDisplayedLanes(true)
   const order = useRun((run) => (run.cover?.run ?? run).indexes.lanes)
   const usedCount = useRun(() => order.usedLanes.size)
-  // In a challenge, the load only triggers the service that represents the users.
-  const hidesLoads = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
+  const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
+  const showsDesign = useStore(panesStore, ({ recent }) => isChallenge && recent[0] === 'map')
   // The index is mutated in place, so the number of used lanes signals when to recompute.
   return useMemo(() => {
     const limit = limits[isCompared ? 'compared' : 'single']
-    const used = lanes
-      .filter(({ number }) => usedCount === 0 || order.usedLanes.has(number))
-      .filter(({ lane }) => !hidesLoads || lane.kind !== 'load')
+    // A challenge's load only triggers its users, and the diagram already shows the machines.
+    const isShown = ({ kind, name }: TraceLane) =>
+      showsDesign ? name === usersService : !isChallenge || kind !== 'load'
+    const used = lanes.filter(
+      ({ number, lane }) => isShown(lane) && (usedCount === 0 || order.usedLanes.has(number)),
+    )
     const tracks = buildTimelineTracks(used, limit.tracks)
     const trackByLane = new Map(
       tracks.flatMap((track, index) => track.lanes.map((lane) => [lane, index])),
@@ -41,5 +47,5 @@ export function useTimelineTracks(isCompared: boolean): TimelineLayout {
     const trackOf = (lane: number) => trackByLane.get(lane) ?? -1
     const heightPx = Math.min(limit.heightPx, innerHeight * maxWindowShare)
     return { tracks, trackOf, ...layOutTimelineLanes(tracks.length, heightPx) }
-  }, [lanes, order, usedCount, isCompared, hidesLoads])
+  }, [lanes, order, usedCount, isCompared, isChallenge, showsDesign])
 }
