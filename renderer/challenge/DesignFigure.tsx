@@ -1,4 +1,4 @@
-import { useMemo } from 'react'
+import { useMemo, useState } from 'react'
 import type { ChallengeSpec } from '../../app/challenge/challenge-types.ts'
 import { analyzeSystem, hashDesign } from '../../app/challenge/design-workspace.ts'
 import type { SystemPart } from '../../app/challenge/edit-system.ts'
@@ -45,11 +45,15 @@ export function DesignFigure(props: {
 }) {
   const { design, spec, run, selected, onSelect } = props
   const { ref, widthPx, heightPx } = useElementSize<HTMLElement>()
-  const graph = useMemo(() => buildDesignGraph(design, spec, run?.calls ?? []), [design, spec, run])
+  // The bands stay while the next run is in progress, so that the boxes keep their places.
+  const [calls, setCalls] = useState<DesignRun['calls']>([])
+  if (run !== null && run.calls !== calls) setCalls(run.calls)
+  const graph = useMemo(() => buildDesignGraph(design, spec, calls), [design, spec, calls])
+  const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
   const description = useStore(labStore, ({ contents }) => contents?.summary.description)
   const scenario = useRun(({ runRequest }) => runRequest?.scenario)
-  const row = useRun(({ cursorRow }) => cursorRow)
-  const nowUs = useRun((state) => state.nowUs)
+  const row = useRun(({ cursorRow }) => (run ? cursorRow : 0))
+  const nowUs = useRun((state) => (run ? state.nowUs : 0))
   // Nothing is busy at either end of a run, so the diagram shows the means there.
   const showsMeans = useRun(({ cursorRow, rows }) => cursorRow === 0 || cursorRow >= rows)
   const isOutdated = useIsRunOutdated()
@@ -66,7 +70,7 @@ export function DesignFigure(props: {
     <figure ref={ref} className="design-figure" data-pictured="lab-view">
       <figcaption>
         {run === null ? (
-          <span className="cut">{t('challenge.noRun')}</span>
+          <span className="cut">{isRunning ? t('challenge.running') : t('challenge.noRun')}</span>
         ) : (
           <>
             <b>{describeBusiestMachine(run)}</b>

@@ -55,7 +55,9 @@ export class DesignRun {
     const period = findMeasuredPeriod(report)
     const usage = measureResourceUsage(report, system)
     const missesLimit = report.result.checks.some(({ held, measurement }) => !held && measurement)
-    this.period = { fromMs: period.fromMs, toMs: period.untilMs }
+    // The last step of the metrics already includes the end of the traffic.
+    const toMs = Math.max(period.fromMs, period.untilMs - (report.series[0]?.stepMs ?? 0))
+    this.period = { fromMs: period.fromMs, toMs }
     this.calls = countCalls(indexes.trace, period)
     this.means = usage.machines
     this.bottleneck = missesLimit ? findBottleneck(usage, system, trial)?.machine : undefined
@@ -98,7 +100,8 @@ export class DesignRun {
 
   #getUtilization(machine: string, nowMs: number): number | undefined {
     const metric = this.#usage.get(machine)
-    if (metric === undefined) return undefined
+    // A machine has no metric until it has done some work.
+    if (metric === undefined) return this.means.some(({ name }) => name === machine) ? 0 : undefined
     const { points, stepMs, kind } = metric
     const lastMs = Math.floor(nowMs / stepMs) * stepMs
     const steps = Math.max(1, Math.round(utilizationWindowMs / stepMs))

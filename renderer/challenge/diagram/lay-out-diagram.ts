@@ -64,24 +64,26 @@ const densities: readonly Density[] = [
   { header: 44, row: 24, gap: 10 },
   { header: 28, row: 23, gap: 8 },
 ]
-const margin = 16
-const cardWidth = { min: 136, max: 200 }
-const tierGap = { min: 34, max: 120, rows: 34 }
+const margin = 12
+const cardWidth = { min: 130, max: 200 }
+const tierGap = { min: 30, max: 120, rows: 34 }
 const maxBandWidth = 20
 const loopPx = 22
 /** The height that the curves of a cylinder add to a box. */
 export const lidPx = 14
 /** The sizes of the two nodes that every design has, along and across the calls. */
 const fixedSizes = {
-  columns: { users: [72, 36], balancer: [30, 124] },
-  rows: { users: [32, 96], balancer: [30, 136] },
+  columns: { users: [64, 36], balancer: [30, 124] },
+  rows: { users: [32, 96], balancer: [30, 130] },
 } as const
 
 /** Uses the largest boxes that fit. Without a height, the calls lead downward. */
 export function layOutDiagram(graph: DesignGraph, width: number, height?: number): DiagramLayout {
   if (height === undefined) return layOut(graph, width, densities[1]!, false)
   const layouts = densities.map((density) => layOut(graph, width, density, true))
-  return layouts.find((layout) => layout.height <= height) ?? layouts.at(-1)!
+  // A diagram that is too wide is scaled down, which leaves it more height.
+  const fits = (layout: DiagramLayout) => layout.height * Math.min(1, width / layout.width) <= height
+  return layouts.find(fits) ?? layouts.at(-1)!
 }
 
 function layOut(
@@ -112,7 +114,7 @@ function layOut(
     slots.filter((slot) => slot.tier === tier),
   )
   const breadth = Math.max(...tiers.map((tier) => sumSizes(tier, density.gap)))
-  for (const tier of tiers) placeTier(tier, breadth, density.gap)
+  for (const tier of tiers) placeTier(tier, breadth, density.gap, graph.entry)
 
   const depths = tiers.map((tier) =>
     Math.max(...tier.map(({ node }) => (node ? measure(node)[0] : 0))),
@@ -171,7 +173,7 @@ const getMean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length
 
 /** Orders the slots by the positions of their sources, and moves each as close to them as it can. */
-function placeTier(tier: Slot[], breadth: number, gap: number): void {
+function placeTier(tier: Slot[], breadth: number, gap: number, entry: string): void {
   const getPull = (slots: readonly Slot[], fallback: number) => {
     const centers = slots.flatMap(({ sources }) => sources.map(({ center }) => center))
     return centers.length === 0 ? fallback : getMean(centers)
@@ -187,7 +189,9 @@ function placeTier(tier: Slot[], breadth: number, gap: number): void {
       (slot, index) =>
         getPull([slot], breadth / 2) - sumSizes(slots.slice(0, index + 1), gap) + slot.size / 2,
     )
-    return { slots, start: clamp(getMean(wishes), 0, breadth - sumSizes(slots, gap)) }
+    // The path from the users to the entry service stays straight.
+    const main = slots.findIndex(({ node }) => node?.kind === 'balancer' || node?.id === entry)
+    return { slots, start: clamp(wishes[main] ?? getMean(wishes), 0, breadth - sumSizes(slots, gap)) }
   }
   for (const slot of tier) {
     let block = createBlock([slot])

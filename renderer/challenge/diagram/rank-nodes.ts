@@ -2,6 +2,8 @@
 import type { DesignGraph, DesignNode } from './design-graph.ts'
 
 const entryTier = 2
+/** A tier is full at about this many rows and headings. */
+const maxTierLines = 11
 
 /** Returns the tier of each node by its ID. Tiers are numbered from 0 without gaps. */
 export function rankNodes({ entry, nodes, links }: DesignGraph): Map<string, number> {
@@ -32,6 +34,20 @@ export function rankNodes({ entry, nodes, links }: DesignGraph): Map<string, num
       if (order.indexOf(callee) > index)
         tiers.set(callee, Math.max(tiers.get(callee)!, tiers.get(group)! + 1))
     }
+  }
+  const isLinked = (group: string) =>
+    links.some(({ from, to }) => groups.get(from) === group || groups.get(to) === group)
+  const unlinked = [...new Set(groups.values())].filter((group) => !isLinked(group))
+  const countLines = (matches: (group: string) => boolean) =>
+    nodes.reduce((sum, { group, rows }) => sum + (matches(group) ? rows.length + 1.5 : 0), 0)
+  // A part without connections takes the first tier that has room for it, or else the emptiest.
+  for (const group of unlinked) tiers.delete(group)
+  for (const group of unlinked) {
+    const candidates = [1, 2, 3].map((offset) => entryTier + offset)
+    const getLines = (tier: number) =>
+      Math.max(maxTierLines, countLines((other) => other === group || tiers.get(other) === tier))
+    const open = candidates.filter((tier) => [...tiers.values()].includes(tier - 1))
+    tiers.set(group, open.sort((a, b) => getLines(a) - getLines(b))[0]!)
   }
   return new Map(nodes.map(({ id, group }) => [id, tiers.get(group)!]))
 }
