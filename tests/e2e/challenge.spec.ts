@@ -23,10 +23,11 @@ handle('shorten', async ({ key, url }) => ({ code: String((await find(insert, [k
 handle('resolve', async ({ code }) => ({ url: (await find('select url from links where id = $1', [toId(code)]))?.url ?? null }))
 handle('disable', async ({ code }) => (await find('update links set url = null where id = $1', [toId(code)])) ?? {})
 // Done.`
-// Each request now needs a quarter of a second of the only core, on line 4.
+// On line 4, the requests need 120% of the only core.
+const workMs = Math.ceil(1_200 / challenge.trials[challenge.stages[0]!.trials[0]!]!.rate)
 const overloaded = solution
   .replace('db, handle', 'db, handle, work')
-  .replace('=> (await db.query(sql', '=> (await work(250), await db.query(sql')
+  .replace('=> (await db.query(sql', `=> (await work(${workMs}), await db.query(sql`)
 
 test('the user edits a design, inspects its failure, and passes a stage', async ({ orrery }) => {
   test.slow()
@@ -158,7 +159,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await expect(titles.nth(1)).toHaveText('Utilization of each machine')
     await screenshot('charts')
     await brief.getByRole('button', { name: 'api.ts:4' }).first().click()
-    await app.expectCode('work(250)')
+    await app.expectCode(`work(${workMs})`)
   })
 
   await test.step('a pass reveals the reference design and the next stage', async () => {

@@ -57,16 +57,25 @@ export function DesignDiagram(props: {
         <Band key={`${placed.link.from} ${placed.link.to}`} {...placed} />
       ))}
       {layout.nodes.map((placed) => {
-        const { node } = placed
+        const { node, ...box } = placed
         const rates = graph.links.flatMap(({ to, perSecond }) =>
           to === node.id ? (perSecond ?? []) : [],
         )
         const perSecond = rates.length === 0 ? null : rates.reduce((sum, rate) => sum + rate)
         return (
-          <g key={node.id} aria-label={describeNode(node, graph, load)} {...getButtonProps(node)}>
-            <NodeBox
-              {...{ placed, layout, load, perSecond }}
-              color={getServiceColorByName(services, node.id)}
+          <g key={node.id} className="diagram-node">
+            {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: the drawing has no controls */}
+            <g aria-hidden="true">
+              <NodeBox
+                {...{ placed, layout, load, perSecond }}
+                color={getServiceColorByName(services, node.id)}
+              />
+            </g>
+            <rect
+              {...box}
+              pointerEvents="all"
+              aria-label={describeNode(node, graph, load)}
+              {...getButtonProps(node)}
             />
           </g>
         )

@@ -45,7 +45,7 @@ export function NodeBox(props: {
   const price = node.price > 0 ? t('challenge.dollars', { amount: node.price }) : ''
   const note = hasDetail ? price : rate || price
   const titleX = x + (isCylinder ? 10 : 28)
-  const titleY = top + (hasDetail ? header - 26 : 19)
+  const titleY = top + (hasDetail ? header / 2 - 3.5 : 19)
   const isBottleneck = rows.some(({ machine }) => machine === load?.bottleneck)
   const detail = isBottleneck ? t('challenge.isBottleneck') : node.detail
   const outline = {

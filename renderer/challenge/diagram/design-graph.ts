@@ -185,7 +185,7 @@ function describeMachine(machine: Machine, { declared }: Design): DesignNode[] {
       return [createNode('cache', name, [createRow(declared.caches![name]!.size ?? 'small')])]
     case 'broker': {
       const row = createRow(t('challenge.nodes', { count: zones.length }), '')
-      return [createNode('broker', name, [row])]
+      return [{ ...createNode('broker', name, [row]), detail: t('challenge.brokerDetail') }]
     }
     case 'log': {
       const { partitions } = declared.logs![declaredAs]!
@@ -196,7 +196,7 @@ function describeMachine(machine: Machine, { declared }: Design): DesignNode[] {
       return [createNode('objectStore', name, [createRow(t('challenge.regional'))])]
     case 'cdn': {
       const node = createNode('objectStore', name, [createRow(t('challenge.edge'))])
-      return [{ ...node, kind: 'cdn', group: name, detail: t('challenge.kind', { kind: 'cdn' }) }]
+      return [{ ...node, kind: 'cdn', group: name, detail: t('challenge.cdnDetail') }]
     }
   }
 }

@@ -59,7 +59,7 @@ interface Route {
 }
 
 const densities: readonly Density[] = [
-  { header: 52, row: 36, gap: 24 },
+  { header: 56, row: 40, gap: 24 },
   { header: 46, row: 28, gap: 14 },
   { header: 44, row: 24, gap: 10 },
   { header: 28, row: 23, gap: 8 },
