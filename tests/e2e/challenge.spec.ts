@@ -175,7 +175,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
     await brief.getByRole('heading', { name: 'Stage 1 passed' }).scrollIntoViewIfNeeded()
     await screenshot('passed')
     await brief.getByText('system.ts', { exact: true }).click()
-    await expect(brief.getByText(/entry: '/).first()).toBeVisible()
+    await expect(brief.locator('.comparison').getByText(/entry: '/)).toBeVisible()
     await button('Continue to stage 2').click()
     await expect(map).toContainText(`Budget: $${challenge.stages[1]!.budget}`)
     await page.keyboard.press('ControlOrMeta+b')
