@@ -20,6 +20,34 @@ function listDueOrders(run: Run): { event: number; order: Order }[] {
 export const findOrder = (run: Run, id: string): Order | undefined =>
   run.requests().find(({ payload }) => payload.id === id)?.payload
 
+const listDeliveries = (run: Run, service: string) =>
+  run.deliveries(topic).filter(({ to }) => to.startsWith(service))
+
+/** Returns whether two services divide the events instead of receiving their own copies. */
+export function isSharingSubscription(run: Run, first: string, second: string): boolean {
+  const [own, others] = [first, second].map((service) =>
+    listDeliveries(run, service).flatMap(({ id, attempt }) => (attempt === 1 ? id : [])),
+  )
+  return own!.length > 0 && others!.length > 0 && !own!.some((id) => others!.includes(id))
+}
+
+/** Says what happened to an order's event on its way to a subscriber. */
+function explainMissingRow(run: Run, subscriber: string, id: string): string {
+  const service = subscriber.split('#')[0]!
+  const call = run.calls(service, 'orderPlaced').findLast(({ payload }) => payload?.id === id)
+  if (call?.failed) return `The call to ${service} ended as ${call.outcome} and was not repeated`
+  const rival = ['billing', 'notification', 'loyalty'].find(
+    (other) => other !== service && isSharingSubscription(run, service, other),
+  )
+  if (rival) return `Each event went to either ${service} or ${rival}, so they share a subscription`
+  const deliveries = listDeliveries(run, subscriber).filter(({ payload }) => payload?.id === id)
+  const last = deliveries.at(-1)
+  if (!last) return `The broker never delivered its event to ${subscriber}`
+  if (run.events('ack').some(({ value }) => value === last.event))
+    return `Its event was acknowledged by ${last.to}, so the broker did not deliver it again`
+  return `Delivery ${last.attempt} of its event to ${last.to} was the last, and it did not succeed`
+}
+
 /** Finds orders that do not have exactly one row in a table. */
 function findWrongRowCounts(run: Run, service: string, table: string): Witness[] {
   const rows = run.table(service, table)
@@ -28,7 +56,9 @@ function findWrongRowCounts(run: Run, service: string, table: string): Witness[]
     if (count === 1) return []
     const because = `${id} has ${count} ${table}; expected 1`
     if (count > 1) return [{ event, because }]
-    return [{ event, because, missing: { service, table, column: 'order_id', value: id } }]
+    const cause = explainMissingRow(run, service === 'mailer' ? 'notification' : service, id)
+    const missing = { service, table, column: 'order_id', value: id }
+    return [{ event, because: `${because}. ${cause}`, missing }]
   })
 }
 
@@ -61,7 +91,7 @@ const listProgramOrders = (run: Run, program: string): string[] =>
     .map((row) => row.order_id)
 
 /** An initial program needs every order. A later one needs those that were delivered to it. */
-function findMissingPurchases(run: Run): Witness[] {
+export function findMissingPurchases(run: Run): Witness[] {
   const programs = Array.from({ length: run.knobs.programmes }, (_, n) => `loyalty#${n + 1}`)
   const initial = programs.flatMap((program) =>
     listDueOrders(run).map(({ event, order }) => ({ event, program, id: order.id })),
@@ -74,7 +104,7 @@ function findMissingPurchases(run: Run): Witness[] {
     .filter(({ program, id }) => !listProgramOrders(run, program).includes(id))
     .map(({ event, program, id }) => ({
       event,
-      because: `${program} has 0 purchases for ${id}; expected 1`,
+      because: `${program} has 0 purchases for ${id}; expected 1. ${explainMissingRow(run, program, id)}`,
     }))
 }
 

@@ -11,7 +11,7 @@ import {
   type Trial,
   type Witness,
 } from 'orrery'
-import { findOrder } from './checks.ts'
+import { findMissingPurchases, findOrder, isSharingSubscription } from './checks.ts'
 
 type Subscriber = 'billing' | 'loyalty' | 'notification'
 
@@ -92,8 +92,9 @@ function findUndividedWork(run: Run): Witness | undefined {
     .filter(({ to, attempt }) => to.startsWith('billing') && attempt === 1)
   for (const { event, id } of deliveries) {
     const count = deliveries.filter((other) => other.id === id).length
+    const cause = 'Its instances have separate subscriptions'
     if (count > 1)
-      return { event, because: `billing received ${count} copies of ${id}; expected 1` }
+      return { event, because: `billing received ${count} copies of ${id}; expected 1. ${cause}` }
   }
   const active = new Set(deliveries.map(({ to }) => to)).size
   const expected = run.knobs.billingInstances
@@ -102,7 +103,9 @@ function findUndividedWork(run: Run): Witness | undefined {
   const invoices = run.table('billing', 'invoices').length
   const orders = run.published('OrderPlaced').length
   if (invoices >= orders) return findUnfinishedEvent(run, 'billing')
-  return { because: `the number of invoices is ${invoices}; expected ${orders}` }
+  const isShared = isSharingSubscription(run, 'billing', 'notification')
+  const cause = isShared ? '. The other events went to notification instead of billing' : ''
+  return { because: `the number of invoices is ${invoices}; expected ${orders}${cause}` }
 }
 
 /** The lab's checks verify the purchases, and the amounts come from the clients' requests. */
@@ -121,9 +124,11 @@ function findWrongBalances(run: Run): Witness[] {
     add(actual, row.program, row.customer, Number(row.points))
   return [...new Set([...expected.keys(), ...actual.keys()])].flatMap((account) => {
     const [points, due] = [actual.get(account) ?? 0, expected.get(account) ?? 0]
+    const isRepeated = groupDeliveries(run, 'loyalty').some(({ length }) => length > 1)
+    const cause = isRepeated ? '. Loyalty received at least one event more than once' : ''
     return points === due
       ? []
-      : { because: `the balance of ${account} is ${points}; expected ${due}` }
+      : { because: `the balance of ${account} is ${points}; expected ${due}${cause}` }
   })
 }
 
@@ -181,9 +186,66 @@ function findMissedLimit(run: Run): Witness | undefined {
 
 export default [
   exercise({
+    id: 'add-a-subscriber',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Connect the loyalty program',
+    task: 'The loyalty program records no purchases, and you cannot change the order service. Add one line to `loyalty.ts` so that it learns of every order.',
+    checklist: [
+      {
+        text: 'The program records every order.',
+        checks: ['loyalty-receives-orders', 'every-group-handles-every'],
+      },
+      {
+        text: 'Every order still has its invoice and its email.',
+        checks: ['one-invoice-per-order', 'one-email-per-order'],
+      },
+    ],
+    hint: 'The order service already publishes `OrderPlaced`. Each group receives its own copy of that event.',
+    success: 'The broker now makes one more copy of each event, and no other service has changed.',
+    question: 'What would happen if the program used the group `billing`?',
+    answer:
+      'It would share one subscription with billing, so each event would reach only one of them. Some orders would have no invoice, and the others would have no purchase.',
+    scenario: 'mail-down',
+    variant: 'pattern',
+    editable: ['loyalty.ts'],
+    check: eventually('the loyalty program receives every order', findMissingPurchases, {
+      id: 'loyalty-receives-orders',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'invoice-every-order',
+    level: 'rebuild',
+    section: 'run-several-instances-of-a-subscriber',
     title: 'Give every order an invoice and an email',
-    task: 'Some orders receive an invoice, and the others receive an email. Change `billing.ts` so that every order has exactly one correct row in `invoices` and one email, even if billing or its database is down for up to 2.5 s. Billing must catch up within 1 s after an outage, and it must acknowledge every event, including a duplicate. All billing instances must share the work: each receives some events, and an event reaches a second instance only if it is redelivered. Why did the broker report no error for the missing invoices?',
+    task: 'Some orders receive an invoice, and the others receive an email. Change `billing.ts` so that every order receives both.',
+    checklist: [
+      {
+        text: 'Every order has exactly one correct row in `invoices` and one email.',
+        checks: [
+          'billing-divides-events',
+          'one-invoice-per-order',
+          'one-email-per-order',
+          'rows-match-orders',
+        ],
+      },
+      {
+        text: 'The billing instances share the work. Each receives some events, and an event reaches a second instance only if it is redelivered.',
+        told: ['copies of', 'instances received events'],
+      },
+    ],
+    constraints: [
+      'Billing or its database can be down for up to 2.5 s.',
+      { text: 'Billing catches up within 1 s after an outage.', told: ['after the outage'] },
+      {
+        text: 'Billing acknowledges every event, including a duplicate.',
+        told: ['did not acknowledge'],
+      },
+    ],
+    success: 'Billing now has its own subscription, and its instances form one consumer group.',
+    question: 'Why did the broker report no error for the missing invoices?',
     hint: 'Compare the options that `billing.ts` and `notification.ts` pass to `subscribe`. Which consumers should divide the events, and which need their own copy?',
     answer:
       'Both services used one group, so they were competing consumers of one queue. The broker delivered each event to one member and received an acknowledgment, which is all that a queue promises. Each service needs its own subscription. A name per instance also produces every invoice, but each instance then processes all events, so more instances add load instead of capacity.',
@@ -209,8 +271,32 @@ export default [
 
   exercise({
     id: 'points',
+    level: 'extension',
+    section: 'handle-a-duplicate-event',
     title: 'Add loyalty points without changing the publisher',
-    task: 'Each loyalty program records its purchases, but the `balances` table stays empty. Change `loyalty.ts` so that each program awards a customer one point for every full $10 of each order, and keep the total in `balances`. For example, orders of $9 and $19 earn one point together. Keep both tables, and keep recording purchases. Each order must count exactly once per program, even if an event is duplicated, the service crashes at any point, or its database is down for up to 2.5 s. The service must catch up within 1 s after an outage, and it must acknowledge every event, including a duplicate. Which changes to the order service could now break your code?',
+    task: 'Each loyalty program records its purchases, but the `balances` table stays empty. Change `loyalty.ts` so that each program keeps every customer’s total points there.',
+    checklist: [
+      {
+        text: 'Each order earns one point for every full $10, so orders of $9 and $19 earn one point together.',
+        trials: ['main'],
+      },
+      {
+        text: 'Each order counts exactly once per program, even if an event is duplicated, the service crashes at any point, or its database is down for up to 2.5 s.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'The service keeps both tables and still records every purchase.',
+        checks: ['every-group-handles-every', 'rows-match-orders'],
+      },
+      { text: 'It catches up within 1 s after an outage.', told: ['after the outage'] },
+      {
+        text: 'It acknowledges every event, including a duplicate.',
+        told: ['did not acknowledge'],
+      },
+    ],
+    success: 'This is an idempotent subscriber, and the publisher did not change.',
+    question: 'Which changes to the order service could now break your code?',
     hint: 'An increment is not idempotent. The insert into `purchases` reveals whether the event is new, but consider a crash immediately after that insert.',
     answer:
       'Removing or renaming `customer` or `amount` would break it, and so would a change of meaning, such as sending cents instead of dollars. The publisher does not know its subscribers, so the event schema is a public contract. The publisher can add fields, but an incompatible change needs a new version of the event. Increment the balance in SQL: if concurrent handlers read it and write back a new total, they can lose updates.',
@@ -236,8 +322,33 @@ export default [
 
   exercise({
     id: 'catch-up',
+    level: 'extension',
+    section: 'backlogs',
     title: 'Drain the email backlog faster',
-    task: 'After its restart, the notification service needs about 350 ms to send the eight emails in its backlog. Change `notification.ts` so that `mailer` confirms all of them within 150 ms of the restart. The provider allows at most four concurrent requests and 200 requests per second, including failed ones. Every order must still receive exactly one email, addressed to its customer, even if either service crashes and stays down for up to 2.5 s, or if a request or response is lost. Under these additional faults, the 150 ms limit does not apply, but every event must be processed and acknowledged before the run ends at 4 s. What does your change give up, and why are the other subscribers unaffected?',
+    task: 'After its restart, the notification service needs about 350 ms to send the eight emails in its backlog. Change `notification.ts` so that it catches up sooner.',
+    checklist: [
+      {
+        text: '`mailer` confirms all eight emails within 150 ms of the restart.',
+        told: ['the backlog took'],
+      },
+      {
+        text: '`mailer` receives at most four concurrent requests and 200 requests per second, including failed ones.',
+        told: ['concurrent requests', 'within one second'],
+      },
+      {
+        text: 'Every order still receives exactly one email, addressed to its customer.',
+        checks: ['one-email-per-order', 'rows-match-orders'],
+      },
+    ],
+    constraints: [
+      'Either service can crash and stay down for up to 2.5 s, and a request or a response can be lost. The 150 ms limit does not apply under these additional faults.',
+      {
+        text: 'Every event is processed and acknowledged before the run ends at 4 s.',
+        told: ['did not acknowledge'],
+      },
+    ],
+    success: 'This subscriber now processes several events at a time, within the provider’s limit.',
+    question: 'What does your change give up, and why are the other subscribers unaffected?',
     hint: 'The handler spends almost all of its time waiting for the provider. Read the options of `subscribe`, and remember that returning from the handler acknowledges the event.',
     answer:
       'Concurrent handlers can finish in any order, so the service gives up processing events in the order of delivery. That is harmless for independent emails, but not for an order and its cancellation. The limit also applies per instance, so several instances would have to divide the four requests. The other subscribers are unaffected because each subscription has its own queue and acknowledgments.',

@@ -19,12 +19,16 @@ export interface MessagesData extends ViewData {
   notes?: readonly (ViewRecord & { place: string; text: string; isFailure?: boolean })[]
   /** The large numbers, of which about four fit. Each counts its events up to the playhead. */
   counters: readonly MessageCounter[]
-  /** The rows of the history. */
+  /** The rows of the history. Without any, the figure has no time axis. */
   tracks: readonly MessageTrack[]
   /** Explains the tones of the bars in the history. */
   legend?: readonly { tone: MessageTone; label: string }[]
-  /** The item that the tables keep in view, unless a link selects another. */
+  /** The item to keep in view, unless a link selects another. */
   featured?: string
+  /** The steps of one item at a time are drawn as a sequence diagram below the services. */
+  steps?: readonly MessageStep[]
+  /** The messages that reach the `exchange`, which shows one of them at a time. */
+  routings?: readonly MessageRouting[]
 }
 /** The role of a color: the subject, its contrast, a resource that is spent, or context. */
 export type MessageTone = 'subject' | 'other' | 'cost' | 'context'
@@ -37,19 +41,25 @@ export interface MessagePlace {
   name: string
   /**
    * A `queue` piles up messages, and a `line` piles up calls. Each `table` of rows and each `topic`
-   * of messages shows the same ID at the same height. A `frame` surrounds other places.
+   * of messages shows the same ID at the same height. A `frame` surrounds other places. A `hub`
+   * passes on the messages of the topic in its `title`, and an `exchange` draws the `routings`. A
+   * `tally` has a line for each of its `ids`, with a cell for every stay.
    */
-  shape: 'service' | 'queue' | 'line' | 'table' | 'topic' | 'frame'
+  shape: 'service' | 'queue' | 'line' | 'table' | 'topic' | 'frame' | 'hub' | 'exchange' | 'tally'
   /** The left edge, the top edge, the width, and the height, in percent of the drawing's area. */
   box: readonly number[]
   /** The displayed name. Defaults to `name`. */
   title?: string
   /** A service's second line, or the words for the failing items in a queue or a line. */
   detail?: string
-  /** The most items that a queue or a line stacks in one column. Defaults to 8. */
+  /** The most items in one column. Defaults to 8 for a queue or a line, and 9 for tables. */
   rows?: number
   /** The color of the items at this place. */
   tone?: MessageTone
+  /** Gives each of these items a fixed position in a service, a queue, or a tally. */
+  ids?: readonly string[]
+  /** The event at which the place is created. By default, it always exists. */
+  event?: number
 }
 /** An arrow from one place to another. */
 export interface MessageRoute {
@@ -59,6 +69,10 @@ export interface MessageRoute {
   to: string
   /** The arrow's label, in one or two words. */
   label?: string
+  /** Makes the arrow leave and arrive vertically. */
+  isVertical?: boolean
+  /** The calls that failed. A route that has this list carries calls instead of messages. */
+  errors?: readonly ViewRecord[]
 }
 /** An event that concerns one item. */
 export interface MessageRecord extends ViewRecord {
@@ -77,6 +91,41 @@ export interface MessageStay extends MessageRecord {
   note?: string
   /** A `missing` item is a dashed outline, a `wrong` one is red, and a `done` one is gray. */
   status?: 'missing' | 'wrong' | 'done'
+  /** Replaces the tone of a table, a topic, or a place with `ids`. */
+  tone?: MessageTone
+}
+/** An arrow between two services, or something that happens at one of them. */
+export interface MessageStep extends MessageRecord {
+  /** The place that sends the arrow or at which the step happens. */
+  from: string
+  /** The place to which the arrow points. */
+  to?: string
+  /** A few words that describe the step. */
+  text: string
+  /** A `reply` is a gray arrow, a `lost` arrow ends at a cross, and a `wrong` step is red. */
+  status?: 'reply' | 'lost' | 'wrong'
+  /** The color of the step. */
+  tone?: MessageTone
+}
+/** A published message, and what the exchange did with it. */
+export interface MessageRouting extends MessageRecord {
+  /** The heading above the routing key. */
+  title: string
+  /** Replaces the title of the exchange. */
+  exchange?: string
+  /** The words of the routing key. */
+  words: readonly string[]
+  /** The event at which the exchange routed the message. */
+  endEvent: number
+  /** The queues that were bound at that time. */
+  queues: readonly {
+    /** The name of the queue's place. */
+    place: string
+    /** The words of each of its bindings. */
+    bindings: readonly (readonly string[])[]
+    /** A `missed` queue needed the message, and a `skipped` one did not. */
+    result: 'copied' | 'skipped' | 'missed'
+  }[]
 }
 /** A number that grows with the playhead. */
 export interface MessageCounter {

@@ -19,14 +19,14 @@ function measureTrack({ backlog, maxMs }: MessageTrack, height: number): number 
 export const measureHistory = ({ tracks, legend }: MessagesData, height: number): number =>
   tracks.reduce((sum, track) => sum + measureTrack(track, height), 0) +
   (legend ? legendHeight : 0) +
-  axisHeightPx +
+  (tracks.length > 0 ? axisHeightPx : 0) +
   2
 
 export function MessageHistory(board: Board) {
   const { data, frame } = board
   const top = frame.height - measureHistory(data, frame.height)
   const firstY = top + (data.legend ? legendHeight : 0)
-  let [x, y] = [axisLeftPx, firstY]
+  let [x, y] = [data.tracks.length > 0 ? axisLeftPx : marginPx, firstY]
   return (
     <>
       {data.legend?.map(({ tone, label }) => {
@@ -54,7 +54,7 @@ export function MessageHistory(board: Board) {
         width={frame.width - 2 * marginPx + 16}
         height={y - top + 6}
       />
-      <TimeAxis frame={frame} top={firstY} />
+      {data.tracks.length > 0 && <TimeAxis frame={frame} top={firstY} />}
     </>
   )
 }
@@ -81,6 +81,20 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   const steps = lengths.map(({ event, length }) => `H${getX(event)}V${floor - length * unit}`)
   const peak = backlog && t('messagesFigure.peak', { count: findPeak(lengths) })
   const detail = maxMs === undefined ? peak : t('messagesFigure.upTo', { time: formatMs(maxMs) })
+  // Crosses that overlap would merge into a bar, so a burst has fewer crosses and a count.
+  const bursts: { x: number; lastX: number; count: number }[] = []
+  let freeX = 0
+  const shown = marks.filter(isShown).filter(({ event, isFailure }) => {
+    if (!isFailure) return true
+    const [x, burst] = [getX(event), bursts.at(-1)]
+    if (burst === undefined || x - burst.lastX >= 11) bursts.push({ x, lastX: x, count: 1 })
+    else Object.assign(burst, { lastX: x, count: burst.count + 1 })
+    if (getX(event) < freeX) return frame.isFocus(event)
+    freeX = getX(event) + 11
+    return true
+  })
+  const isEmptyBetween = (from: number, to: number) =>
+    !backlog && ![...shown, ...bars].some(({ event }) => from < event && event < to)
   // A service keeps working during a partition, but the broker is then out of reach.
   const outageKinds = ['crash', 'pause', ...(instance === 'broker' ? ['partition'] : [])]
   return (
@@ -92,17 +106,29 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
       />
       {(instance === undefined ? [] : run.listOutages(instance))
         .filter(({ kind, from }) => outageKinds.includes(kind) && frame.has(from))
-        .map(({ from, to, peer }) => (
-          <rect
-            key={`${from} ${peer}`}
-            x={getX(from)}
-            y={top + 1}
-            width={getX(to) - getX(from)}
-            height={height - 2}
-            fill={getStripes('failure')}
-            stroke={tones.failure.line}
-            strokeWidth={0.75}
-          />
+        .map(({ kind, from, to, peer }) => (
+          <g key={`${from} ${peer}`}>
+            <rect
+              x={getX(from)}
+              y={top + 1}
+              width={getX(to) - getX(from)}
+              height={height - 2}
+              fill={getStripes('failure')}
+              stroke={tones.failure.line}
+              strokeWidth={0.75}
+            />
+            {getX(to) - getX(from) > 100 && isEmptyBetween(from, to) && (
+              <Label x={getX(from) + 8} y={middle + 4.5} ink="failure" hasHalo>
+                {t(
+                  kind === 'crash'
+                    ? 'figure.down'
+                    : kind === 'pause'
+                      ? 'figure.paused'
+                      : 'messagesFigure.unreachable',
+                )}
+              </Label>
+            )}
+          </g>
         ))}
       {steps.length > 0 && (
         <path
@@ -124,7 +150,14 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
             radius={1}
           />
         ))}
-      {marks.filter(isShown).map(({ event, durationMs = 0, isFailure }) => (
+      {bursts
+        .filter(({ count }) => maxMs !== undefined && count >= 10)
+        .map(({ x, count }) => (
+          <Label key={x} x={x} y={top + 28} ink="failure" hasHalo>
+            {`× ${count}`}
+          </Label>
+        ))}
+      {shown.map(({ event, durationMs = 0, isFailure }) => (
         <RequestDot
           key={event}
           x={getX(event)}

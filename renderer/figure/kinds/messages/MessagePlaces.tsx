@@ -13,14 +13,16 @@ export interface Board extends DrawingProps<MessagesData> {
   readonly places: ReadonlyMap<string, PlacedBox>
   readonly stays: readonly Stay[]
 }
-type PlaceProps = Board & { place: PlacedBox }
+export type PlaceProps = Board & { place: PlacedBox }
 
 /** Messages follow each other so closely that a full hop would merge them. */
 export const hops = 0.4
 const pillHeight = 22
 const rowPitch = pillHeight + 3
 
-export function getMaxHeight({ shape, rows = 8 }: MessagePlace): number {
+export function getMaxHeight({ shape, rows = 8, ids }: MessagePlace): number {
+  if (shape === 'hub') return 44
+  if (ids !== undefined) return shape === 'tally' ? Number.POSITIVE_INFINITY : 140
   if (shape === 'queue' || shape === 'line') return rows * rowPitch + 12
   return shape === 'service' ? 86 : Number.POSITIVE_INFINITY
 }
@@ -32,7 +34,10 @@ const isFailing = ({ data, frame }: Board, stay: Stay): boolean =>
 
 const measurePill = (id: string): number => measureText(id, { isMono: true }) + 14
 
-const listPresent = ({ stays, frame, place }: PlaceProps): Stay[] =>
+export const findNote = ({ data, frame, place }: PlaceProps) =>
+  data.notes?.findLast((note) => note.place === place.name && frame.has(note.event))
+
+export const listPresent = ({ stays, frame, place }: PlaceProps): Stay[] =>
   stays
     .filter((stay) => stay.place === place.name)
     .filter(({ event, endEvent }) => frame.has(event) && !frame.has(endEvent))
@@ -107,12 +112,32 @@ export function Queue(props: PlaceProps) {
   )
 }
 
+/** A topic or an event type, which stores nothing itself. */
+export function Hub(props: PlaceProps) {
+  const { area, name, title = name } = props.place
+  const detail = findNote(props)?.text ?? props.place.detail
+  const [x, y] = [area.x + area.width / 2, area.y + area.height / 2]
+  return (
+    <>
+      <Cell {...area} radius={area.height / 2} tone={props.place.tone ?? 'subject'} />
+      <Label x={x} y={y + (detail ? -3 : 4.5)} anchor="middle" isBold isMono>
+        {title}
+      </Label>
+      {detail && (
+        <Label x={x} y={y + 14} anchor="middle" maxWidth={area.width - 24}>
+          {detail}
+        </Label>
+      )}
+    </>
+  )
+}
+
 /** A tall box has a line each for its title, its detail, and its items. A low one has one line. */
 export function Service(props: PlaceProps) {
-  const { data, frame, place } = props
+  const { frame, place } = props
   const { area, name } = place
   const title = place.title ?? name.replace('#', ' ')
-  const note = data.notes?.findLast((other) => other.place === name && frame.has(other.event))
+  const note = findNote(props)
   const isCutOff = frame.run
     .listOutages(name)
     .some(({ kind, from, to }) => kind === 'partition' && frame.has(from) && !frame.has(to))
@@ -130,11 +155,16 @@ export function Service(props: PlaceProps) {
   const remark = shown[0]?.note ?? (attempt > 1 && t('messagesFigure.attempt', { count: attempt }))
   const isDown = frame.getOutage(name) !== null
   const isUnreachable = isCutOff && name === 'broker'
-  const cornerDetail = lines === 1 && shown.length === 0 ? detail : ''
-  const fits = measureText(title + cornerDetail, { size: 14 }) + 46 <= area.width
-  const corner = isUnreachable ? t('messagesFigure.unreachable') : fits ? cornerDetail : ''
+  const ownDetail = lines === 1 && shown.length === 0 ? detail : ''
+  const corner = isUnreachable ? t('messagesFigure.unreachable') : ownDetail
+  const fits = measureText(title + corner, { size: 14 }) + 46 <= area.width
   return (
-    <InstanceBox {...area} {...{ frame, name, title }} note={corner}>
+    <InstanceBox
+      {...area}
+      {...{ frame, name, title }}
+      note={fits ? corner : ''}
+      {...(lines === 1 && { titleY: y + 5 })}
+    >
       {lines > 1 && (
         <Label
           x={area.x + 12}

@@ -1,7 +1,7 @@
 /** Tables and topics side by side, so that one line follows one item through all of them. */
 import { t } from '../../../i18n/translate.ts'
 import { clamp, interpolate } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
+import { type Tone, tones } from '../../parts/colors.ts'
 import { ArrowHead, Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import type { Stay } from './follow-messages.ts'
@@ -9,6 +9,11 @@ import { type Board, hops, type PlacedBox } from './MessagePlaces.tsx'
 
 export const isTable = (place: PlacedBox | undefined): boolean =>
   place?.shape === 'table' || place?.shape === 'topic'
+
+export function getTone({ status, tone }: Stay, place: PlacedBox): Tone {
+  if (status === undefined) return tone ?? place.tone ?? 'subject'
+  return status === 'done' ? 'context' : 'failure'
+}
 
 const titleHeight = 26
 const footerHeight = 18
@@ -30,7 +35,7 @@ export function MessageTables(board: Board) {
   const past = stays.filter(({ event }) => frame.has(event))
   const ids = [...new Set(past.map(({ id }) => id))]
   const room = area.height - titleHeight - footerHeight
-  const count = clamp(Math.floor(room / 27), 1, 9)
+  const count = clamp(Math.floor(room / 27), 1, tables[0]!.rows ?? 9)
   const pitch = Math.min(42, room / count)
   const focus = past.find(({ event }) => frame.isFocus(event))?.id
   const lines = chooseLines(ids, count, focus ?? data.featured)
@@ -78,7 +83,7 @@ function Entry(props: {
   const { id, note = '', status } = stay
   const box = { x: place.area.x, y: y - height / 2, width: place.area.width, height }
   const isFailure = status === 'missing' || status === 'wrong'
-  const tone = isFailure ? 'failure' : status === 'done' ? 'context' : (place.tone ?? 'subject')
+  const tone = getTone(stay, place)
   const radius = place.shape === 'topic' ? height / 2 : 2
   const text = status === 'missing' ? '?' : id
   return (
@@ -111,9 +116,10 @@ function Link(
   if (source === undefined || !isTable(source) || source.area.x >= place.area.x) return null
   const [left, right] = [source.area.x + source.area.width + 3, place.area.x - 3]
   const canLeave = props.stays.some(
-    (other) => other.place === next?.from && other.id === next.id && frame.has(other.event),
+    (other) =>
+      other.place === next?.from && other.id === next.id && !other.tone && frame.has(other.event),
   )
-  const share = canLeave && !next?.status ? frame.approach(next?.event, hops) : 0
+  const share = canLeave && !next?.status && !stay?.tone ? frame.approach(next?.event, hops) : 0
   const x = interpolate(left + 8, right - 8, share)
   const isMissing = stay?.status === 'missing'
   return (

@@ -13,7 +13,7 @@ export interface Stay extends MessageStay {
 
 export function followMessages(data: MessagesData, reader: TraceReader): Stay[] {
   const ids = new Map(data.messages?.map(({ event, id }) => [event, id]))
-  const queues = data.places.flatMap(({ name, shape }) => (shape === 'queue' ? name : []))
+  const queues = data.places.filter(({ shape }) => shape === 'queue')
   const stays: Stay[] = data.stays?.map((stay) => ({ ...stay, rank: stay.event })) ?? []
   /** The latest stay of each message, by its `accept` row and its queue. */
   const latest = new Map<string, Stay>()
@@ -33,7 +33,9 @@ export function followMessages(data: MessagesData, reader: TraceReader): Stay[] 
     return data.places.some((place) => place.name === service) ? service : name
   }
   const findQueue = (name: string, consumer: string): string =>
-    queues.find((queue) => queue === `${name}/${getServiceOfInstance(consumer)}`) ?? name
+    [consumer, getServiceOfInstance(consumer)]
+      .map((group) => `${name}/${group}`)
+      .find((queue) => queues.some((place) => place.name === queue)) ?? name
 
   for (let event = 1; event <= reader.count; event++) {
     const kind = reader.kind(event)
@@ -46,8 +48,12 @@ export function followMessages(data: MessagesData, reader: TraceReader): Stay[] 
     const name = reader.name(event)
     const peer = findPlace(reader.peer(event))
     if (kind === EventKind.accept) {
-      for (const place of queues.filter((queue) => `${queue}/`.startsWith(`${name}/`)))
-        move(accept, place, { event, place, from: peer })
+      const hub = data.places.find(({ shape, title }) => shape === 'hub' && title === name)?.name
+      if (hub !== undefined) move(accept, hub, { event, endEvent: event, place: hub, from: peer })
+      for (const { name: place, event: created = 0 } of queues) {
+        if (created < event && `${place}/`.startsWith(`${name}/`))
+          move(accept, place, { event, place, from: hub ?? peer })
+      }
     } else if (kind === EventKind.deliver) {
       const place = findPlace(reader.instance(event))
       const from = findQueue(name, place)

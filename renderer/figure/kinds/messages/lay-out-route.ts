@@ -37,6 +37,19 @@ export function layOutRoute(from: Box, to: Box): Point[] {
   ]
 }
 
+/** Returns a curve between the top of the lower box and the bottom of the upper one. */
+export function layOutVerticalRoute(from: Box, to: Box): Point[] {
+  const getX = ({ x, width }: Box, other: Box) =>
+    clamp(getCenter(other).x, x + 0.35 * width, x + 0.65 * width)
+  const isDown = to.y > from.y
+  const end = { x: getX(to, from), y: isDown ? to.y : to.y + to.height }
+  // The curve is a horizontal one with its coordinates exchanged.
+  const first = { x: isDown ? from.y + from.height : from.y, y: getX(from, to) }
+  const last = { x: end.y + (isDown ? -7 : 7), y: end.x }
+  const curve = Array.from({ length: 17 }, (_, i) => getCurvePoint(first, last, i / 16))
+  return [...curve.map(({ x, y }) => ({ x: y, y: x })), end]
+}
+
 /** Returns the point at a share of a route's length. */
 export function getPointAlong(points: readonly Point[], share: number): Point {
   const lengths = points
