@@ -56,6 +56,7 @@ export const benchmarksBySuite = {
     cost('grading-warm-up', 'Grading a warm-up', 5),
     cost('grading-answer', 'Grading a correct answer', 8),
   ],
+  challenges: [cost('challenge-judging', 'Judging the last stage of the slowest challenge', 60)],
   idle: [cost('idle-memory', 'Memory of the app two minutes after a sweep and the ACID lab', 1.25)],
   memory: [
     cost('memory-process', 'Memory of a lab process with one database', 9),

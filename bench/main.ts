@@ -2,6 +2,7 @@
 
 import { benchmarkApp, benchmarkIdleMemory } from './app.ts'
 import type { SuiteName } from './benchmark-list.ts'
+import { benchmarkChallenges } from './challenges.ts'
 import { benchmarkEngine } from './engine.ts'
 import { benchmarkFirstRun } from './first-run.ts'
 import { benchmarkGrading } from './grading.ts'
@@ -24,6 +25,7 @@ const suites: Record<SuiteName, () => Promise<BenchmarkResult[]>> = {
   first: benchmarkFirstRun,
   app: benchmarkApp,
   grading: benchmarkGrading,
+  challenges: benchmarkChallenges,
   idle: benchmarkIdleMemory,
   memory: benchmarkMemory,
   trace: benchmarkTraceOpening,

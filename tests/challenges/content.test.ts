@@ -1,7 +1,7 @@
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { prepareDesign } from '../../app/challenge/assemble-lab.ts'
-import { getStartingDesign, listStageTrials } from '../../app/challenge/challenge-library.ts'
+import { getReferenceDesign, getStartingDesign, listStageTrials } from '../../app/challenge/challenge-library.ts'
 import {
   formatBrief,
   formatRequirements,
@@ -10,7 +10,7 @@ import {
 } from '../../app/challenge/format-brief.ts'
 import { judgeDesign } from '../../app/challenge/judge-design.ts'
 import type { RunDoneReport } from '../../app/protocol/run-types.ts'
-import { readChallenges } from '../../workers/read-challenges.ts'
+import { readArchivedChallenges, readChallenges } from '../../workers/read-challenges.ts'
 import { listLabIds } from '../../workers/read-labs.ts'
 
 const folder = path.join(import.meta.dirname, '../../patterns')
@@ -59,4 +59,20 @@ test.each([
     { run: async () => skipped, onProgress: ({ total }) => totals.add(total) },
   )
   expect([...totals]).toEqual([runs])
+})
+
+test('every design of platform version 1 still loads', () => {
+  const current = readChallenges(folder)
+  const archived = readArchivedChallenges(folder, 1)
+  expect(archived).toHaveLength(6)
+  for (const old of archived) {
+    const challenge = current.find(({ id }) => id === old.id)!
+    // Stored results refer to these IDs, and stored edits lie on top of the starting system.
+    expect(Object.keys(challenge.spec.trials)).toEqual(expect.arrayContaining(Object.keys(old.spec.trials)))
+    expect(getStartingDesign(challenge)['system.ts']).toBe(getStartingDesign(old)['system.ts'])
+    for (const stage of [1, 2, 3, 4]) {
+      const files = getReferenceDesign(old, stage)
+      expect(prepareDesign(challenge, files).system.bill).toBe(prepareDesign(old, files).system.bill)
+    }
+  }
 })
