@@ -261,7 +261,7 @@ export default {
       ending: 'power-cut',
       settleSeconds: 7,
       auditSeconds: 8,
-      p99Ms: 500,
+      p99Ms: 300,
       success: 0.995,
       remedy: 'sharding',
       workload: { races: 0.02, followUps: 0.04, repeats: 0.05 },
