@@ -146,7 +146,9 @@ function hasTarget(files: LabFileMap, target: string): boolean {
   const definition = files['lab.ts'] ?? ''
   if (target.startsWith(regionTargetPrefix))
     return definition.includes(`'${target.slice(regionTargetPrefix.length)}'`)
-  const name = getServiceOfInstance(parseDatabaseTarget(target)?.replace(/-replica-\d+$/, '') ?? target)
+  const name = getServiceOfInstance(
+    parseDatabaseTarget(target)?.replace(/-replica-\d+$/, '') ?? target,
+  )
   if (Object.hasOwn(files, `services/${name}.ts`)) return true
   return ['from', 'database', 'name'].some((key) => definition.includes(`${key}: '${name}'`))
 }

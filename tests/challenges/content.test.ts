@@ -1,7 +1,11 @@
 import path from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { prepareDesign } from '../../app/challenge/assemble-lab.ts'
-import { getReferenceDesign, getStartingDesign, listStageTrials } from '../../app/challenge/challenge-library.ts'
+import {
+  getReferenceDesign,
+  getStartingDesign,
+  listStageTrials,
+} from '../../app/challenge/challenge-library.ts'
 import {
   formatBrief,
   formatRequirements,
@@ -68,11 +72,15 @@ test('every design of platform version 1 still loads', () => {
   for (const old of archived) {
     const challenge = current.find(({ id }) => id === old.id)!
     // Stored results refer to these IDs, and stored edits lie on top of the starting system.
-    expect(Object.keys(challenge.spec.trials)).toEqual(expect.arrayContaining(Object.keys(old.spec.trials)))
+    expect(Object.keys(challenge.spec.trials)).toEqual(
+      expect.arrayContaining(Object.keys(old.spec.trials)),
+    )
     expect(getStartingDesign(challenge)['system.ts']).toBe(getStartingDesign(old)['system.ts'])
     for (const stage of [1, 2, 3, 4]) {
       const files = getReferenceDesign(old, stage)
-      expect(prepareDesign(challenge, files).system.bill).toBe(prepareDesign(old, files).system.bill)
+      expect(prepareDesign(challenge, files).system.bill).toBe(
+        prepareDesign(old, files).system.bill,
+      )
     }
   }
 })

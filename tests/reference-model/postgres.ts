@@ -43,7 +43,14 @@ export class RandomProgramPostgres {
     const { linkUs, ...costs } = referenceDatabaseCosts
     const databases = [this.#prepared]
     return (sim) =>
-      new SimulatedDatabases(sim, { databases, costs, linkUs, replicationDelayUs: 0, history: false, owners: new Map() })
+      new SimulatedDatabases(sim, {
+        databases,
+        costs,
+        linkUs,
+        replicationDelayUs: 0,
+        history: false,
+        owners: new Map(),
+      })
   }
 
   close(): void {

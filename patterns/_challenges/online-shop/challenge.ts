@@ -5,6 +5,7 @@ export default {
   summary: 'Grow a shop to a national sale, and keep selling while the payment provider stalls.',
   order: 4,
   externalServices: ['payments'],
+  confirmingMethods: ['add', 'checkout'],
   questions: [
     {
       question: 'What do the customers do?',
@@ -27,6 +28,16 @@ export default {
         'No. In every stage, it may return a `pending` order that is paid later. The items and their prices must be final in the response, and the latency limit applies to all requests, including checkouts.',
     },
     {
+      question: 'How many offers are there?',
+      answer:
+        'The setup of stage 4 imports 1,000 offers in five categories, 25 at a time. A title has 90 characters, so the offers do not fit into the memory of one instance. Each search has a random category and price.',
+    },
+    {
+      question: 'How is the age of a price tested?',
+      answer:
+        'A customer browses a new brand, its price changes, and the customer browses again just after 5 s. In stage 2, this happens six times around each fault.',
+    },
+    {
       question: 'What does the audit read?',
       answer:
         'It checks out every cart that may still contain items, reads the orders of every customer, and browses every brand, with three requests at a time. A failed checkout whose order is not listed by then counts as not having happened.',
@@ -40,13 +51,14 @@ export default {
     'charged-once': 'idempotency',
     'payment-deadline': 'transactional-outbox',
     'fresh-prices': 'caching',
+    'found-offers': 'replication',
   },
   stages: [
     {
       title: 'It works',
       about: 'Implement the API. Some customers compete for the last unit of a product.',
       trials: ['basic', 'isolation'],
-      budget: 60,
+      budget: 80,
       hints: [
         'Two customers check out the last unit at the same instant. Which of them may be charged?',
         'Take the stock before you charge, and commit before you call the payment provider.',
@@ -54,12 +66,33 @@ export default {
       ],
       explanation:
         'One instance uses one database. A stored function takes the stock and records a pending order in one transaction. The charge follows the commit and uses the key of the order, so a retry cannot charge twice, and no charge ever needs a refund.',
+      debrief: {
+        arithmetic:
+          'A shop with 100,000 visits per day and 20 pages per visit serves 2 million pages per day. That is 23 per second, or about 230 at a peak of ten times the mean. If 3% of the visits end in an order, there are 3,000 orders per day, which is less than one per second even at the peak. One application server and one PostgreSQL server can handle both.',
+        alternatives: [
+          '**Charging before taking the stock.** The customer who loses the last unit has already paid and needs a refund.',
+          '**Calling the provider inside the transaction.** The locks would be held for the whole call, and a rollback could not undo the charge.',
+          '**One service for each noun.** At this size, it only adds network calls and removes the transaction that protects the stock.',
+        ],
+        followUps: [
+          {
+            question: 'Why does adding an item not reserve it?',
+            answer:
+              'Most carts are abandoned, so reservations would hide stock from buyers. A shop with scarce goods uses holds that expire.',
+          },
+          {
+            question: 'What if the provider declines a charge?',
+            answer:
+              'Cancel the order and return its units to the stock. That is the compensation of a saga.',
+          },
+        ],
+      },
     },
     {
       title: 'Any one machine crashes',
       about: 'The traffic grows, and the shop must stay open while any one machine is down.',
       trials: ['crashes'],
-      budget: 90,
+      budget: 120,
       hints: [
         'An instance crashes after it has committed an order but before it has charged for it. Who finishes that order?',
         'The client may stop retrying, so the system must find unpaid orders itself. A repeated charge with the same key is harmless.',
@@ -67,6 +100,27 @@ export default {
       ],
       explanation:
         'A second instance covers a crash. A crash between the commit and the charge leaves a pending order, and the client may stop retrying, so a background job pays the orders that are still pending.',
+      debrief: {
+        arithmetic:
+          "Suppose that a shop takes 10 orders per second and that a charge takes 2 s. By Little's law, 10 times 2, or 20 orders, are between their commit and the end of their charge at any moment. With two instances, each crash interrupts about 10 of them. Unless a background job finishes them, some customers hold stock without having paid, and others have paid for an order that stays pending.",
+        alternatives: [
+          "**Relying on the client's retry.** A customer who closes the page never retries.",
+          '**Charging in a task that exists only in memory.** The crash that interrupts the request also loses the task.',
+          '**A new key for each attempt.** A charge that timed out may have succeeded, so the next attempt would charge again.',
+        ],
+        followUps: [
+          {
+            question: 'Both instances run the job. Why is no order charged twice?',
+            answer:
+              "Both send the order's key, and the provider charges once for each key. A lease would only save duplicate calls.",
+          },
+          {
+            question: 'How do you find charges that your records lack?',
+            answer:
+              "Reconcile regularly: compare the provider's settlement report with the orders, and investigate every difference.",
+          },
+        ],
+      },
     },
     {
       title: 'A national sale',
@@ -75,25 +129,72 @@ export default {
       budget: 220,
       hints: [
         'Which requests are the most frequent, and which of them write? How old may a price be?',
-        'Browsing can come from memory. Carts cause most of the writes, and checkout only needs to read them.',
-        'Cache products for slightly less than the permitted staleness. Move the carts to a service with its own database, and commit their writes in groups with `blocks/batcher.ts`.',
+        'Browsing can come from a cache. Carts cause most of the writes, and checkout only needs to read them.',
+        'Keep the pages in a shared cache for slightly less than the permitted staleness. Move the carts to a service with its own database.',
       ],
       explanation:
-        'A cache with a lifetime of 4 s takes most browsing off the database. Carts cause most of the writes, so they move to a service with its own database and group commit. Checkout only reads the cart, and the orders record which items they contain, so no transaction spans the two databases.',
+        'A shared cache with a TTL of 4 s takes most browsing off the database. Carts cause most of the writes, so they move to a service with its own database. Checkout only reads the cart, and the orders record which items they contain, so no transaction spans the two databases.',
+      debrief: {
+        arithmetic:
+          "A sale brings 20,000 requests per second. Of these, 75% browse, so 15,000 per second can come from a cache. With 10,000 popular pages and a TTL of 4 s, the database sees about 10,000 / 4, or 2,500 misses per second. Another 15% add an item, which is 3,000 writes per second, and 4% check out, which is 800 transactions per second. Moving the carts away leaves the main database's write capacity to the checkouts.",
+        alternatives: [
+          '**Carts only in the shared cache.** Many shops accept that, but this brief requires every confirmed item to survive a crash.',
+          '**Sharding the products.** A checkout with several products would then need a saga. Separating the carts needs none.',
+          '**Invalidating pages instead of letting them expire.** An invalidation can be lost or overtaken by a slow fill, so a TTL is needed anyway.',
+        ],
+        followUps: [
+          {
+            question: 'What happens when the cache crashes during the sale?',
+            answer:
+              'All browsing reaches the database until the pages are cached again. Let concurrent misses of one key share a load, and shed browsing before checkouts.',
+          },
+          {
+            question: 'Can checkout use the cached stock?',
+            answer:
+              'No. The cache can show availability, but only the conditional update in the database decides who gets the last unit.',
+          },
+        ],
+      },
     },
     {
-      title: 'The payment provider stalls',
+      title: 'Search, and a stalled payment provider',
       about:
-        'The payment provider stops responding during the sale. Orders may stay pending, but all requests must stay fast.',
+        'Customers also search the offers of partner shops, and the payment provider stops responding during the sale. Orders may stay pending, but all requests must stay fast.',
       trials: ['stall'],
-      budget: 320,
+      budget: 330,
       hints: [
-        'Which requests wait for the payment provider, and do they have to?',
-        'An order may stay pending. The pending orders already form a durable list of the charges that are due.',
-        'Return a pending order without calling the provider. Let a background job charge a limited number of orders at a time, with a timeout.',
+        'Which requests wait for the payment provider, and do they have to? How much database time do the searches need, and how old may their results be?',
+        'An order may stay pending. The pending orders already form a durable list of the charges that are due. Searches rarely repeat, so they need more copies of the data instead of a cache of results.',
+        'Return a pending order without calling the provider. Let a background job charge a limited number of orders at a time, with a timeout. Index the offers by category and price, and search them on two read replicas.',
       ],
       explanation:
-        'Checkout returns a pending order without calling the provider. The pending orders act as a transactional outbox: a background job charges a limited number at a time, with a timeout, and marks them as paid in one commit. A stall delays only that job.',
+        'Checkout returns a pending order without calling the provider. The pending orders act as a transactional outbox: a background job charges a limited number at a time, with a timeout, and marks them as paid in one commit. A stall delays only that job. Searches go to two read replicas, and to the primary only if a replica fails or lags too much.',
+      debrief: {
+        arithmetic:
+          'At 800 checkouts per second, a stall of 60 s leaves 48,000 pending orders. If the job can charge 1,200 per second, the backlog shrinks by 400 per second and is gone after 2 minutes. Searches add 10,000 reads per second. If a replica serves 5,000 and should be at most 70% busy, they need 10,000 / 3,500, or 3 replicas, and a fourth covers the loss of one.',
+        alternatives: [
+          '**A timeout or a circuit breaker alone.** It keeps checkout fast, but something must still charge the orders later.',
+          '**Caching the searches.** Almost every search has different arguments, so few would hit.',
+          '**One database with batching.** A batch saves the statement, but each search still reads its own 20 rows.',
+        ],
+        followUps: [
+          {
+            question: 'Why does `orders` not use a replica?',
+            answer:
+              'A customer must see a new order immediately, and a replica can lag. A search may be 2 s old.',
+          },
+          {
+            question: 'Do read replicas add write capacity?',
+            answer:
+              'No. Every replica replays every write, so more writes leave less of each replica for reads.',
+          },
+          {
+            question: 'When would you add a search engine?',
+            answer:
+              'When searches need text relevance or many combined filters. Feed it from an outbox or by change data capture, and keep the database as the source of truth.',
+          },
+        ],
+      },
     },
   ],
   trials: {
@@ -103,6 +204,7 @@ export default {
       seconds: 5,
       setup: 12,
       streams: { races: 0.4 },
+      probes: true,
       ending: 'restart',
       auditSeconds: 10,
       p99Ms: 500,
@@ -129,11 +231,12 @@ export default {
       rate: 40,
       seconds: 5,
       setup: 12,
-      faults: ['each-machine'],
+      faults: ['pause', 'cache-outage', 'each-machine'],
+      probes: true,
       ending: 'power-cut',
       settleSeconds: 6,
       auditSeconds: 10,
-      p99Ms: 1200,
+      p99Ms: 1500,
       success: 0.995,
       remedy: 'redundancy',
       workload: { customers: 8 },
@@ -146,16 +249,18 @@ export default {
       ending: 'power-cut',
       settleSeconds: 6,
       auditSeconds: 10,
-      p99Ms: 500,
+      p99Ms: 400,
       success: 0.995,
       remedy: 'shop-evolution',
       workload: { customers: 30 },
     },
     stall: {
       title: 'Stalled payments',
-      rate: 200,
-      seconds: 6,
+      rate: 140,
+      streams: { searches: 100 },
+      seconds: 5,
       setup: 40,
+      setupRate: 10,
       stall: { service: 'payments', ms: 5000 },
       ending: 'power-cut',
       settleSeconds: 6,
@@ -163,7 +268,7 @@ export default {
       p99Ms: 300,
       success: 0.995,
       remedy: 'async-api',
-      workload: { customers: 30 },
+      workload: { customers: 30, offers: 1000 },
     },
   },
 } satisfies ChallengeSpec

@@ -1,7 +1,16 @@
 /** The workload: customers who browse, fill carts, check out, and read their order history. */
 import { random, sleep } from 'orrery'
-import { randomToken, runWorkload, type SendOptions, type Session } from '../judge/workload.ts'
+import { probeStaleness } from '../judge/staleness-probe.ts'
+import {
+  randomToken,
+  runWorkload,
+  type SendOptions,
+  type Session,
+  saltedInteger,
+  saltedToken,
+} from '../judge/workload.ts'
 import type { Item, Product } from './observations.ts'
+import { stalenessMs } from './price-invariant.ts'
 
 /** The initial products whose creation was confirmed. */
 const catalog: Product[] = []
@@ -12,10 +21,14 @@ const customers = new Set<number>()
 const openCarts = new Set<number>()
 /** This customer fills a cart before the first prices change, and checks out in the audit. */
 const slowCustomer = 900
+const categories = 5
+const offersPerImport = 25
+let probedProduct = 5000
 let faultCount = 0
 let hasExtendedBrand = false
 let hasScheduledLastCheckouts = false
 
+const drawPrice = (): number => saltedInteger(1000, 9000)
 const createKey = (): string => randomToken() + randomToken()
 const pickCustomer = (session: Session): number => random.integer(1, session.setting('customers'))
 const createCheckout = (customer: number) => ({ key: createKey(), customer })
@@ -78,7 +91,7 @@ async function extendBrand(session: Session): Promise<void> {
   hasExtendedBrand = true
   const { brand } = random.pick(catalog)
   await session.send('browse', { brand })
-  await setProduct(session, { id: 500, brand, price: random.integer(500, 9000), stock: 100 })
+  await setProduct(session, { id: 500, brand, price: drawPrice(), stock: 100 })
 }
 
 /**
@@ -107,7 +120,7 @@ function chooseStock({ trial, timeline }: Session, id: number): number {
 /** Two customers want three units of a product that has only one or two. */
 async function race(session: Session, n: number): Promise<void> {
   const [first, second] = [1000 + 2 * n, 1001 + 2 * n]
-  const price = random.integer(500, 9000)
+  const price = drawPrice()
   const product = { id: 1000 + n, brand: `limited-${n}`, price, stock: n % 3 === 0 ? 1 : 2 }
   const items = [first, first, second].map((customer) => createItem(customer, product.id))
   const order = createCheckout(first)
@@ -129,11 +142,35 @@ async function race(session: Session, n: number): Promise<void> {
   for (const step of steps) if (!isOver(session)) await step()
 }
 
+/** The prices are distinct and scattered, so a page of results spans the whole table. */
+function importOffers(session: Session): Promise<void> {
+  const count = session.setting('offers')
+  const createOffer = (id: number) => ({
+    id,
+    category: 1 + (id % categories),
+    price: 1000 + ((id * 7919) % 8009),
+    title: Array.from({ length: 13 }, saltedToken).join(' '),
+  })
+  const imports = Array.from({ length: count / offersPerImport }, (_, batch) => ({
+    offers: Array.from({ length: offersPerImport }, (_, i) =>
+      createOffer(batch * offersPerImport + i + 1),
+    ),
+  }))
+  return session.sendAll('importOffers', imports)
+}
+
+const searchOffers = (session: Session): Promise<unknown> =>
+  session.send('searchOffers', {
+    category: random.integer(1, categories),
+    minPrice: random.integer(1000, 8000),
+  })
+
 runWorkload({
   async setup(session, id) {
     const brand = `brand-${Math.ceil(id / 4)}`
-    const product = { id, brand, price: random.integer(500, 9000), stock: chooseStock(session, id) }
+    const product = { id, brand, price: drawPrice(), stock: chooseStock(session, id) }
     if (await setProduct(session, product)) catalog.push(product)
+    if (id === 1) await importOffers(session)
   },
   async traffic(session) {
     if (catalog.length === 0) return session.send('browse', { brand: 'brand-1' })
@@ -152,7 +189,19 @@ runWorkload({
     const customer = await checkOutOldestCart(session)
     return choice < 96 && !isOver(session) ? session.send('orders', { customer }) : undefined
   },
-  streams: { races: race },
+  streams: { races: race, searches: searchOffers },
+  probe(session, atMs) {
+    const create = async () => {
+      const id = ++probedProduct
+      const product = { id, brand: `probe-${id}`, price: drawPrice(), stock: 1 }
+      return (await session.send('setProduct', product)).ok ? product : undefined
+    }
+    const read = ({ brand }: Product) => session.send('browse', { brand })
+    const write = (product: Product) =>
+      session.send('setProduct', { ...product, price: product.price + 1 })
+    const probe = { limitMs: stalenessMs, create, read, write }
+    return probeStaleness(probe, atMs, session.trial.faults !== undefined)
+  },
   async fault(session) {
     if (catalog.length === 0) return
     await [addRandomItem, checkOutOldestCart, changePrice][faultCount++ % 3]!(session)
@@ -163,5 +212,6 @@ runWorkload({
     await session.sendAll('orders', histories, 3)
     const pages = [...brands, 'unknown'].map((brand) => ({ brand }))
     await session.sendAll('browse', pages, 3)
+    if (session.setting('offers') > 0) for (let i = 0; i < 5; i++) await searchOffers(session)
   },
 })

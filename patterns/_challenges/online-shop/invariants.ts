@@ -8,6 +8,7 @@ import {
 } from '../judge/history.ts'
 import type { Item, Order, Product } from './observations.ts'
 import { describeOrder, hasCompleteAudit, observe } from './observations.ts'
+import { foundOffers } from './offer-invariant.ts'
 import { chargedOnce, paymentDeadline } from './payment-invariants.ts'
 import { freshPrices } from './price-invariant.ts'
 
@@ -142,4 +143,5 @@ export const invariants: Invariant[] = [
   chargedOnce,
   paymentDeadline,
   freshPrices,
+  foundOffers,
 ]

@@ -23,9 +23,32 @@ const replacePlaceOrder = (body: string) =>
   ] as const
 
 export const cases: ChallengeCases = {
-  nextStageFailures: ['availability', 'latency', 'latency'],
+  nextStageFailures: ['availability', 'latency', 'availability'],
   designs: [
     { name: 'one-database-batched', base: 4, stage: 3 },
+    { name: 'one-database-batched', base: 4, stage: 4, fails: 'latency' },
+    { name: 'shared-cache', base: 3, stage: 3, variable: 'cached' },
+    {
+      name: 'waits-for-payment',
+      base: 4,
+      stage: 4,
+      fails: 'latency',
+      edits: [
+        ['api.ts', "from 'orrery'", "from 'orrery'\nimport { pay } from './lib/payments.ts'"],
+        [
+          'api.ts',
+          'return placeOrder(checkout, cart)',
+          'return pay(await placeOrder(checkout, cart))',
+        ],
+      ],
+    },
+    {
+      name: 'unsorted-offers',
+      base: 4,
+      stage: 4,
+      fails: 'found-offers',
+      edits: [['lib/offers.ts', 'order by price', 'order by price desc']],
+    },
     {
       name: 'refunds-extra-charge',
       base: 1,
@@ -234,7 +257,7 @@ export const cases: ChallengeCases = {
         [
           'api.ts',
           browse,
-          `const pages = cache(40, 60_000, listProducts)
+          `const pages = cache(40, 5500, listProducts)
           handle('browse', ({ brand }) => pages.get(brand))`,
         ],
       ],

@@ -1,8 +1,7 @@
-// Group commit lets a monolith carry the sale on one database.
 export default {
   entry: 'api',
   services: {
-    api: { replicas: 2, size: 'medium', database: 'main' },
+    api: { replicas: 2, size: 'large', database: 'main' },
   },
   databases: { main: { zone: 'a' } },
 }

@@ -1,6 +1,9 @@
 import { handle } from 'orrery'
-import { addInBatches } from './lib/add-in-batches.ts'
-import { readCart } from './lib/carts.ts'
+import { addItems, type CartItem, readCart } from './lib/carts.ts'
 
-handle('add', addInBatches)
 handle('read', readCart)
+
+handle('add', async (item: CartItem) => {
+  await addItems([item])
+  return {}
+})

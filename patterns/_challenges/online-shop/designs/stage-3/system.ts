@@ -5,4 +5,5 @@ export default {
     carts: { replicas: 2, size: 'small', database: 'carts' },
   },
   databases: { main: { zone: 'a' }, carts: { zone: 'a' } },
+  caches: { cache: { zone: 'a' } },
 }

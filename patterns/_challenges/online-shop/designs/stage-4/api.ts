@@ -1,6 +1,7 @@
 import { call, every, handle } from 'orrery'
 import { browse } from './lib/cached-catalog.ts'
 import { setProduct } from './lib/catalog.ts'
+import { importOffers, searchOffers } from './lib/offers.ts'
 import { type Cart, type Checkout, listOrders, placeOrder } from './lib/orders.ts'
 import { payPendingOrders } from './lib/pay-pending-orders.ts'
 
@@ -9,6 +10,8 @@ const timeoutMs = 800
 handle('setProduct', setProduct)
 handle('browse', browse)
 handle('orders', listOrders)
+handle('importOffers', importOffers)
+handle('searchOffers', searchOffers)
 handle('add', (item: unknown) => call('carts', 'add', item, { timeoutMs }))
 
 handle('checkout', async (checkout: Checkout) => {

@@ -27,3 +27,13 @@ handle('checkout', async (_request: { key: string; customer: number }) => {
 handle('orders', async (_request: { customer: number }) => {
   throw new Error('Write the handler for orders.')
 })
+
+// Only stage 4 uses the following methods.
+
+handle('importOffers', async (_request: { offers: unknown[] }) => {
+  throw new Error('Write the handler for importOffers.')
+})
+
+handle('searchOffers', async (_request: { category: number; minPrice: number }) => {
+  throw new Error('Write the handler for searchOffers.')
+})
