@@ -31,7 +31,8 @@ export function analyzeOverload(
   const measured = jobs.filter(({ row }) => trace.time(row) >= fromMs * 1000)
   if (measured.length === 0) return undefined
   const { scenario, seed } = report.result
-  const event = findOnset(jobs, measured)
+  const { trial } = design.scenarios.find(({ id }) => id === scenario)!
+  const event = findOnset(jobs, measured, design.challenge.spec.trials[trial]!.p99Ms * 1000)
   return {
     machine,
     moment: { scenario, seed, event },
@@ -70,15 +71,17 @@ function getStatementTarget(trace: TraceReader, query: number): string {
   return databaseTargetPrefix + trace.lane(trace.instance(query)).database
 }
 
-/** Returns the start of the stretch of waiting that leads up to the longest wait. */
-function findOnset(jobs: readonly Job[], measured: readonly Job[]): number {
-  const worst = measured.reduce((a, b) => (b.waitUs > a.waitUs ? b : a))
+/** Returns the start of the stretch of waiting that leads up to the first long wait. */
+function findOnset(jobs: readonly Job[], measured: readonly Job[], limitUs: number): number {
+  const late =
+    measured.find(({ waitUs }) => waitUs > limitUs / 2) ??
+    measured.reduce((a, b) => (b.waitUs > a.waitUs ? b : a))
   // The statements of an open transaction do not wait, so only a whole interval can end a stretch.
   const calmUs = 250_000
-  let onset = worst
+  let onset = late
   let calmWorkUs = 0
-  for (const job of jobs.slice(0, jobs.indexOf(worst)).reverse()) {
-    if (job.waitUs > worst.waitUs / 10) [onset, calmWorkUs] = [job, 0]
+  for (const job of jobs.slice(0, jobs.indexOf(late)).reverse()) {
+    if (job.waitUs > late.waitUs / 10) [onset, calmWorkUs] = [job, 0]
     else calmWorkUs += job.busyUs
     if (calmWorkUs > calmUs) break
   }

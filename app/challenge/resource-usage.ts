@@ -1,5 +1,6 @@
 /** Explains a verdict by what happened inside the system. */
 import type { RunDoneReport } from '../protocol/run-types.ts'
+import { getServiceOfInstance } from '../trace/fault-target-names.ts'
 import type { MetricSeries } from '../trace/format.ts'
 import type { ChallengeTrial, Machine, ResolvedSystem } from './challenge-types.ts'
 import type { ResourceUsage } from './verdict-types.ts'
@@ -14,16 +15,24 @@ const evenShare = 0.7
 /** The users set this gauge to 1 while the traffic is measured. */
 const measuringGauge = 'users.measuring'
 
+type RunMeasurements = Pick<RunDoneReport, 'series' | 'result'>
+
 const round = (value: number): number => Math.round(value * 100) / 100
 
-export function findMeasuredPeriod({ series }: RunDoneReport): { fromMs: number; untilMs: number } {
+export function findMeasuredPeriod({ series }: RunMeasurements): {
+  fromMs: number
+  untilMs: number
+} {
   const gauge = series.find(({ name }) => name === measuringGauge)?.points ?? []
   const fromMs = gauge.find(({ value }) => value === 1)?.atMs ?? 0
   const untilMs = gauge.find(({ value, atMs }) => value === 0 && atMs > fromMs)?.atMs ?? fromMs
   return { fromMs, untilMs }
 }
 
-export function measureResourceUsage(report: RunDoneReport, system: ResolvedSystem): ResourceUsage {
+export function measureResourceUsage(
+  report: RunMeasurements,
+  system: ResolvedSystem,
+): ResourceUsage {
   const { series, result } = report
   const find = (name: string) => series.find((item) => item.name === name)
   const { fromMs, untilMs } = findMeasuredPeriod(report)
@@ -35,6 +44,16 @@ export function measureResourceUsage(report: RunDoneReport, system: ResolvedSyst
     const sum = inside.reduce((total, { value }) => total + value, 0)
     return Math.min(1, sum / steps / (isBusyTime ? metric.stepMs : 1))
   }
+  const outOfMemory = Object.keys(system.services).filter(
+    (service) => (result.metrics[`${service}.outOfMemory`]?.count ?? 0) > 0,
+  )
+  /** Waiting requests can exhaust the memory, and the downtime must not hide that overload. */
+  const meanWhileWorking = (metric: MetricSeries | undefined): number => {
+    const values = (metric?.points ?? [])
+      .filter(({ atMs, value }) => atMs > fromMs && atMs < untilMs && value > 0)
+      .map(({ value }) => value)
+    return Math.min(1, values.reduce((sum, value) => sum + value, 0) / (values.length || 1))
+  }
   const loads = system.machines.flatMap(({ name, kind, cores = 0, hasDisk }) => {
     const busy = (target: string, isDatabase: boolean) => {
       const utilization = mean(find(`${target}.busyMs`), true)
@@ -43,7 +62,10 @@ export function measureResourceUsage(report: RunDoneReport, system: ResolvedSyst
     if (kind === 'log') return []
     const isDatabase = kind === 'database' || kind === 'read-replica'
     if (isDatabase || kind === 'broker') return [busy(name, isDatabase)]
-    const cpu = { name, utilization: mean(find(`${name}.utilisation`), false), cores, databases: 0 }
+    const metric = find(`${name}.utilisation`)
+    const wasKilled = outOfMemory.includes(getServiceOfInstance(name))
+    const utilization = wasKilled ? meanWhileWorking(metric) : mean(metric, false)
+    const cpu = { name, utilization, cores, databases: 0 }
     return hasDisk ? [cpu, busy(`database/${name}`, true)] : [cpu]
   })
   const total = (resource: 'cores' | 'databases') =>
@@ -54,9 +76,7 @@ export function measureResourceUsage(report: RunDoneReport, system: ResolvedSyst
       .map(({ name, utilization }) => ({ name, utilization: round(utilization) })),
     cores: total('cores'),
     databases: total('databases'),
-    outOfMemory: Object.keys(system.services).filter(
-      (service) => (result.metrics[`${service}.outOfMemory`]?.count ?? 0) > 0,
-    ),
+    outOfMemory,
   }
 }
 

@@ -1,4 +1,5 @@
 /** Selects the variant and the file that the editor displays. */
+import { toDesignFile } from '../../app/challenge/design-workspace.ts'
 import type { LabContents } from '../../app/contract/api.ts'
 import { isModuleFile } from '../../app/lab/lab-files.ts'
 import { getNextLabRevision, isLabOpen, type LabState, labStore } from './lab.ts'
@@ -76,6 +77,15 @@ export function showLabFile(file: string): void {
     (variant) => getVariantFileText(contents, edits, variant, file) !== undefined,
   )
   if (variant !== undefined) updateLabFiles({ file, variant, isFilePinned: true })
+}
+
+/** Shows the code of a service. A component has none, so its declaration is shown instead. */
+export function showServiceFile(service: string): void {
+  const state = labStore.get()
+  const own = `${service}.ts`
+  showLabFile(
+    [own, toDesignFile(own), 'system.ts', 'lab.ts'].find((file) => canShowFile(state, file)) ?? own,
+  )
 }
 
 /** Compares the displayed variant with another one. Null ends the comparison. */

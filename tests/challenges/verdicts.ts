@@ -33,6 +33,14 @@ export function testChallenge(id: string, cases: ChallengeCases): void {
         expect(verdict.complete).toBe(false)
         if (fails !== undefined) context.skip('This design fails only on a PostgreSQL server.')
       } else expect(listOutcomes(verdict)).toContain(fails ?? 'passed')
+      const { overload } = verdict
+      if (overload !== undefined) {
+        expect(verdict.bottleneck).toContain(overload.machine)
+        const share = overload.consumers.reduce((sum, consumer) => sum + consumer.share, 0)
+        expect(share).toBeGreaterThan(0.2)
+        expect(share).toBeLessThan(1.05)
+        expect(overload.consumers.some(({ line }) => line !== undefined)).toBe(true)
+      }
       for (const { id, status, reason, moment, lab } of verdict.requirements) {
         if (status !== 'failed' || id === 'budget') continue
         expect(reason).toMatch(/^["\w].{20,}$/s)

@@ -47,11 +47,10 @@ export class DesignRun {
 
   constructor(
     indexes: IndexedTrace,
-    outcome: Pick<RunDoneReport, 'series' | 'result'>,
+    report: Pick<RunDoneReport, 'series' | 'result'>,
     system: ResolvedSystem,
     trial: ChallengeTrial,
   ) {
-    const report = outcome as RunDoneReport
     const period = findMeasuredPeriod(report)
     const usage = measureResourceUsage(report, system)
     const missesLimit = report.result.checks.some(({ held, measurement }) => !held && measurement)

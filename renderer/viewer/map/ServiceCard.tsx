@@ -5,7 +5,7 @@ import type { InstanceStateValue } from '../../../app/trace/indexes/state-histor
 import { formatValue } from '../../../app/trace/text/format-value.ts'
 import { useRun } from '../../current-run/use-run.ts'
 import { t } from '../../i18n/translate.ts'
-import { showLabFile } from '../../store/displayed-code.ts'
+import { showLabFile, showServiceFile } from '../../store/displayed-code.ts'
 import { showRunView } from '../../store/visible-panes.ts'
 import { showWindowView } from '../../store/window-view.ts'
 import { useLaneColours } from '../use-displayed-lanes.ts'
@@ -65,7 +65,8 @@ export function ServiceCard(props: MapCardProps & { lanes: readonly number[] }) 
   const hasBadgeInHeader = mainCondition !== undefined && !hasBadgeLine
   const freeLines = card.lines - Number(hasBadgeLine)
   const openCode = () => {
-    showLabFile(executing?.file ?? `${service}.ts`)
+    if (executing?.file === undefined) showServiceFile(service)
+    else showLabFile(executing.file)
     showWindowView('code')
   }
   return (

@@ -73,7 +73,8 @@ export function collectFlow(reader: TraceReader): FlowData {
     } else if (kind === EventKind.query) {
       const { database = '', service } = reader.lane(lane)
       const name = database.includes('#') ? service : database
-      addMessage(getLaneNode(lane), getNode(`database/${name}`, 'database'), row)
+      const target = reader.lane(reader.peer(row)).name || `database/${name}`
+      addMessage(getLaneNode(lane), getNode(target, 'database'), row)
     } else if (kind >= EventKind.reply && kind <= EventKind.reject) {
       const call = reader.value(row)
       if (call < 1 || call > row) continue
