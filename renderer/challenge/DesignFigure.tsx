@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { ChallengeSpec } from '../../app/challenge/challenge-types.ts'
-import { analyzeSystem, hashDesign } from '../../app/challenge/design-workspace.ts'
+import { analyzeSystem } from '../../app/challenge/design-workspace.ts'
 import type { SystemPart } from '../../app/challenge/edit-system.ts'
 import { systemFile } from '../../app/challenge/parse-system.ts'
 import { formatTime } from '../../app/trace/text/format-value.ts'
@@ -13,6 +13,8 @@ import { labStore } from '../store/lab.ts'
 import { DesignDiagram } from './diagram/DesignDiagram.tsx'
 import { buildDesignGraph, type Design } from './diagram/design-graph.ts'
 import { DesignRun } from './diagram/design-run.ts'
+import { historyHeightPx, LatencyHistory } from './diagram/LatencyHistory.tsx'
+import { hasDetailLine, layOutDiagram } from './diagram/lay-out-diagram.ts'
 
 /** The height of the caption and the legend together. */
 const textHeightPx = 56
@@ -56,7 +58,12 @@ export function DesignFigure(props: {
   const nowUs = useRun((state) => (run ? state.nowUs : 0))
   // Nothing is busy at either end of a run, so the diagram shows the means there.
   const showsMeans = useRun(({ cursorRow, rows }) => cursorRow === 0 || cursorRow >= rows)
-  const isOutdated = useIsRunOutdated()
+  const diagramPx = heightPx - textHeightPx
+  const hasSpareHeight = useMemo(() => {
+    const { height, density } = layOutDiagram(graph, widthPx, diagramPx - historyHeightPx)
+    return hasDetailLine(density) && height <= diagramPx - historyHeightPx
+  }, [graph, widthPx, diagramPx])
+  const showsHistory = hasSpareHeight && run !== null
   const load = run && {
     bottleneck: run.bottleneck,
     getState: (machine: string) =>
@@ -75,9 +82,7 @@ export function DesignFigure(props: {
           <>
             <b>{describeBusiestMachine(run)}</b>
             <span className="cut num">
-              {[isOutdated && t('challenge.outdatedRun'), title, moment]
-                .filter(Boolean)
-                .join(' · ')}
+              {title} · {moment}
             </span>
           </>
         )}
@@ -87,7 +92,7 @@ export function DesignFigure(props: {
           {...{ graph, widthPx, selected, onSelect }}
           load={load ?? undefined}
           services={description?.services ?? []}
-          heightPx={heightPx - textHeightPx}
+          heightPx={diagramPx - (showsHistory ? historyHeightPx : 0)}
         />
       )}
       <p className="design-legend" aria-hidden="true">
@@ -101,6 +106,7 @@ export function DesignFigure(props: {
             </span>
           ))}
       </p>
+      {showsHistory && <LatencyHistory run={run} widthPx={widthPx} nowMs={nowUs / 1_000} />}
     </figure>
   )
 }
@@ -110,16 +116,4 @@ function describeBusiestMachine({ means: [busiest], bottleneck }: DesignRun): st
   return bottleneck
     ? t('challenge.bottleneckCaption', values)
     : t('challenge.busiestCaption', values)
-}
-
-/** Returns whether the design has changed since the run that the panes show. */
-function useIsRunOutdated(): boolean {
-  const contents = useStore(labStore, (lab) => lab.contents)
-  const edits = useStore(labStore, (lab) => lab.edits)
-  const code = useRun(({ runRequest }) => runRequest?.code)
-  return useMemo(() => {
-    if (!contents || !code) return false
-    const hash = hashDesign(getDesignFiles(contents, code))
-    return hash !== hashDesign(getDesignFiles(contents, edits))
-  }, [contents, edits, code])
 }

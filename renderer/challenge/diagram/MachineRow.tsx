@@ -6,6 +6,7 @@ import type { NodeRow } from './design-graph.ts'
 import type { MachineState } from './design-run.ts'
 
 const chipPx = 18
+const percentPx = 36
 const dotPitchPx = 10
 
 /** Returns the outage or else the utilization of a machine, or '' if neither is known. */
@@ -30,7 +31,9 @@ export function MachineRow(props: {
   const baseline = y + height / 2 + 4.5
   const status = formatMachineState(state)
   const labelX = x + row.zones.length * chipPx + (row.zones.length > 0 ? 6 : 8)
-  const room = x + width - labelX - 7 - measureText(status, { isBold: true }) * 0.95
+  // The widest percentage is reserved, so that the label does not change during playback.
+  const statusPx = status === '' ? 0 : Math.max(percentPx, measureText(status, { isBold: true }))
+  const room = x + width - labelX - 5 - statusPx
   const label = row.labels.find((text) => measureText(text) * 0.95 <= room)
   return (
     <>

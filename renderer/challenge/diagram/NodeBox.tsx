@@ -4,7 +4,7 @@ import { Label, measureText } from '../../figure/parts/text.tsx'
 import { t } from '../../i18n/translate.ts'
 import type { NodeKind } from './design-graph.ts'
 import type { MachineState } from './design-run.ts'
-import { type DiagramLayout, lidPx, type PlacedNode } from './lay-out-diagram.ts'
+import { type DiagramLayout, hasDetailLine, lidPx, type PlacedNode } from './lay-out-diagram.ts'
 import { MachineRow, QueueLane } from './MachineRow.tsx'
 
 /** What was measured in a run of the design. */
@@ -41,7 +41,7 @@ export function NodeBox(props: {
   const { header, row: pitch } = layout.density
   const isCylinder = kind === 'database' || kind === 'disks'
   const top = y + (isCylinder ? lidPx - 4 : 0)
-  const hasDetail = header > 40
+  const hasDetail = hasDetailLine(layout.density)
   const price = node.price > 0 ? t('challenge.dollars', { amount: node.price }) : ''
   const note = hasDetail ? price : rate || price
   const titleX = x + (isCylinder ? 10 : 28)

@@ -178,7 +178,7 @@ function describeMachine(machine: Machine, { declared }: Design): DesignNode[] {
       return [createNode('database', name, rows)]
     }
     case 'read-replica': {
-      const row = createRow(t('challenge.replicaRow', { index: number }))
+      const row = createRow(t('challenge.replicaRow', { index: number }), `R${number}`)
       return [createNode('database', machine.primary!, [row])]
     }
     case 'cache':

@@ -4,6 +4,8 @@ import {
   type CallRate,
   countCalls,
   getQueriedDatabase,
+  listUserAttempts,
+  type UserAttempt,
 } from '../../../app/challenge/count-calls.ts'
 import {
   findBottleneck,
@@ -37,6 +39,10 @@ export class DesignRun {
   /** The measured traffic. */
   readonly period: Period
   readonly calls: readonly CallRate[]
+  readonly trace: TraceReader
+  readonly attempts: readonly UserAttempt[]
+  /** The trial's limit on the P99 latency. */
+  readonly limitMs: number
   /** The mean utilization of each machine, starting with the busiest. */
   readonly means: ResourceUsage['machines']
   /** The machine that explains a missed limit, as in a verdict. */
@@ -58,6 +64,9 @@ export class DesignRun {
     const toMs = Math.max(period.fromMs, period.untilMs - (report.series[0]?.stepMs ?? 0))
     this.period = { fromMs: period.fromMs, toMs }
     this.calls = countCalls(indexes.trace, period)
+    this.trace = indexes.trace
+    this.attempts = listUserAttempts(indexes.trace)
+    this.limitMs = trial.p99Ms
     this.means = usage.machines
     this.bottleneck = missesLimit ? findBottleneck(usage, system, trial)?.machine : undefined
     this.#indexes = indexes

@@ -77,6 +77,8 @@ const fixedSizes = {
   rows: { users: [32, 96], balancer: [30, 130] },
 } as const
 
+export const hasDetailLine = ({ header }: Density): boolean => header > 40
+
 /** Uses the largest boxes that fit. Without a height, the calls lead downward. */
 export function layOutDiagram(graph: DesignGraph, width: number, height?: number): DiagramLayout {
   if (height === undefined) return layOut(graph, width, densities[1]!, false)
@@ -97,7 +99,10 @@ function layOut(
   const fixed = fixedSizes[isHorizontal ? 'columns' : 'rows']
   const free = availableWidth - 2 * margin - fixed.users[0] - fixed.balancer[0] - tierGap.min
   const pitch = free / (tierCount - 2)
-  const width = isHorizontal ? clamp(pitch * 0.66, cardWidth.min, cardWidth.max) : cardWidth.min
+  const tierOfEach = [...ranks.values()]
+  const widest = Math.max(...tierOfEach.map((tier) => tierOfEach.filter((other) => other === tier).length))
+  const share = isHorizontal ? pitch * 0.66 : availableWidth / widest - 3 * density.gap
+  const width = clamp(share, cardWidth.min, cardWidth.max)
   const gap = isHorizontal ? clamp(pitch - width, tierGap.min, tierGap.max) : tierGap.rows
   const measure = ({ kind, rows }: DesignNode): readonly [along: number, across: number] => {
     if (kind === 'users' || kind === 'balancer') return fixed[kind]
@@ -189,9 +194,10 @@ function placeTier(tier: Slot[], breadth: number, gap: number, entry: string): v
       (slot, index) =>
         getPull([slot], breadth / 2) - sumSizes(slots.slice(0, index + 1), gap) + slot.size / 2,
     )
+    const linked = wishes.filter((_, index) => slots[index]!.sources.length > 0)
     // The path from the users to the entry service stays straight.
     const main = slots.findIndex(({ node }) => node?.kind === 'balancer' || node?.id === entry)
-    return { slots, start: clamp(wishes[main] ?? getMean(wishes), 0, breadth - sumSizes(slots, gap)) }
+    return { slots, start: clamp(wishes[main] ?? getMean(linked.length > 0 ? linked : wishes), 0, breadth - sumSizes(slots, gap)) }
   }
   for (const slot of tier) {
     let block = createBlock([slot])

@@ -1,7 +1,7 @@
 /** Prepares the metrics of a challenge's run, so that its charts describe the design. */
-import { usersService } from '../../../app/challenge/count-calls.ts'
+import { listUserAttempts } from '../../../app/challenge/count-calls.ts'
 import type { ChartSpec } from '../../../app/sdk/orrery.d.ts'
-import { EventKind, type MetricSeries } from '../../../app/trace/format.ts'
+import type { MetricSeries } from '../../../app/trace/format.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { t } from '../../i18n/translate.ts'
 import { getSortedQuantile } from './latency-distribution.ts'
@@ -57,15 +57,11 @@ function toUtilization(metric: MetricSeries): MetricSeries {
 /** Measures each attempt from the call to its response or its timeout. */
 function measureApiLatencies(trace: TraceReader): MetricSeries[] {
   const samples = new Map<string, { atMs: number; value: number }[]>()
-  for (let row = 1; row <= trace.count; row++) {
-    const kind = trace.kind(row)
-    if (kind !== EventKind.resume && kind !== EventKind.reject) continue
-    const call = trace.value(row)
-    if (trace.lane(trace.instance(row)).name !== usersService || trace.peer(call) === 0) continue
-    const name = `${trace.lane(trace.peer(call)).service}.${trace.name(call)}`
-    if (!samples.has(name)) samples.set(name, [])
-    const atMs = trace.time(row) / 1_000
-    samples.get(name)!.push({ atMs, value: atMs - trace.time(call) / 1_000 })
+  for (const { target, atMs, latencyMs } of listUserAttempts(trace)) {
+    // A call that found no running instance has no service and no meaningful latency.
+    if (target.startsWith('.')) continue
+    if (!samples.has(target)) samples.set(target, [])
+    samples.get(target)!.push({ atMs, value: latencyMs })
   }
   const lastMs = trace.count === 0 ? 0 : trace.time(trace.count) / 1_000
   return [...samples].map(([name, attempts]) => {
