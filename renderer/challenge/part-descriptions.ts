@@ -32,7 +32,10 @@ export function describeOffer(kind: SystemPart['kind'] | 'readReplica', size = '
       const { price, memoryKb } = cacheSizes[size]!
       return {
         price: dollars(price),
-        capacity: t('challenge.cacheCapacity', { rate: toRate(platform.cache.commandMs), memoryKb }),
+        capacity: t('challenge.cacheCapacity', {
+          rate: toRate(platform.cache.commandMs),
+          memoryKb,
+        }),
       }
     }
     case 'broker': {
@@ -47,7 +50,9 @@ export function describeOffer(kind: SystemPart['kind'] | 'readReplica', size = '
     case 'objectStore':
       return {
         price: t('challenge.withCdnPrice', { amount: prices.objectStore, cdn: prices.cdn }),
-        capacity: t('challenge.objectStoreCapacity', { rate: toRate(platform.objectStore.requestMs) }),
+        capacity: t('challenge.objectStoreCapacity', {
+          rate: toRate(platform.objectStore.requestMs),
+        }),
       }
   }
 }

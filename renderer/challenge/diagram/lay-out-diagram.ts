@@ -84,7 +84,8 @@ export function layOutDiagram(graph: DesignGraph, width: number, height?: number
   if (height === undefined) return layOut(graph, width, densities[1]!, false)
   const layouts = densities.map((density) => layOut(graph, width, density, true))
   // A diagram that is too wide is scaled down, which leaves it more height.
-  const fits = (layout: DiagramLayout) => layout.height * Math.min(1, width / layout.width) <= height
+  const fits = (layout: DiagramLayout) =>
+    layout.height * Math.min(1, width / layout.width) <= height
   return layouts.find(fits) ?? layouts.at(-1)!
 }
 
@@ -100,7 +101,9 @@ function layOut(
   const free = availableWidth - 2 * margin - fixed.users[0] - fixed.balancer[0] - tierGap.min
   const pitch = free / (tierCount - 2)
   const tierOfEach = [...ranks.values()]
-  const widest = Math.max(...tierOfEach.map((tier) => tierOfEach.filter((other) => other === tier).length))
+  const widest = Math.max(
+    ...tierOfEach.map((tier) => tierOfEach.filter((other) => other === tier).length),
+  )
   const share = isHorizontal ? pitch * 0.66 : availableWidth / widest - 3 * density.gap
   const width = clamp(share, cardWidth.min, cardWidth.max)
   const gap = isHorizontal ? clamp(pitch - width, tierGap.min, tierGap.max) : tierGap.rows
@@ -197,7 +200,14 @@ function placeTier(tier: Slot[], breadth: number, gap: number, entry: string): v
     const linked = wishes.filter((_, index) => slots[index]!.sources.length > 0)
     // The path from the users to the entry service stays straight.
     const main = slots.findIndex(({ node }) => node?.kind === 'balancer' || node?.id === entry)
-    return { slots, start: clamp(wishes[main] ?? getMean(linked.length > 0 ? linked : wishes), 0, breadth - sumSizes(slots, gap)) }
+    return {
+      slots,
+      start: clamp(
+        wishes[main] ?? getMean(linked.length > 0 ? linked : wishes),
+        0,
+        breadth - sumSizes(slots, gap),
+      ),
+    }
   }
   for (const slot of tier) {
     let block = createBlock([slot])

@@ -45,7 +45,10 @@ export function rankNodes({ entry, nodes, links }: DesignGraph): Map<string, num
   for (const group of unlinked) {
     const candidates = [1, 2, 3].map((offset) => entryTier + offset)
     const getLines = (tier: number) =>
-      Math.max(maxTierLines, countLines((other) => other === group || tiers.get(other) === tier))
+      Math.max(
+        maxTierLines,
+        countLines((other) => other === group || tiers.get(other) === tier),
+      )
     const open = candidates.filter((tier) => [...tiers.values()].includes(tier - 1))
     tiers.set(group, open.sort((a, b) => getLines(a) - getLines(b))[0]!)
   }
