@@ -4,10 +4,12 @@ export default {
   title: 'Ticket sale',
   summary: 'Sell each seat exactly once, despite retries, crashes, and a rush on one show.',
   order: 2,
+  confirmingMethods: ['buy', 'confirm'],
   questions: [
     {
       question: 'Can buyers choose their seats?',
-      answer: 'No. Any free seat of the show is acceptable.',
+      answer:
+        'With `buy`, any free seat of the show is acceptable. In stage 4, buyers choose a seat and hold it while they pay. The payment itself is not part of this challenge.',
     },
     {
       question: 'What happens if a buyer clicks twice?',
@@ -17,17 +19,22 @@ export default {
     {
       question: 'Is the demand spread evenly?',
       answer:
-        'There are 3 shows in the first two stages and 30 after that, and about a third of them sell out. In stage 4, 90% of the buyers want one show, and you are not told which one.',
+        'There are 3 shows in the first two stages and 30 in stage 3. They are equally popular, and about a third of them sell out. The trials of stage 4 have only one show.',
     },
     {
       question: 'How large are the shows?',
       answer:
-        'A show has at most about 600 seats. The setup requests open all shows before the first buyer arrives. They also open one additional show with 200 seats, which receives four purchases around each crash and each power cut.',
+        'A show has at most about 400 seats. The setup requests open all shows before the first buyer arrives. In the first three stages, they also open one additional show with 200 seats, which receives four purchases around each crash and each power cut.',
+    },
+    {
+      question: 'What does the crowd do in stage 4?',
+      answer:
+        'In the first second, 600 buyers join. After that, the waiting buyers call `admission` 300 times per second in total, so each one polls about every 2 s. An admitted buyer asks for a seat immediately, and for one more if the first is refused. Four of five holders confirm in time. The others leave or confirm too late. In the two smaller trials, buyers arrive steadily and poll every 500 ms.',
     },
     {
       question: 'What does the audit read?',
       answer:
-        'It calls `ticket` for up to five confirmed orders and one unknown order, and `sales` for every show. It also opens one show again and sends a new order for it. From stage 2 on, it repeats those confirmed orders. Only the audit calls `sales`.',
+        'It calls `ticket` for up to five confirmed orders, and `sales` for every show. From stage 2 on, it repeats the purchases of those orders. In the first three stages, it also asks for an unknown order, opens one show again, and sends a new order for it. Only the audit calls `sales`.',
     },
   ],
   remedies: {
@@ -35,13 +42,17 @@ export default {
     'one-seat-per-order': 'idempotency',
     'confirmed-tickets': 'acid-transactions',
     'sold-out': 'acid-transactions',
+    'exclusive-holds': 'acid-transactions',
+    'hold-expiry': 'acid-transactions',
+    'fair-admission': 'message-queue',
+    'admission-rate': 'rate-limiting',
   },
   stages: [
     {
       title: 'It works',
       about: 'Sell the seats of three shows. Some buyers arrive at the same instant.',
       trials: ['basic', 'isolation'],
-      budget: 60,
+      budget: 70,
       hints: [
         'Two buyers read the number of sold seats at the same instant. What does each of them do next?',
         'The check for a free seat and its allocation must be one atomic step.',
@@ -49,56 +60,145 @@ export default {
       ],
       explanation:
         'One transaction increments the number of sold seats and inserts the ticket. The update locks the row of the show and checks the capacity again after any wait, so concurrent buyers cannot get the same seat.',
+      debrief: {
+        arithmetic:
+          'A theater chain sells 500,000 tickets per day. That is 500,000 / 86,400 ≈ 6 purchases per second, or 60 at a tenfold peak. One PostgreSQL server commits about 5,000 short transactions per second, so the peak uses about 1% of it. At 200 bytes per ticket, a year needs 500,000 × 365 × 200 bytes ≈ 37 GB. One database is enough, and the difficulty is concurrency.',
+        alternatives: [
+          '**Read the count, and then write it.** At the default isolation level, two transactions can read the same count and sell the same seat.',
+          '**A lock in the memory of the service.** It stops working as soon as there is a second instance.',
+        ],
+        followUps: [
+          {
+            question: 'Why is read committed isolation enough here?',
+            answer:
+              'An update that waits for a row lock evaluates its condition again on the committed row. The second buyer therefore sees the count that the first one wrote.',
+          },
+          {
+            question: 'What changes if every seat has its own row?',
+            answer:
+              'A buyer takes a free row with `select … for update skip locked`, so buyers of one show no longer wait for each other. An empty result can then mean that the remaining seats are only locked, so check again before you report that the show is sold out.',
+          },
+        ],
+      },
     },
     {
       title: 'Crashes, retries, and double clicks',
       about: 'Machines crash, clients retry, and some buyers click twice.',
       trials: ['crashes', 'double-clicks'],
-      budget: 70,
+      budget: 80,
       hints: [
         'A purchase commits, but its response is lost. What does the retry do?',
         "Store the order's key with the ticket, and return the same seat for the same key. Two requests with one key can overlap, so looking the key up first is not enough.",
-        'Make the show and the order key a primary key, and return the existing ticket after a conflict. Add a second replica of `api`.',
+        'Make the show and the order key a primary key. After a conflict, and before you report that the show is sold out, return the existing ticket. Add a second replica of `api`.',
       ],
       explanation:
-        'The primary key on the show and the order key makes a purchase idempotent, even if two requests with one key overlap. A second instance covers a crash. One statement does all the work, which also shortens the time for which the row is locked.',
+        'The primary key on the show and the order key makes a purchase idempotent, even if two requests with one key overlap. The second insert fails, its transaction rolls back, and the service returns the existing ticket. A second instance covers a crash.',
+      debrief: {
+        arithmetic:
+          'Suppose that 1% of the responses to 500,000 daily purchases are lost on mobile networks. Without idempotency, the retries buy 5,000 unwanted tickets per day. Crashes add few: 60 purchases per second × 0.1 s means that 6 are in progress, so the loss of one of two instances interrupts about 3. An index entry of 50 bytes per key costs 500,000 × 50 bytes = 25 MB per day.',
+        alternatives: [
+          '**Disable the button after a click.** That prevents double clicks, but the client must still retry after a lost response.',
+          '**Keep the keys in a cache.** The key and the ticket are then two separate writes, so a crash between them either blocks the order or lets it buy twice.',
+        ],
+        followUps: [
+          {
+            question: 'Who creates the idempotency key?',
+            answer:
+              'The client creates it once for each order and sends it with every attempt. A key that the server creates for each request would differ between attempts.',
+          },
+          {
+            question: 'What happens if the database server is lost?',
+            answer:
+              'Sales stop until a standby takes over. The standby must be synchronous, because an asynchronous one can lack confirmed tickets and would sell their seats again.',
+          },
+        ],
+      },
     },
     {
       title: 'Ten times the load',
       about:
         'Ticket sales open for thirty shows. One database cannot commit each purchase separately.',
       trials: ['peak'],
-      budget: 220,
+      budget: 260,
       hints: [
-        'Compare the purchases per second with the commits that one database can make. Does any purchase involve two shows?',
-        'Either spread the commits over several databases, or make fewer commits.',
-        'Move the purchase into a service with three shards, and route by show with `blocks/shard-router.ts`.',
+        'Compare the purchases per second with the transactions that one database can commit. Does any purchase involve two shows?',
+        'The shows are independent, so they can be stored in different databases.',
+        'Move the purchase into a service with three or four shards, and route by show with `blocks/shard-router.ts`.',
       ],
       explanation:
-        'No purchase involves two shows, so the shows are sharded over three databases. Each shard runs the code of stage 2.',
+        'A purchase needs about 22 ms of a database, so 80 per second need almost two databases at full utilization. No purchase involves two shows, so the shows are sharded over three databases. Each shard runs the code of stage 2, and every transaction stays within one shard.',
+      debrief: {
+        arithmetic:
+          'A global platform expects a peak of 20,000 purchases per second over thousands of shows. One server commits about 5,000 such transactions per second, and you plan for 60% of that, which is 3,000. You need 20,000 / 3,000 ≈ 7 shards. A single show has a lower limit: if each purchase locks its row for 2 ms, it sells at most 500 tickets per second, however many shards there are.',
+        alternatives: [
+          '**Read replicas or a cache.** Almost every request is a write, and every write still goes to the primary.',
+          '**Sharding by buyer.** The seats of a show would be shared by all shards, so a purchase would need a distributed transaction.',
+          '**Group commit on one database.** It passes this stage at a lower price, but its SQL is harder to get right, and it cannot grow beyond the rows that one server can write.',
+        ],
+        followUps: [
+          {
+            question: "How do you list one buyer's tickets?",
+            answer:
+              'They are spread over the shards. Either query all shards, or maintain a second table that is partitioned by buyer and updated through an outbox.',
+          },
+          {
+            question: 'How do you add a shard?',
+            answer:
+              'Replace the modulo with a directory that maps each show to its shard. New shows go to the new shard, and no data has to move, because the old shows end.',
+          },
+        ],
+      },
     },
     {
       title: 'One popular show',
-      about: 'The load is the same, but 90% of it is for one show.',
-      trials: ['hot'],
-      budget: 220,
+      about:
+        'In the first second of one sale, 600 buyers arrive. They poll a waiting room until you admit them, and then hold a chosen seat for up to 2 s while they pay. Admit them in order, and at least 60 within 7 s. The section "Holds and the waiting room" has the new methods.',
+      trials: ['hot', 'rival-holds', 'room-crashes'],
+      budget: 360,
       hints: [
-        'Which shard receives the popular show, and would more shards help it?',
-        'The commit is the expensive part of a purchase, and many purchases for that show are waiting at the same time.',
-        'Collect the waiting orders with `blocks/batcher.ts`, and allocate their seats in one statement. Respond only after it has committed.',
+        "How many holds and confirmations per second can the show's database commit? Where can all other buyers wait without using it?",
+        'Keep the waiting room in a shared cache, and admit buyers at a rate that the database can serve. Store an expiry time with each hold. Size `api` for the first second.',
+        'Add buyers to a sorted set by arrival time. Let one timer move 20 buyers per second to a set of admitted buyers, and check that set in `hold`. Give each seat one row, which a new hold overwrites only if the seat is unsold and the previous hold has expired.',
       ],
       explanation:
-        'Sharding by show cannot spread a hot key. Group commit can absorb it: all orders that wait at an instance share one statement and one commit. With group commit, a single database also passes, for $60.',
+        "Sharding cannot spread one show, so the design limits how many buyers reach its database. The waiting room is a sorted set in the shared cache, which absorbs the joins and the polls. One service admits 20 buyers per second in order of arrival. A hold is a row with an expiry time that the next buyer can overwrite, so no lock is held during payment and no job has to release seats. A crash of the cache loses the buyers' places, but it cannot sell a seat twice.",
+      debrief: {
+        arithmetic:
+          'One million fans join within a minute, which is about 17,000 per second. At 100 bytes each, the waiting room needs 100 MB. If they poll every 30 s, that makes 33,000 polls per second, or 66,000 commands, and one Redis node executes about 100,000. Admitting 200 buyers per second causes only about 400 write transactions per second. With 60,000 seats, two seats per order, and 75% of buyers completing, you need 60,000 / 2 / 0.75 = 40,000 admissions, which take 200 s. Tell the other fans early that they will get no ticket.',
+        alternatives: [
+          '**A rate limiter instead of a waiting room.** It protects the database, but rejected buyers retry, and the seats go to the clients that retry fastest.',
+          '**The waiting room in the database.** Every join writes a row and every poll reads one, so the crowd overloads the machine that the waiting room should protect.',
+          '**An open transaction during payment.** Each buyer would occupy a connection and a row lock for minutes.',
+        ],
+        followUps: [
+          {
+            question: 'Can the holds be stored in the cache too?',
+            answer:
+              'Yes. `SET` with `NX` and an expiry creates a hold in one command. The cache can lose it, so a unique constraint on the seat in the database must still decide the sale.',
+          },
+          {
+            question: 'What if the payment succeeds after the hold has expired?',
+            answer:
+              'Authorize the payment first, then confirm the hold, and capture the money only after that. If the confirmation fails, cancel the authorization.',
+          },
+          {
+            question: 'What else does a production waiting room need?',
+            answer:
+              'Admissions must expire, and the keys of a finished sale must be deleted. To limit bots, allow one place for each verified account, and shuffle the buyers who arrive before the opening.',
+          },
+        ],
+      },
     },
   ],
   trials: {
     basic: {
       title: 'Normal traffic',
-      rate: 9,
+      rate: 8,
       seconds: 8,
       setup: 3,
+      setupRate: 2,
       ending: 'restart',
-      p99Ms: 500,
+      p99Ms: 300,
       success: 0.995,
       remedy: 'degradation-point',
       workload: { rivals: 0.1 },
@@ -108,6 +208,7 @@ export default {
       rate: 5,
       seconds: 3,
       setup: 3,
+      setupRate: 2,
       overlappingTransactions: true,
       ending: 'restart',
       p99Ms: 1200,
@@ -117,9 +218,10 @@ export default {
     },
     crashes: {
       title: 'Crashes',
-      rate: 9,
+      rate: 8,
       seconds: 8,
       setup: 3,
+      setupRate: 2,
       faults: ['each-machine'],
       ending: 'power-cut',
       p99Ms: 1200,
@@ -132,6 +234,7 @@ export default {
       rate: 5,
       seconds: 3,
       setup: 3,
+      setupRate: 2,
       overlappingTransactions: true,
       ending: 'restart',
       p99Ms: 1200,
@@ -141,25 +244,56 @@ export default {
     },
     peak: {
       title: 'Peak load',
-      rate: 90,
+      rate: 80,
       seconds: 6,
       setup: 30,
+      setupRate: 10,
       ending: 'power-cut',
-      p99Ms: 500,
+      p99Ms: 400,
       success: 0.995,
       remedy: 'sharding',
       workload: { doubleClicks: 0.05 },
     },
     hot: {
-      title: 'Hot show',
-      rate: 90,
-      seconds: 6,
-      setup: 30,
-      ending: 'power-cut',
-      p99Ms: 500,
+      title: 'Rush on one show',
+      rate: 300,
+      seconds: 7,
+      setup: 1,
+      setupRate: 1,
+      ending: 'restart',
+      auditSeconds: 5,
+      p99Ms: 200,
       success: 0.995,
-      remedy: 'sharding',
-      workload: { doubleClicks: 0.05, hotShare: 0.9 },
+      remedy: 'backpressure',
+      workload: { hasWaitingRoom: 1, crowd: 600, minAdmissions: 60 },
+    },
+    'rival-holds': {
+      title: 'Simultaneous holds',
+      rate: 3,
+      seconds: 3,
+      setup: 1,
+      setupRate: 1,
+      overlappingTransactions: true,
+      ending: 'restart',
+      auditSeconds: 5,
+      p99Ms: 1200,
+      success: 0.995,
+      remedy: 'acid-transactions',
+      workload: { hasWaitingRoom: 1, rivals: 0.8, minAdmissions: 5 },
+    },
+    'room-crashes': {
+      title: 'Crashes during the sale',
+      rate: 6,
+      seconds: 8,
+      setup: 1,
+      setupRate: 1,
+      faults: ['one-instance', 'cache-crash', 'one-database'],
+      ending: 'power-cut',
+      auditSeconds: 5,
+      p99Ms: 1200,
+      success: 0.995,
+      remedy: 'redundancy',
+      workload: { hasWaitingRoom: 1, minAdmissions: 5 },
     },
   },
 } satisfies ChallengeSpec

@@ -1,31 +1,32 @@
 /** The workload: buyers with one idempotency key each. Some click twice or check their ticket. */
 import { random } from 'orrery'
-import { randomToken, runWorkload, type Session } from '../judge/workload.ts'
-
-interface Order {
-  key: string
-  show: number
-}
+import {
+  randomToken,
+  runWorkload,
+  type Session,
+  saltedToken,
+  type Workload,
+} from '../judge/workload.ts'
+import type { Order } from './hold-rules.ts'
+import { roomWorkload } from './room-workload.ts'
 
 const seatsByShow = new Map<number, number>()
 /** The first confirmed order of each show. The audit checks some of them again. */
 const firstOrders = new Map<number, Order>()
-let hotShow = 1
 
-const createKey = (): string => randomToken() + randomToken()
+/** The first half decides the order of the keys in an index, so the second cannot affect timing. */
+const createKey = (): string => randomToken() + saltedToken()
 
 /** One additional show, which never sells out, takes the writes around the faults. */
 const getSpareShow = ({ trial }: Session): number => trial.setup + 1
 
-/** The hot show and about a third of the others sell out. */
+/** About a third of the shows sell out. */
 function chooseCapacity(session: Session, show: number): number {
   const { trial, timeline } = session
   const buyers = (trial.rate * (timeline.quietMs - timeline.trafficMs - 750)) / 1000
-  const hotShare = session.setting('hotShare')
-  if (hotShare > 0 && show === hotShow) return Math.round(buyers * hotShare * 0.9)
   const sellsOut = show === 1 || show % 3 === Math.floor(show / 3) % 3
   const seatsPerBuyer = sellsOut ? 0.5 + 0.3 * Math.random() : 1.5 + Math.random()
-  return Math.ceil((buyers * (1 - hotShare) * seatsPerBuyer) / trial.setup)
+  return Math.ceil((buyers * seatsPerBuyer) / trial.setup)
 }
 
 function open(session: Session, show: number, seats: number): Promise<unknown> {
@@ -39,15 +40,13 @@ async function buy(session: Session, order: Order): Promise<void> {
     firstOrders.set(order.show, order)
 }
 
-runWorkload({
+const boxOfficeWorkload: Workload = {
   async setup(session, show) {
-    if (show === 1) hotShow = random.integer(1, session.trial.setup)
     await open(session, show, chooseCapacity(session, show))
     if (show === 1) await open(session, getSpareShow(session), 200)
   },
   async traffic(session) {
-    const isHot = Math.random() < session.setting('hotShare')
-    const show = isHot ? hotShow : random.integer(1, session.trial.setup)
+    const show = random.integer(1, session.trial.setup)
     const order = { key: createKey(), show }
     const buyAtOnce = (...orders: Order[]) => Promise.all(orders.map((item) => buy(session, item)))
     if (Math.random() < session.setting('doubleClicks')) return buyAtOnce(order, order)
@@ -72,4 +71,14 @@ runWorkload({
     await session.sendAll('sales', shows)
     await session.send('ticket', { key: createKey(), show: 1 })
   },
+}
+
+const selectWorkload = (session: Session): Workload =>
+  session.setting('hasWaitingRoom') ? roomWorkload : boxOfficeWorkload
+
+runWorkload({
+  setup: (session, n) => selectWorkload(session).setup(session, n),
+  traffic: (session) => selectWorkload(session).traffic(session),
+  fault: (session) => selectWorkload(session).fault(session),
+  audit: (session) => selectWorkload(session).audit(session),
 })

@@ -6,17 +6,19 @@ import {
   selectAnswered,
   selectSent,
 } from '../judge/history.ts'
+import type { Order } from './hold-rules.ts'
+import { roomInvariants } from './room-invariants.ts'
 
-interface Order {
-  key: string
-  show: number
-}
 type SeatAnswer = { seat?: unknown } | null
+type Purchase = Operation<Order, SeatAnswer>
 type Sale = { key?: unknown; seat?: unknown } | null
 
-const selectBuys = (history: History) => selectAnswered<Order, SeatAnswer>(history, 'buy')
+/** Returns the requests that can issue a ticket, including those that failed. */
+const selectPurchases = (history: History) =>
+  history.filter(({ method }) => method === 'buy' || method === 'confirm') as Purchase[]
+const selectBuys = (history: History) => selectPurchases(history).filter(({ ok }) => ok)
 const selectTickets = (history: History) => selectAnswered<Order, SeatAnswer>(history, 'ticket')
-const isRefusal = ({ answer }: Operation<Order, SeatAnswer>): boolean => answer?.seat === null
+const isRefusal = ({ answer }: Purchase): boolean => answer?.seat === null
 
 /** Returns the audit's list of tickets for each show. */
 function readSales(history: History) {
@@ -45,9 +47,9 @@ function readCapacities(history: History): Map<number, number> {
   return new Map(opens.map(({ args }) => [args.show, args.seats]))
 }
 
-/** Returns the first `buy` of each key, whether or not it was answered. */
+/** Returns the first purchase of each key, whether or not it was answered. */
 function readOrders(history: History) {
-  const buys = selectSent<Order, SeatAnswer>(history, 'buy').reverse()
+  const buys = selectPurchases(history).reverse()
   return new Map(buys.map((buy) => [buy.args.key, buy]))
 }
 
@@ -83,7 +85,7 @@ export const invariants: Invariant[] = [
         if (orders.get(key)?.args.show !== show)
           return { at, reason: `Order ${key} has a seat in show ${show}, but it was never placed` }
         if (refused.has(key))
-          return { at, reason: `Order ${key} received "sold out", but it has seat ${seat}` }
+          return { at, reason: `Order ${key} was refused, but it has seat ${seat}` }
         const first = seats.get(key) ?? seat
         seats.set(key, first)
         if (first === seat) return []
@@ -124,7 +126,7 @@ export const invariants: Invariant[] = [
       return selectBuys(history).flatMap((at) => {
         const { show } = at.args
         const rows = sales.get(show)?.rows
-        if (!isRefusal(at) || rows === undefined) return []
+        if (at.method !== 'buy' || !isRefusal(at) || rows === undefined) return []
         const keys = new Set(rows.map((row) => String(row?.key)))
         const taken = [...keys].filter((key) => (orders.get(key)?.startMs ?? 0) <= at.endMs).length
         if (taken >= capacities.get(show)!) return []
@@ -136,4 +138,5 @@ export const invariants: Invariant[] = [
       })
     },
   },
+  ...roomInvariants,
 ]

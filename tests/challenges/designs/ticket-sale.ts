@@ -11,19 +11,64 @@ const readThenWrite = [
   ],
 ] as const
 
-/** Statements overlap on the server only if a transaction holds a lock after its statement. */
-const holdLocks = [
-  'lib/buy.ts',
-  'db.query(buySeat, [show, key])',
-  'db.transaction((tx) => tx.query(buySeat, [show, key]))',
-] as const
+const rush = { base: 4, stage: 4, trial: 'hot' }
+const holds = 'lib/holds.ts'
+const room = 'lib/waiting-room.ts'
 
 export const cases: ChallengeCases = {
-  nextStageFailures: ['one-seat-per-order', 'latency', 'latency'],
+  nextStageFailures: ['one-seat-per-order', 'latency', 'availability'],
   designs: [
-    { name: 'one-database-batched', base: 4, stage: 4 },
-    { name: 'two-tiers-batched', base: 4, stage: 4 },
-    { name: 'explicit-transaction', base: 2, stage: 2, edits: [holdLocks] },
+    { name: 'holds-in-cache', base: 4, stage: 4, variable: 'holder' },
+    { name: 'one-database-batched', base: 4, stage: 3 },
+    { name: 'one-database-batched', ...rush, fails: 'latency' },
+    {
+      name: 'admits-everyone',
+      ...rush,
+      fails: 'latency',
+      edits: [[room, 'if (isAdmitted)', 'if (isAdmitted || joinedAt !== null)']],
+    },
+    {
+      name: 'admits-too-few',
+      ...rush,
+      fails: 'admission-rate',
+      edits: [['admitter.ts', 'buyersPerInterval = 10', 'buyersPerInterval = 3']],
+    },
+    {
+      name: 'admits-newest-first',
+      ...rush,
+      fails: 'fair-admission',
+      edits: [[room, 'score: Date.now()', 'score: -Date.now()']],
+    },
+    {
+      name: 'holds-without-admission',
+      ...rush,
+      fails: 'fair-admission',
+      edits: [['api.ts', "status !== 'admitted'", "status === 'waiting'"]],
+    },
+    {
+      name: 'holds-never-expire',
+      ...rush,
+      fails: 'hold-expiry',
+      edits: [[holds, 'holds.expires_at <= now()', 'false']],
+    },
+    {
+      name: 'holds-expire-early',
+      ...rush,
+      fails: 'exclusive-holds',
+      edits: [[holds, "interval '2 s'", "interval '1.5 s'"]],
+    },
+    {
+      name: 'holds-sold-seats',
+      ...rush,
+      fails: 'exclusive-holds',
+      edits: [[holds, 'not holds.is_sold and ', '']],
+    },
+    {
+      name: 'confirms-any-hold',
+      ...rush,
+      fails: 'exclusive-holds',
+      edits: [[holds, 'and key = $3 and', "and $3 <> '' and"]],
+    },
     {
       name: 'memory-only',
       base: 1,
@@ -143,7 +188,7 @@ export const cases: ChallengeCases = {
       stage: 2,
       fails: 'one-seat-per-order',
       trial: 'double-clicks',
-      edits: [holdLocks, ['lib/shows.ts', ', primary key (show, key)', '']],
+      edits: [['lib/shows.ts', ', primary key (show, key)', '']],
     },
     {
       name: 'oversells',

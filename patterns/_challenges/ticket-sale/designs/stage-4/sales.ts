@@ -1,5 +1,7 @@
 import { handle } from 'orrery'
-import { buyInBatches } from './lib/buy-in-batches.ts'
-import './lib/shows.ts'
+import { buy } from './lib/buy.ts'
+import { confirm, hold } from './lib/holds.ts'
 
-handle('buy', buyInBatches)
+handle('buy', buy)
+handle('hold', hold)
+handle('confirm', confirm)

@@ -18,3 +18,21 @@ handle('ticket', async (_request: { key: string; show: number }) => {
 handle('sales', async (_request: { show: number }) => {
   throw new Error('Write the handler for sales.')
 })
+
+// Only stage 4 calls the remaining methods.
+
+handle('join', async (_request: { key: string; show: number }) => {
+  throw new Error('Write the handler for join.')
+})
+
+handle('admission', async (_request: { key: string; show: number }) => {
+  throw new Error('Write the handler for admission.')
+})
+
+handle('hold', async (_request: { key: string; show: number; seat: number }) => {
+  throw new Error('Write the handler for hold.')
+})
+
+handle('confirm', async (_request: { key: string; show: number; seat: number }) => {
+  throw new Error('Write the handler for confirm.')
+})

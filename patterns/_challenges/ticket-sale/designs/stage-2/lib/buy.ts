@@ -1,23 +1,30 @@
-import { db } from 'orrery'
-import { retryOnConflict } from './retry-on-conflict.ts'
+import { type DatabaseError, db } from 'orrery'
+import { findTicket, type Order } from './shows.ts'
 
-const buySeat = `
-  with known as (select seat from tickets where show = $1 and key = $2),
-  taken as (update shows set sold = sold + 1
-            where id = $1 and sold < seats and not exists (select from known) returning sold),
-  issued as (insert into tickets select $1, $2, sold from taken returning seat)
-  select seat from issued union all select seat from known`
+const uniqueViolation = '23505'
 
-/**
- * A repeated key finds its ticket, and a new key takes the next
- * seat.
- */
-export async function buy({ key, show }: { key: string; show: number }) {
-  const { rows } = await retryOnConflict(() => db.query(buySeat, [show, key]))
-  if (rows.length > 0) return { seat: rows[0].seat }
-  // While the statement waited for the row lock, a request with
-  // the same key may have taken the last seat. Only a new snapshot
-  // can see that ticket.
-  const sql = 'select seat from tickets where show = $1 and key = $2'
-  return { seat: (await db.query(sql, [show, key])).rows[0]?.seat ?? null }
+/** Returns null if the show is sold out. */
+function issueTicket({ key, show }: Order): Promise<number | null> {
+  return db.transaction(async (tx) => {
+    const { rows } = await tx.query(
+      'update shows set sold = sold + 1 where id = $1 and sold < seats returning sold',
+      [show],
+    )
+    if (rows.length === 0) return null
+    await tx.query('insert into tickets values ($1, $2, $3)', [show, key, rows[0].sold])
+    return rows[0].sold
+  })
+}
+
+export async function buy(order: Order) {
+  try {
+    const seat = await issueTicket(order)
+    if (seat !== null) return { seat }
+  } catch (error) {
+    // The primary key rejects a repeated order, and the rollback
+    // returns the seat that it took.
+    if ((error as DatabaseError).code !== uniqueViolation) throw error
+  }
+  // A repeated order keeps its seat even if the show has sold out.
+  return findTicket(order)
 }
