@@ -1,12 +1,9 @@
 /** The workload: uploaders who poll until their video is finished, and viewers. */
 import { call, random, sleep } from 'orrery'
 import type { Defect, StoredChunk } from '../judge/media.ts'
-import { randomToken, runWorkload, type Session } from '../judge/workload.ts'
-
-interface Upload {
-  key: string
-  chunks: string[]
-}
+import { randomToken, runWorkload, type Session, saltedInteger } from '../judge/workload.ts'
+import type { FileUpload } from './transfer-records.ts'
+import { getSegment, putFile } from './transfers.ts'
 
 const pollIntervalMs = 500
 const regularChunks = 4
@@ -14,7 +11,7 @@ const longChunks = 60
 /** The long video arrives just before this regular upload, which is soon after the warm-up. */
 const longVideoArrival = 5
 
-const confirmed = new Map<string, Upload>()
+const confirmed = new Map<string, FileUpload>()
 let videoCount = 0
 
 const createId = (): string => randomToken() + randomToken()
@@ -31,7 +28,7 @@ async function storeChunks(size: number, defect: Defect | null): Promise<string[
     { length: size },
     (_, i): StoredChunk => ({ chunk: createId(), defect: i === position ? defect : null }),
   )
-  await call('media', 'store', stored)
+  await call('media', 'store', { chunks: stored, salt: saltedInteger(100_000_000, 999_999_999) })
   return stored.map(({ chunk }) => chunk)
 }
 
@@ -47,8 +44,35 @@ async function pollStatus(session: Session, video: string): Promise<void> {
   }
 }
 
-async function sendUpload(session: Session, upload: Upload): Promise<void> {
-  const { answer } = await session.send<{ video?: unknown } | null>('upload', upload)
+function submit(session: Session, upload: FileUpload) {
+  type Answer = { video?: unknown } | null
+  if (!session.setting('hasFiles')) return session.send<Answer>('upload', upload)
+  return session.send<Answer>('completeUpload', { key: upload.key })
+}
+
+async function storeFile(session: Session, upload: FileUpload): Promise<boolean> {
+  const { key } = upload
+  const { ok, answer } = await session.send<{ url?: unknown } | null>('createUpload', { key })
+  return ok && putFile(session, answer?.url, upload)
+}
+
+async function watch(session: Session, video: string): Promise<void> {
+  const { answer } = await session.send<{ urls?: unknown } | null>('playback', { video })
+  if (!Array.isArray(answer?.urls)) return
+  const position = random.integer(0, regularChunks - 1)
+  await getSegment(session, answer.urls[position], { video, position })
+}
+
+async function auditFiles(session: Session): Promise<void> {
+  for (const video of [...confirmed.keys()].slice(-3)) await watch(session, video)
+  // An upload whose file was never sent must not become a video.
+  const key = createId()
+  await session.send('createUpload', { key })
+  await session.send('completeUpload', { key })
+}
+
+async function sendUpload(session: Session, upload: FileUpload): Promise<void> {
+  const { answer } = await submit(session, upload)
   const video = answer?.video
   if (typeof video !== 'string' || confirmed.has(video)) return
   confirmed.set(video, upload)
@@ -59,16 +83,21 @@ async function uploadVideo(session: Session, size: number): Promise<unknown> {
   const isLong = size === longChunks
   const n = isLong ? 0 : ++videoCount
   const upload = { key: createId(), chunks: await storeChunks(size, chooseDefect(session, n)) }
+  if (session.setting('hasFiles') && !(await storeFile(session, upload))) return
   const isRepeated = n % 5 === 4 || session.setting('simultaneousClips') > 0
   return Promise.all([sendUpload(session, upload), isRepeated && sendUpload(session, upload)])
 }
 
 runWorkload({
-  setup: (session) => uploadVideo(session, 1),
+  setup: (session) => uploadVideo(session, session.setting('hasFiles') ? regularChunks : 1),
   traffic(session) {
     const recent = [...confirmed.keys()].slice(Math.random() < 0.8 ? -3 : 0)
     const video = recent.length === 0 || Math.random() < 0.05 ? createId() : random.pick(recent)
-    return session.send(random.pick(['status', 'manifest']), { video })
+    if (!session.setting('hasFiles'))
+      return session.send(random.pick(['status', 'manifest']), { video })
+    // The video from the setup is the popular one.
+    const [popular = video] = confirmed.keys()
+    return watch(session, Math.random() < 0.8 ? popular : video)
   },
   streams: {
     async uploads(session, n) {
@@ -90,8 +119,9 @@ runWorkload({
     await session.sendAll('manifest', videos, 4)
     // A repeated upload must keep its ID, and it must not start the processing again.
     for (const [video, upload] of [...confirmed].slice(0, 1)) {
-      await session.send('upload', upload)
+      await submit(session, upload)
       await session.send('status', { video })
     }
+    if (session.setting('hasFiles')) await auditFiles(session)
   },
 })

@@ -1,12 +1,13 @@
 import type { History, Invariant, JudgingContext, Violation } from '../judge/history.ts'
 import { describeWhen, formatTime, formatValue } from '../judge/history.ts'
-import type { IssuedToken } from '../judge/media.ts'
+import { transferInvariants } from './transfer-invariants.ts'
 import {
   getResult,
   hasManifest,
   hasStatus,
   isPublished,
   type Read,
+  readTokens,
   readVideos,
   selectReads,
   selectUploads,
@@ -151,7 +152,7 @@ export const invariants: Invariant[] = [
           if (earlier.endMs > read.startMs) return false
           if (isPublished(earlier)) return !isPublished(read)
           if (!hasStatus(earlier, 'rejected')) return false
-          return read.method === 'status' ? !hasStatus(read, 'rejected') : hasManifest(read)
+          return read.method === 'status' ? !hasStatus(read, 'rejected') : isPublished(read)
         }
         const earlier = reads.find(contradicts)
         if (earlier === undefined) return undefined
@@ -164,10 +165,7 @@ export const invariants: Invariant[] = [
     id: 'complete-manifest',
     name: 'A manifest has every token, in order',
     findViolations(history, context) {
-      const issued = context.externalRecords<IssuedToken>('media', 'issued')
-      const tokens = new Map(
-        issued.map(({ value }) => [`${value.chunk}/${value.kind}`, value.token]),
-      )
+      const tokens = readTokens(context)
       return checkReads(history, context, (read, video) =>
         hasManifest(read)
           ? findManifestProblem(getResult(read) as Manifest | undefined, video, tokens)
@@ -223,4 +221,5 @@ export const invariants: Invariant[] = [
           : undefined,
       ),
   },
+  ...transferInvariants,
 ]

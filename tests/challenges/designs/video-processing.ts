@@ -1,8 +1,11 @@
 import type { ChallengeCases } from '../design-cases.ts'
 
-const videos = 'lib/videos.ts'
-const insert = 'await db.query(sql, [key, chunks])'
+const videos = 'api.ts'
+const insert = "await db.query('insert into videos (id) values ($1) on conflict do nothing', [key])"
+const enqueue = "await enqueue('videos', { video: key, chunks }, { timeoutMs: 900 })"
 const basic = { base: 1, stage: 1, trial: 'basic' }
+const playback = { base: 4, stage: 4, trial: 'playback' }
+const longVideo = { base: 4, stage: 4, trial: 'long-video' }
 
 /** Allocates video IDs from a counter that a transaction reads and then writes. */
 const readThenWrite = [
@@ -15,39 +18,79 @@ const readThenWrite = [
   ],
   [
     videos,
-    `${insert}\n  return { video: key }`,
-    `return db.transaction(async (tx) => {
+    insert,
+    `key = await db.transaction(async (tx) => {
       const { n } = (await tx.query('select n + 1 as n from counter')).rows[0]
       await tx.query('update counter set n = $1', [n])
       const { rows } = await tx.query(
         'insert into ids values ($1, $2) on conflict (key) do update set key = $1 returning video',
         [key, String(n)])
-      await tx.query(sql, [rows[0].video, chunks])
-      return rows[0]
-    })`,
+      return rows[0].video
+    })
+    ${insert}`,
   ],
 ] as const
 
 export const cases: ChallengeCases = {
   nextStageFailures: ['deadline', 'deadline', 'deadline'],
   designs: [
-    { name: 'separate-queues', base: 4, stage: 4 },
+    { name: 'one-database-batched', base: 3, stage: 3, variable: 'hasBacklog' },
+    { name: 'one-database-batched', ...playback, fails: 'direct-transfer' },
+    {
+      name: 'no-cdn',
+      ...playback,
+      fails: 'download-time',
+      edits: [['api.ts', 'cdn.getUrl(', "objects.getSignedUrl('GET', "]],
+    },
+    {
+      name: 'uncacheable-segments',
+      ...playback,
+      fails: 'download-time',
+      edits: [['lib/run-job.ts', 'max-age=86400', 'no-store']],
+    },
+    {
+      name: 'wrong-segments',
+      ...playback,
+      fails: 'direct-transfer',
+      edits: [['lib/run-job.ts', "'720p'", "'360p'"]],
+    },
+    {
+      name: 'accepts-missing-files',
+      ...playback,
+      fails: 'direct-transfer',
+      edits: [['api.ts', 'file === null', 'false']],
+    },
+    {
+      name: 'reads-files-in-requests',
+      ...playback,
+      fails: 'availability',
+      edits: [['api.ts', 'objects.head(', 'objects.get(']],
+    },
+    {
+      name: 'one-queue',
+      ...longVideo,
+      fails: 'deadline',
+      edits: [
+        ['splitter.ts', "'bulk-chunks'", "'chunks'"],
+        ['bulk.ts', "'bulk-chunks'", "'chunks'"],
+      ],
+    },
     {
       name: 'memory-only',
       ...basic,
       fails: 'confirmed-uploads',
       files: {
-        'api.ts': `import { handle } from 'orrery'
+        'api.ts': `import { enqueue, handle } from 'orrery'
           import { buildManifest } from './lib/manifest.ts'
           const videos = new Map()
-          handle('upload', ({ key, chunks }) => {
+          handle('upload', async ({ key, chunks }) => {
             if (!videos.has(key)) videos.set(key, { id: key, chunks, status: 'processing' })
+            ${enqueue}
             return { video: key }
           })
           handle('status', ({ video }) => ({ status: videos.get(video)?.status ?? null }))
           handle('manifest', ({ video }) => ({ manifest: videos.get(video)?.manifest ?? null }))
-          handle('claim', () => [...videos.values()].find((v) => v.status === 'processing') ?? null)
-          handle('complete', ({ id, outputs }) => Object.assign(videos.get(id), {
+          handle('complete', ({ video, outputs }) => Object.assign(videos.get(video), {
             status: outputs ? 'ready' : 'rejected', manifest: outputs && buildManifest(outputs) }))`,
       },
     },
@@ -56,7 +99,13 @@ export const cases: ChallengeCases = {
       base: 2,
       stage: 2,
       fails: 'confirmed-uploads',
-      edits: [[videos, insert, 'db.query(sql, [key, chunks]).catch(() => {})']],
+      edits: [
+        [
+          videos,
+          `${insert}\n  ${enqueue}`,
+          `void (async () => {\n${insert}\n${enqueue}\n})().catch(() => {})`,
+        ],
+      ],
     },
     {
       name: 'drops-requests',
@@ -143,14 +192,20 @@ export const cases: ChallengeCases = {
       name: 'never-processes',
       ...basic,
       fails: 'deadline',
-      edits: [['api.ts', 'rows[0] ?? null', 'null']],
+      edits: [[videos, enqueue, '']],
     },
     {
-      name: 'leases-never-expire',
+      name: 'acknowledges-before-processing',
       base: 2,
       stage: 2,
       fails: 'finished',
-      edits: [['api.ts', 'leased_until < now()', "leased_until = '-infinity'"]],
+      edits: [
+        [
+          'worker.ts',
+          "consume('videos', async",
+          "consume('videos', (job) => void run(job).catch(() => {}))\nconst run = (async",
+        ],
+      ],
     },
     {
       name: 'retries-corrupt-videos',
@@ -167,13 +222,10 @@ export const cases: ChallengeCases = {
       edits: [['system.ts', 'replicas: 3', 'replicas: 14']],
     },
     {
-      name: 'postpones-long-video',
-      base: 4,
-      stage: 4,
+      name: 'too-few-bulk-workers',
+      ...longVideo,
       fails: 'long-deadline',
-      edits: [
-        ['lib/claim-chunks.ts', 'leased_until < now()', 'leased_until < now() and position < 10'],
-      ],
+      edits: [['system.ts', 'bulk: { replicas: 2', 'bulk: { replicas: 1']],
     },
   ],
 }

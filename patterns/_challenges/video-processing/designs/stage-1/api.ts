@@ -1,19 +1,36 @@
-import { db, handle } from 'orrery'
-import type { Output } from './lib/manifest.ts'
-import './lib/videos.ts'
+import { db, enqueue, handle } from 'orrery'
+import { buildManifest, type Output } from './lib/manifest.ts'
 
-// There is only one worker, so a job needs no lock.
-handle('claim', async () => {
-  const { rows } = await db.query(
-    "select id, chunks from videos where status = 'processing' order by arrival limit 1",
-  )
-  return rows[0] ?? null
+await db.migrate(`
+  create table videos (
+    id text primary key,
+    status text not null default 'processing',
+    outputs jsonb)`)
+
+// The key is the video's ID, so a repeated upload adds no row. It
+// does enqueue the job again, because the first attempt may have
+// crashed before that step.
+handle('upload', async ({ key, chunks }: { key: string; chunks: string[] }) => {
+  await db.query('insert into videos (id) values ($1) on conflict do nothing', [key])
+  await enqueue('videos', { video: key, chunks }, { timeoutMs: 900 })
+  return { video: key }
 })
 
-handle('complete', async ({ id, outputs }: { id: string; outputs: Output[] | null }) => {
-  await db.query('update videos set status = $2, outputs = $3 where id = $1', [
-    id,
-    outputs === null ? 'rejected' : 'ready',
-    JSON.stringify(outputs ?? []),
-  ])
+handle('status', async ({ video }: { video: string }) => {
+  const { rows } = await db.query('select status from videos where id = $1', [video])
+  return { status: rows[0]?.status ?? null }
+})
+
+handle('manifest', async ({ video }: { video: string }) => {
+  const sql = "select outputs from videos where id = $1 and status = 'ready'"
+  const { rows } = await db.query(sql, [video])
+  return { manifest: rows.length > 0 ? buildManifest(rows[0].outputs) : null }
+})
+
+// Workers report here. Only the first result of a video counts.
+handle('complete', async ({ video, outputs }: { video: string; outputs: Output[] | null }) => {
+  await db.query(
+    "update videos set status = $2, outputs = $3 where id = $1 and status = 'processing'",
+    [video, outputs === null ? 'rejected' : 'ready', JSON.stringify(outputs)],
+  )
 })

@@ -5,4 +5,5 @@ export default {
     worker: { replicas: 1, size: 'small' },
   },
   databases: { main: { zone: 'a' } },
+  broker: { zone: 'a' },
 }

@@ -1,7 +1,8 @@
-import { call } from 'orrery'
+import { call, consume } from 'orrery'
 import type { Output } from './lib/manifest.ts'
 import { runPipeline } from './lib/pipeline.ts'
-import { pollJobs } from './lib/poll-jobs.ts'
+
+const options = { timeoutMs: 1000 }
 
 /** Returns null if the video must be rejected. */
 async function processVideo(chunks: string[]): Promise<Output[] | null> {
@@ -14,7 +15,10 @@ async function processVideo(chunks: string[]): Promise<Output[] | null> {
   return outputs
 }
 
-void pollJobs(async ({ id, chunks }: { id: string; chunks: string[] }) => {
-  const outputs = await processVideo(chunks)
-  await call('api', 'complete', { id, outputs }, { timeoutMs: 1000 })
+// The job is acknowledged when the handler returns. After an error
+// or a crash, the broker delivers it again.
+consume('videos', async ({ video, chunks }: { video: string; chunks: string[] }) => {
+  const { status } = await call<{ status: string }>('api', 'status', { video }, options)
+  if (status !== 'processing') return
+  await call('api', 'complete', { video, outputs: await processVideo(chunks) }, options)
 })

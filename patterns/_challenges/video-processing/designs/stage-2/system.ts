@@ -5,4 +5,5 @@ export default {
     worker: { replicas: 3, size: 'small' },
   },
   databases: { main: { zone: 'a' } },
+  broker: { zone: 'a' },
 }

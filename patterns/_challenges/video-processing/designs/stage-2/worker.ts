@@ -1,15 +1,24 @@
-import { call } from 'orrery'
-import { pollJobs } from './lib/poll-jobs.ts'
+import { call, consume } from 'orrery'
+import type { Output } from './lib/manifest.ts'
 import { processChunk } from './lib/process-chunk.ts'
 
 const options = { timeoutMs: 1000 }
 
-void pollJobs(async ({ id, chunks, done }: { id: string; chunks: string[]; done: number }) => {
-  for (let position = done; position < chunks.length; position++) {
-    const output = await processChunk(chunks[position]!, position)
-    if (output === null) return call<void>('api', 'reject', { id }, options)
-    const isSaved = await call<boolean>('api', 'checkpoint', { id, position, output }, options)
-    // Otherwise, another worker has taken over the video.
-    if (!isSaved) return
+/** Returns null if the video must be rejected. */
+async function processVideo(chunks: string[]): Promise<Output[] | null> {
+  const outputs: Output[] = []
+  for (const [position, chunk] of chunks.entries()) {
+    const output = await processChunk(chunk, position)
+    if (output === null) return null
+    outputs.push(output)
   }
+  return outputs
+}
+
+// The job is acknowledged when the handler returns. After an error
+// or a crash, the broker delivers it again.
+consume('videos', async ({ video, chunks }: { video: string; chunks: string[] }) => {
+  const { status } = await call<{ status: string }>('api', 'status', { video }, options)
+  if (status !== 'processing') return
+  await call('api', 'complete', { video, outputs: await processVideo(chunks) }, options)
 })

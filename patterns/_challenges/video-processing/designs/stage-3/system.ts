@@ -2,7 +2,8 @@ export default {
   entry: 'api',
   services: {
     api: { replicas: 2, size: 'small', database: 'main' },
-    worker: { replicas: 3, size: 'large' },
+    worker: { replicas: 6, size: 'medium' },
   },
   databases: { main: { zone: 'a' } },
+  broker: { zone: 'a' },
 }

@@ -1,35 +1,10 @@
-import { call, log, random, sleep } from 'orrery'
-import type { Job } from './lib/chunks.ts'
-import { runJob } from './lib/run-job.ts'
+import { call, consume } from 'orrery'
+import { processChunk } from './lib/process-chunk.ts'
+import type { ChunkJob } from './lib/videos.ts'
 
-const cores = 4
-const running = new Set<Promise<void>>()
-
-// A job that fails is handed out again when its lease expires.
-const logFailure = (error: Error) => log('The worker will retry:', error.message)
-
-/**
- * Claims one job for each free core, so that no job waits for the
- * CPU. Returns whether the queue had enough jobs.
- */
-async function fillCores(): Promise<boolean> {
-  const limit = cores - running.size
-  const jobs = await call<Job[]>('api', 'claim', { limit }, { timeoutMs: 1000 })
-  for (const job of jobs) {
-    const task: Promise<void> = runJob(job)
-      .catch(logFailure)
-      .finally(() => running.delete(task))
-    running.add(task)
-  }
-  return jobs.length === limit
-}
-
-async function runWorker(): Promise<never> {
-  for (;;) {
-    const hasBacklog = (await fillCores().catch(logFailure)) === true
-    if (!hasBacklog) await sleep(random.integer(500, 900))
-    else if (running.size === cores) await Promise.race(running)
-  }
-}
-
-void runWorker()
+// With one job for each core, the other jobs stay in the queue,
+// where any free worker can take them.
+consume('chunks', { concurrency: 2 }, async (job: ChunkJob) => {
+  const output = await processChunk(job.chunk, job.position)
+  await call('api', 'complete', { ...job, output }, { timeoutMs: 1000 })
+})

@@ -16,3 +16,17 @@ handle('status', async (_request: { video: string }) => {
 handle('manifest', async (_request: { video: string }) => {
   throw new Error('Write the handler for manifest.')
 })
+
+// Only stage 4 calls the remaining methods.
+
+handle('createUpload', async (_request: { key: string }) => {
+  throw new Error('Write the handler for createUpload.')
+})
+
+handle('completeUpload', async (_request: { key: string }) => {
+  throw new Error('Write the handler for completeUpload.')
+})
+
+handle('playback', async (_request: { video: string }) => {
+  throw new Error('Write the handler for playback.')
+})

@@ -2,9 +2,11 @@ export default {
   entry: 'api',
   services: {
     api: { replicas: 2, size: 'small', database: 'main' },
-    short: { replicas: 9, size: 'small' },
-    long: { replicas: 4, size: 'small' },
+    splitter: { replicas: 1, size: 'small' },
+    worker: { replicas: 6, size: 'medium' },
+    bulk: { replicas: 2, size: 'medium' },
   },
   databases: { main: { zone: 'a' } },
   broker: { zone: 'a' },
+  objectStore: { cdn: true },
 }

@@ -36,7 +36,7 @@ export async function storeUpload({ key, chunks }: { key: string; chunks: string
 
 // A repeated result changes nothing. A rejection also cancels the
 // video's remaining chunks.
-handle('complete', async ({ video, position, output }: Job & { output: Output | null }) => {
+export async function storeOutput({ video, position }: Job, output: Output | null) {
   const unfinished = "video = $1 and status = 'processing'"
   if (output === null) {
     await db.query(`update chunks set status = 'rejected' where ${unfinished}`, [video])
@@ -46,7 +46,7 @@ handle('complete', async ({ video, position, output }: Job & { output: Output | 
     `update chunks set status = 'ready', output = $3 where ${unfinished} and position = $2`,
     [video, position, JSON.stringify(output)],
   )
-})
+}
 
 handle('status', async ({ video }: { video: string }) => {
   const { rows } = await db.query('select distinct status from chunks where video = $1', [video])

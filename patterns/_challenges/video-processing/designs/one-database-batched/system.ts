@@ -1,0 +1,7 @@
+export default {
+  entry: 'api',
+  services: {
+    api: { replicas: 4, size: 'large', database: 'main' },
+  },
+  databases: { main: { zone: 'a' } },
+}
