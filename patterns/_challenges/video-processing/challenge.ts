@@ -31,7 +31,7 @@ export default {
     {
       question: 'What do the viewers download in stage 4?',
       answer:
-        'In the trial with files, each viewer calls `playback` and downloads one random segment. Four of five viewers want the same video, which is uploaded during setup.',
+        'In the trial with files, each viewer calls `playback` and downloads one random segment. Four of five viewers want the same video, which is the first of seven that are uploaded during setup.',
     },
     {
       question: 'How is a deadline measured?',
@@ -278,8 +278,8 @@ export default {
       rate: 60,
       streams: { uploads: 1 },
       seconds: 7,
-      setup: 1,
-      setupRate: 0.15,
+      setup: 7,
+      setupRate: 1,
       ending: 'restart',
       settleSeconds: 8,
       auditSeconds: 4,

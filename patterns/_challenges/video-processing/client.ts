@@ -95,7 +95,7 @@ runWorkload({
     const video = recent.length === 0 || Math.random() < 0.05 ? createId() : random.pick(recent)
     if (!session.setting('hasFiles'))
       return session.send(random.pick(['status', 'manifest']), { video })
-    // The video from the setup is the popular one.
+    // The first video is the popular one.
     const [popular = video] = confirmed.keys()
     return watch(session, Math.random() < 0.8 ? popular : video)
   },

@@ -70,6 +70,29 @@ export const cases: ChallengeCases = {
       edits: [[holds, 'and key = $3 and', "and $3 <> '' and"]],
     },
     {
+      name: 'reads-before-holding',
+      ...rush,
+      fails: 'exclusive-holds',
+      trial: 'rival-holds',
+      edits: [
+        ['sales.ts', 'import { handle }', 'import { db, handle }'],
+        [
+          'sales.ts',
+          "handle('hold', hold)",
+          `handle('hold', ({ key, show, seat }) => db.transaction(async (tx) => {
+            const { rowCount } = await tx.query(
+              'select from holds where seat = $1 and (is_sold or expires_at > now())', [seat])
+            if (rowCount > 0) return { held: false }
+            await tx.query(
+              "insert into holds values ($1, $2, $3, now() + interval '2 s') " +
+              'on conflict (show, seat) do update set key = $3, expires_at = excluded.expires_at',
+              [show, seat, key])
+            return { held: true }
+          }))`,
+        ],
+      ],
+    },
+    {
       name: 'memory-only',
       base: 1,
       stage: 1,
