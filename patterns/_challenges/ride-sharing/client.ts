@@ -1,62 +1,27 @@
 /** The workload: drivers who report their positions, and riders who request and finish rides. */
 import { random, sleep } from 'orrery'
-import { randomToken, runWorkload, type Session } from '../judge/workload.ts'
-import { isMatch, type Point, type RideRequest } from './rides.ts'
+import { probeStaleness } from '../judge/staleness-probe.ts'
+import { randomToken, runWorkload, type Session, saltedToken } from '../judge/workload.ts'
+import { cars, getCity, pickPoint, reportPositions } from './fleet.ts'
+import { isMatch, nearbyLagMs, type Point, type RideRequest } from './rides.ts'
 
-interface Car extends Point {
-  driver: number
-  heading: number
-  reports: number
-}
-
-const cityMiles = 20
-const cars: Car[] = []
 const rides = new Map<string, { driver: number; request: RideRequest }>()
 /** The rides for which no `finish` has been sent. */
 const activeRides = new Set<string>()
-const riders = Array.from({ length: 60 }, randomToken)
-const stadium = { x: 5 + 9 * Math.random(), y: 5 + 9 * Math.random() }
+const riderCount = 60
+const riders: string[] = []
+const stadium = { x: 45 + 9 * Math.random(), y: 65 + 9 * Math.random() }
 
-const round = (miles: number): number => Math.round(miles * 100) / 100
-
-const pickPoint = (corner: Point = { x: 0, y: 0 }, sideMiles = cityMiles): Point => ({
-  x: round(corner.x + sideMiles * Math.random()),
-  y: round(corner.y + sideMiles * Math.random()),
-})
-
-const createCar = (driver: number): Car => ({
-  ...pickPoint(),
-  ...{ driver, heading: 2 * Math.PI * Math.random(), reports: 0 },
-})
-
-function move(car: Car): void {
-  const x = round(car.x + 0.49 * Math.cos(car.heading))
-  const y = round(car.y + 0.49 * Math.sin(car.heading))
-  if (Math.min(x, y) < 0 || Math.max(x, y) > cityMiles) car.heading += Math.PI
-  else Object.assign(car, { x, y })
+function createRequest({ x, y }: Point): RideRequest {
+  const index = random.integer(0, riderCount - 1)
+  riders[index] ??= saltedToken()
+  return { key: randomToken() + randomToken(), rider: riders[index], x, y }
 }
 
-/** The cars report in turn. Every fifth one is replaced after two to four reports. */
-function reportPosition(session: Session, n: number): Promise<unknown> {
-  const fleetSize = session.trial.setup
-  const slot = (n - 1) % fleetSize
-  const previous = cars[slot] ?? createCar(slot + 1)
-  const isReplaced =
-    slot % 5 === 0 && previous.driver <= fleetSize && previous.reports === 2 + (slot % 3)
-  const car = isReplaced ? createCar(previous.driver + fleetSize) : previous
-  cars[slot] = car
-  move(car)
-  car.reports++
-  return Promise.all([
-    session.send('locate', { driver: car.driver, x: car.x, y: car.y }),
-    isReplaced && searchAfterExpiry(session, previous),
-  ])
-}
-
-/** Random searches rarely hit the last position of a driver who has stopped reporting. */
-async function searchAfterExpiry(session: Session, { x, y }: Point): Promise<void> {
-  await sleep(2500)
-  if (performance.now() < session.timeline.quietMs) await session.send('nearby', { x, y })
+function pickPickup(session: Session): Point {
+  if (Math.random() < session.setting('stadiumShare')) return pickPoint(stadium, 1)
+  const cities = session.setting('batchSize') > 0 ? session.trial.setup : 1
+  return pickPoint(getCity(random.integer(0, cities - 1)))
 }
 
 /** Sends a request, and sometimes a duplicate at the same instant or later. */
@@ -71,13 +36,20 @@ async function finishRide(session: Session, ride: string): Promise<void> {
   await sendWithRepeat(session, () => session.send('finish', { ride }))
 }
 
+/** Returns undefined unless the response is the first to name a ride. */
+async function startRide(session: Session, request: RideRequest) {
+  const { answer } = await session.send('request', request)
+  if (!isMatch(answer) || rides.has(answer.ride)) return undefined
+  rides.set(answer.ride, { driver: answer.driver, request })
+  activeRides.add(answer.ride)
+  return answer
+}
+
 /** A ride that would end after the final crash stays active. */
 async function takeRide(session: Session, request: RideRequest): Promise<void> {
-  const { answer } = await session.send('request', request)
-  if (!isMatch(answer) || rides.has(answer.ride)) return
-  const { ride, driver } = answer
-  rides.set(ride, { driver, request })
-  activeRides.add(ride)
+  const match = await startRide(session, request)
+  if (match === undefined) return
+  const { ride, driver } = match
   const isChecked = Math.random() < 0.1
   await sleep(random.integer(1500, 2500))
   if (performance.now() > session.timeline.endingMs) return
@@ -87,17 +59,33 @@ async function takeRide(session: Session, request: RideRequest): Promise<void> {
   await session.send('earnings', { driver })
 }
 
-function requestRide(session: Session, { x, y }: Point): Promise<void> {
-  const request = { key: randomToken() + randomToken(), rider: random.pick(riders), x, y }
+function requestRide(session: Session, pickup: Point): Promise<void> {
+  const request = createRequest(pickup)
   return sendWithRepeat(session, () => takeRide(session, request))
 }
 
+/** Checks that `nearby` stops listing a driver in time after a ride has started. */
+async function probeNearby(session: Session, atMs: number): Promise<void> {
+  const started: string[] = []
+  const probe = {
+    limitMs: nearbyLagMs,
+    create: async () => pickPoint(random.pick(cars), 0),
+    read: (pickup: Point) => session.send('nearby', pickup),
+    async write(pickup: Point) {
+      const match = await startRide(session, createRequest(pickup))
+      if (match !== undefined) started.push(match.ride)
+    },
+  }
+  await probeStaleness(probe, atMs, session.trial.faults !== undefined)
+  await Promise.all(started.map((ride) => finishRide(session, ride)))
+}
+
 runWorkload({
-  setup: reportPosition,
-  streams: { 'position reports': reportPosition },
+  setup: reportPositions,
+  streams: { 'position reports': reportPositions, 'batches of 50 positions': reportPositions },
+  probe: probeNearby,
   async traffic(session) {
-    const isAtStadium = Math.random() < session.setting('stadiumShare')
-    const pickup = isAtStadium ? pickPoint(stadium, 1) : pickPoint()
+    const pickup = pickPickup(session)
     if (Math.random() < 0.5) await session.send('nearby', pickup)
     const hasRival = Math.random() < session.setting('rivals')
     await Promise.all([requestRide(session, pickup), hasRival && requestRide(session, pickup)])

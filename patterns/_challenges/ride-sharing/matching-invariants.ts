@@ -1,17 +1,23 @@
 /** The invariants that compare the offered drivers with the position reports. */
-import type { History, Invariant, Operation, Violation } from '../judge/history.ts'
+import type { History, Invariant, JudgingContext, Operation, Violation } from '../judge/history.ts'
 import { formatTime, formatValue, selectAnswered, selectSent } from '../judge/history.ts'
-import type { Point, Ride, RideRequest } from './rides.ts'
-import { groupBy, isRefusal, readField, readRides } from './rides.ts'
+import type { Point, Position, Ride, RideRequest } from './rides.ts'
+import {
+  groupBy,
+  isRefusal,
+  maxPositionAgeMs,
+  maxStepMiles,
+  nearbyLagMs,
+  readField,
+  readRides,
+} from './rides.ts'
 
-type Report = Operation<Point & { driver: number }>
+type Report = Pick<Operation<Position>, 'args' | 'ok' | 'startMs' | 'endMs'>
 type Search = Point & { startMs: number; endMs: number }
 
 const radiusMiles = 5
 const toleranceMiles = 0.01
-const maxAgeMs = 3000
 const maxSilenceMs = 1500
-const nearbyLagMs = 1000
 const clientTimeoutMs = 1000
 
 const getDistance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y)
@@ -21,13 +27,30 @@ const toSearch = ({ args, startMs, endMs }: Operation<Point>): Search => ({
   ...{ startMs, endMs },
 })
 
-const readReports = (history: History): Map<unknown, Report[]> =>
-  groupBy(selectSent<Report['args'], unknown>(history, 'locate'), ({ args }) => args.driver)
+function readReports(history: History): Map<unknown, Report[]> {
+  const single: Report[] = selectSent<Position, unknown>(history, 'locate')
+  const batched = selectSent<{ reports: Position[] }, unknown>(history, 'locateMany').flatMap(
+    ({ args, ok, startMs, endMs }) => args.reports.map((args) => ({ args, ok, startMs, endMs })),
+  )
+  return groupBy([...single, ...batched], ({ args }) => args.driver)
+}
+
+/** Excludes most of a large fleet without reading all of its reports. */
+const canReach = (reports: readonly Report[], { x }: Point): boolean =>
+  Math.abs(reports[0]!.args.x - x) <= radiusMiles + reports.length * maxStepMiles
+
+/** A cache loses its positions in a crash, so only the reports after its restart count. */
+function findLastCacheRestartMs({ incidents }: JudgingContext, { endMs }: Search): number {
+  const crashes = incidents.filter(
+    ({ crashed, fromMs }) => crashed?.kind === 'cache' && fromMs <= endMs,
+  )
+  return crashes.at(-1)?.untilMs ?? 0
+}
 
 /** Returns the reports that a design can use at some moment of a search. */
 const selectUsable = (reports: readonly Report[], search: Search): Report[] =>
   reports.filter(
-    ({ startMs, endMs }) => startMs <= search.endMs && endMs >= search.startMs - maxAgeMs,
+    ({ startMs, endMs }) => startMs <= search.endMs && endMs >= search.startMs - maxPositionAgeMs,
   )
 
 const isPossiblyNearby = (reports: readonly Report[], search: Search): boolean =>
@@ -35,17 +58,15 @@ const isPossiblyNearby = (reports: readonly Report[], search: Search): boolean =
     ({ args }) => getDistance(args, search) <= radiusMiles + toleranceMiles,
   )
 
-function isCertainlyNearby(reports: readonly Report[], search: Search): boolean {
+function isCertainlyNearby(reports: readonly Report[], search: Search, sinceMs: number): boolean {
   const usable = selectUsable(reports, search)
   return (
     usable.every(
       ({ ok, args }) => ok && getDistance(args, search) < radiusMiles - toleranceMiles,
     ) &&
     // A report that is still being retried may not have reached the design.
-    usable.some(
-      ({ startMs, endMs }) => startMs >= search.endMs - maxSilenceMs && endMs <= search.startMs,
-    ) &&
-    reports.some(({ ok, endMs }) => ok && endMs <= search.startMs - maxAgeMs)
+    usable.some(({ startMs, endMs }) => startMs >= sinceMs && endMs <= search.startMs) &&
+    reports.some(({ ok, endMs }) => ok && endMs <= search.startMs - maxPositionAgeMs)
   )
 }
 
@@ -61,25 +82,25 @@ function selectUnresolved(history: History, rides: readonly Ride[]): Search[] {
   )
   return [...groupBy(unresolved, ({ args }) => args.key).values()].map((attempts) => ({
     ...toSearch(attempts[0]!),
-    endMs: attempts.at(-1)!.endMs + maxAgeMs,
+    endMs: attempts.at(-1)!.endMs + maxPositionAgeMs,
   }))
 }
 
 /** Returns a function that finds an available driver who is missing from a response. */
-function createOmissionFinder(history: History) {
+function createOmissionFinder(history: History, context: JudgingContext) {
   const reports = readReports(history)
+  const fleet = [...reports.values()]
   const rides = readRides(history)
   const ridesByDriver = groupBy<Ride, unknown>(rides, ({ driver }) => driver)
   const unresolved = selectUnresolved(history, rides)
   return (search: Search, listed: readonly unknown[], lagMs: number): unknown => {
     const mayOverlap = ({ requestedMs, finishedMs }: Ride) =>
       requestedMs <= search.endMs && finishedMs >= search.startMs - lagMs
-    const missing = [...reports.keys()].filter(
-      (driver) =>
-        !listed.includes(driver) &&
-        !ridesByDriver.get(driver)?.some(mayOverlap) &&
-        isCertainlyNearby(reports.get(driver)!, search),
-    )
+    const sinceMs = Math.max(search.endMs - maxSilenceMs, findLastCacheRestartMs(context, search))
+    const missing = fleet
+      .filter((track) => canReach(track, search) && isCertainlyNearby(track, search, sinceMs))
+      .map((track) => track[0]!.args.driver)
+      .filter((driver) => !listed.includes(driver) && !ridesByDriver.get(driver)?.some(mayOverlap))
     // Each unresolved request can explain one missing driver.
     const explanations = unresolved.filter(
       (request) =>
@@ -128,8 +149,9 @@ export const offeredDrivers: Invariant = {
 export const overlookedDrivers: Invariant = {
   id: 'overlooked-drivers',
   name: 'No available driver is overlooked',
-  findViolations(history, { timeline }) {
-    const findOmission = createOmissionFinder(history)
+  findViolations(history, context) {
+    const { timeline } = context
+    const findOmission = createOmissionFinder(history, context)
     const check = (at: Operation<Point>, listed: unknown, lagMs: number, claim: string) => {
       if (at.endMs >= timeline.endingMs || !Array.isArray(listed)) return []
       const driver = findOmission(toSearch(at), listed, lagMs)

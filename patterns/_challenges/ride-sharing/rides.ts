@@ -6,6 +6,16 @@ export interface Point {
   y: number
 }
 
+export interface Position extends Point {
+  driver: number
+}
+
+export const maxPositionAgeMs = 3000
+/** How long `nearby` can lag behind the start or the end of a ride. */
+export const nearbyLagMs = 1000
+/** The greatest distance between two consecutive reports of a driver. */
+export const maxStepMiles = 0.5
+
 export interface RideRequest extends Point {
   key: string
   rider: string

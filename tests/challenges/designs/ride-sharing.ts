@@ -10,21 +10,44 @@ const failsBasic = (
 
 const match = 'match(request, await findDrivers(request))'
 const positions = 'lib/stored-positions.ts'
+const cacheBusyDrivers = `import { cache } from './blocks/cache.ts'
+  const busyDrivers = cache(20, 1100, async (pickup) =>
+    readBusyDrivers(await findDrivers(JSON.parse(pickup))))
+  handle('locate', savePosition)`
 
 export const cases: ChallengeCases = {
-  nextStageFailures: ['one-ride-per-key', 'latency', 'latency'],
+  nextStageFailures: ['one-ride-per-key', 'latency', 'overlooked-drivers'],
   designs: [
-    { name: 'tracking-database', base: 2, stage: 3 },
+    { name: 'replicated-memory', base: 3, stage: 3 },
+    { name: 'grid-in-cache', base: 4, stage: 4, variable: 'pickup' },
+    { name: 'one-database-batched', base: 3, stage: 4, fails: 'latency' },
+    {
+      name: 'replicated-memory',
+      base: 3,
+      stage: 4,
+      fails: 'availability',
+      edits: [['system.ts', 'small', 'large']],
+    },
+    {
+      name: 'scans-the-cache',
+      base: 3,
+      stage: 4,
+      fails: 'latency',
+      edits: [
+        ['system.ts', "2, size: 'small'", "3, size: 'medium'"],
+        ['system.ts', "size: 'small'", "size: 'large'"],
+      ],
+    },
     {
       name: 'charges-inside-finish',
       base: 2,
       stage: 2,
       edits: [
         ['api.ts', 'import { handle }', 'import { call, db, handle }'],
-        ['api.ts', "import { finishRides } from './lib/billing.ts'", ''],
+        ['api.ts', "import { finishRide } from './lib/billing.ts'", ''],
         [
           'api.ts',
-          'await finishRides([ride])',
+          'await finishRide(ride)',
           `const sql = "update rides set status = 'finished' where id = $1 returning rider"
           const customer = (await db.query(sql, [ride])).rows[0].rider
           await call('payments', 'charge',
@@ -41,12 +64,12 @@ export const cases: ChallengeCases = {
       edits: [['system.ts', 'replicas: 2', 'replicas: 1']],
       files: {
         'api.ts': `import { call, handle } from 'orrery'
-          import { findDrivers, savePosition } from './lib/replicated-positions.ts'
+          import { findDrivers, savePositions } from './lib/positions.ts'
           const rides = new Map()
           const count = (driver, status) =>
             [...rides.values()].filter((r) => r.driver === driver && r.status === status).length
           const isFree = (driver) => count(driver, 'active') === 0
-          handle('locate', savePosition)
+          handle('locate', (report) => savePositions([report]).then(() => ({})))
           handle('nearby', async (at) => ({ drivers: (await findDrivers(at)).filter(isFree) }))
           handle('request', async (request) => {
             const driver = (await findDrivers(request)).find(isFree)
@@ -72,8 +95,8 @@ export const cases: ChallengeCases = {
       edits: [
         [
           'api.ts',
-          'await finishRides([ride])',
-          'setTimeout(() => finishRides([ride]).catch(() => {}), 100)',
+          'await finishRide(ride)',
+          'setTimeout(() => finishRide(ride).catch(() => {}), 100)',
         ],
       ],
     },
@@ -134,7 +157,7 @@ export const cases: ChallengeCases = {
       base: 2,
       stage: 2,
       fails: 'charged-once',
-      edits: [['lib/billing.ts', 'key: ride,', 'key: crypto.randomUUID(),']],
+      edits: [['lib/billing.ts', 'key: id,', 'key: crypto.randomUUID(),']],
     },
     failsBasic('always-refuses', 2, 'overlooked-drivers', ['api.ts', match, 'match(request, [])']),
     failsBasic('lists-no-drivers', 1, 'overlooked-drivers', [
@@ -147,7 +170,14 @@ export const cases: ChallengeCases = {
       '!busy.includes(driver)',
       'true',
     ]),
-    failsBasic('positions-never-expire', 1, 'offered-drivers', ['lib/model.ts', '2900', '60_000']),
+    failsBasic('positions-expire-late', 1, 'offered-drivers', ['lib/model.ts', '2900', '3300']),
+    failsBasic(
+      'nearby-cached-too-long',
+      1,
+      'offered-drivers',
+      ['api.ts', "handle('locate', savePosition)", cacheBusyDrivers],
+      ['api.ts', 'await readBusyDrivers(drivers)', 'await busyDrivers.get(JSON.stringify(pickup))'],
+    ),
     failsBasic('receipt-never-found', 1, 'confirmed-rides', [
       'lib/rides.ts',
       'rows.length === 0',

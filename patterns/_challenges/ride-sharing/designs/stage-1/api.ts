@@ -6,7 +6,8 @@ import { findDrivers, lockDrivers, savePosition } from './lib/stored-positions.t
 handle('locate', savePosition)
 
 handle('nearby', async (pickup: Point) => {
-  const [drivers, busy] = await Promise.all([findDrivers(pickup), readBusyDrivers()])
+  const drivers = await findDrivers(pickup)
+  const busy = await readBusyDrivers(drivers)
   return { drivers: drivers.filter((driver) => !busy.includes(driver)) }
 })
 

@@ -1,5 +1,5 @@
 import { handle } from 'orrery'
-import { finishRides } from './lib/billing.ts'
+import { finishRide } from './lib/billing.ts'
 import { match } from './lib/match.ts'
 import type { Point, RideRequest } from './lib/model.ts'
 import { readBusyDrivers } from './lib/rides.ts'
@@ -8,13 +8,14 @@ import { findDrivers, savePosition } from './lib/stored-positions.ts'
 handle('locate', savePosition)
 
 handle('nearby', async (pickup: Point) => {
-  const [drivers, busy] = await Promise.all([findDrivers(pickup), readBusyDrivers()])
+  const drivers = await findDrivers(pickup)
+  const busy = await readBusyDrivers(drivers)
   return { drivers: drivers.filter((driver) => !busy.includes(driver)) }
 })
 
 handle('request', async (request: RideRequest) => match(request, await findDrivers(request)))
 
 handle('finish', async ({ ride }: { ride: string }) => {
-  await finishRides([ride])
+  await finishRide(ride)
   return {}
 })

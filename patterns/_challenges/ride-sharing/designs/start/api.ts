@@ -8,6 +8,11 @@ handle('locate', async (_request: { driver: number; x: number; y: number }) => {
   throw new Error('Write the handler for locate.')
 })
 
+// Only stage 4 calls this method.
+handle('locateMany', async (_request: { reports: { driver: number; x: number; y: number }[] }) => {
+  throw new Error('Write the handler for locateMany.')
+})
+
 handle('nearby', async (_request: { x: number; y: number }) => {
   throw new Error('Write the handler for nearby.')
 })

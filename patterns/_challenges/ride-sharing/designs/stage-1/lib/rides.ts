@@ -21,7 +21,8 @@ handle('earnings', async ({ driver }: { driver: number }) => {
   return { cents: rows[0].count * (fareCents - feeCents) }
 })
 
-export async function readBusyDrivers(): Promise<number[]> {
-  const { rows } = await db.query("select driver from rides where status = 'active'")
+export async function readBusyDrivers(drivers: number[]): Promise<number[]> {
+  const sql = "select driver from rides where driver = any($1) and status = 'active'"
+  const { rows } = await db.query(sql, [drivers])
   return rows.map(({ driver }) => driver)
 }

@@ -1,17 +1,8 @@
-import { db } from 'orrery'
+import { db, random } from 'orrery'
 import { type Match, noMatch, type RideRequest } from './model.ts'
 import './rides.ts'
 
 await db.migrate("create unique index on rides (driver) where status = 'active'")
-
-const claim = `
-  with known as (select driver from rides where id = $1),
-  free as (select candidate from unnest($3::int[]) as candidate
-           where candidate not in (select driver from rides where status = 'active') limit 1),
-  started as (insert into rides select $1, $2, candidate from free
-              where not exists (select from known) on conflict do nothing returning driver)
-  select coalesce((select driver from known), (select driver from started)) as driver,
-         exists (select from free) as found`
 
 /**
  * The key is the ID of the ride, so a repeated request finds it.
@@ -20,9 +11,24 @@ const claim = `
  */
 export async function match({ key, rider }: RideRequest, drivers: number[]): Promise<Match> {
   for (let attempt = 0; attempt < 5; attempt++) {
-    const { rows } = await db.query(claim, [key, rider, drivers])
-    if (rows[0].driver !== null) return { ride: key, driver: rows[0].driver }
-    if (!rows[0].found) return noMatch
+    const { rows } = await db.query(
+      "select id, driver from rides where id = $1 or (driver = any($2) and status = 'active')",
+      [key, drivers],
+    )
+    const known = rows.find(({ id }) => id === key)
+    if (known !== undefined) return { ride: key, driver: known.driver }
+
+    const busy = new Set(rows.map(({ driver }) => driver))
+    const free = drivers.filter((driver) => !busy.has(driver))
+    if (free.length === 0) return noMatch
+
+    // A random choice keeps a crowd from competing for one driver.
+    const driver = random.pick(free)
+    const { rowCount } = await db.query(
+      'insert into rides (id, rider, driver) values ($1, $2, $3) on conflict do nothing',
+      [key, rider, driver],
+    )
+    if (rowCount === 1) return { ride: key, driver }
   }
   throw new Error('Too many riders are competing for these drivers.')
 }

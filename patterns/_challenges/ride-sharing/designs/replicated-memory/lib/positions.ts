@@ -38,11 +38,12 @@ every(250, () => {
     call(peer, 'mergePositions', batch, { timeoutMs: 500 }).catch(logFailure)
 })
 
-export function savePosition({ driver, x, y }: Report) {
-  const position: Position = [driver, x, y, Date.now()]
-  positions.set(driver, position)
-  unsent.push(position)
-  return {}
+export async function savePositions(reports: Report[]): Promise<void> {
+  for (const { driver, x, y } of reports) {
+    const position: Position = [driver, x, y, Date.now()]
+    positions.set(driver, position)
+    unsent.push(position)
+  }
 }
 
 /** Returns the nearby drivers, and removes expired positions. */

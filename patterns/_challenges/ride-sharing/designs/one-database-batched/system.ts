@@ -1,0 +1,7 @@
+export default {
+  entry: 'api',
+  services: {
+    api: { replicas: 2, size: 'large', database: 'main' },
+  },
+  databases: { main: { zone: 'a' } },
+}
