@@ -1,6 +1,8 @@
 /** The workload: 5% new links, 1% unknown codes, and otherwise reads of links by popularity. */
 import { random, sleep } from 'orrery'
-import { randomToken, runWorkload, type Session } from '../judge/workload.ts'
+import { probeStaleness } from '../judge/staleness-probe.ts'
+import { randomToken, runWorkload, type Session, saltedToken } from '../judge/workload.ts'
+import { clickLagMs, takedownMs } from './limits.ts'
 
 interface Link {
   readonly key: string
@@ -14,16 +16,27 @@ const initialLinks: Link[] = []
 const confirmed = new Set<string>()
 /** One of this many most popular links is disabled, but never the first. */
 const takedownCandidates = 4
+/** The number of links that are popular if the trial has a long tail. */
+const headSize = 20
+const auditConnections = 8
+let tailReads = 0
 let hasDisabledLink = false
 let hasDisabledLinkAtEnd = false
 
 function createLink(): Link {
   const key = randomToken() + randomToken()
-  return { key, url: `https://example.com/${randomToken()}/${key.repeat(8)}` }
+  return { key, url: `https://example.com/${saltedToken()}/${key.repeat(8)}` }
+}
+
+const countsClicks = (session: Session): boolean => session.setting('countsClicks') > 0
+
+/** In a trial that counts clicks, the latency limit applies only to the initial links. */
+function sendOther<Answer>(session: Session, method: string, args: unknown) {
+  return session.send<Answer>(method, args, { isExemptFromLatency: countsClicks(session) })
 }
 
 async function shorten(session: Session, link = createLink()): Promise<string | undefined> {
-  const { answer } = await session.send<{ code?: unknown } | null>('shorten', link)
+  const { answer } = await sendOther<{ code?: unknown } | null>(session, 'shorten', link)
   if (typeof answer?.code !== 'string') return undefined
   confirmed.add(answer.code)
   return answer.code
@@ -35,13 +48,22 @@ function pickByPopularity(count: number): string {
   return popular[Math.floor((1 - Math.random() * total) ** (-1 / 0.3)) - 1] ?? 'unknown'
 }
 
+/** The links of the long tail are read in turn, so each read comes as late as possible. */
+function pickLink(session: Session): string {
+  const { setup } = session.trial
+  const tailShare = session.setting('tailShare')
+  if (tailShare === 0) return pickByPopularity(setup)
+  if (Math.random() >= tailShare) return pickByPopularity(headSize)
+  return popular[headSize + (tailReads++ % (setup - headSize))] ?? 'unknown'
+}
+
 /** The reads before it fill every cache, and the reads after it come as early as they may. */
 async function disablePopularLink(session: Session): Promise<void> {
   const args = { code: popular[random.integer(1, takedownCandidates - 1)] ?? 'unknown' }
   const reads = [args, args, args, args]
   await session.sendAll('resolve', reads)
-  await session.send('disable', args)
-  await sleep(Math.min(3001, session.timeline.endingMs - performance.now() - 500))
+  await sendOther(session, 'disable', args)
+  await sleep(Math.min(takedownMs + 1, session.timeline.endingMs - performance.now() - 500))
   await session.sendAll('resolve', reads)
 }
 
@@ -51,7 +73,7 @@ async function createAndTryLink(session: Session, isRepeated: boolean): Promise<
   const code = await shorten(session, link)
   if (code === undefined) return
   if (isRepeated) await shorten(session, link)
-  await session.send('resolve', { code })
+  await sendOther(session, 'resolve', { code })
 }
 
 /** A takedown that is confirmed just before the power cut must survive it. */
@@ -61,13 +83,24 @@ async function disableLinkBeforePowerCut(session: Session): Promise<void> {
   await session.send('disable', { code: popular.at(-1) ?? 'unknown' })
 }
 
+function probe(session: Session, atMs: number): Promise<unknown> {
+  const send = (method: string) => (code: string) => session.send(method, { code })
+  const create = () => shorten(session)
+  if (countsClicks(session)) {
+    const counts = { limitMs: clickLagMs, create, read: send('clicks'), write: send('resolve') }
+    return probeStaleness(counts, atMs, false)
+  }
+  const takedowns = { limitMs: takedownMs, create, read: send('resolve'), write: send('disable') }
+  return probeStaleness(takedowns, atMs, session.trial.faults !== undefined)
+}
+
 /** A request that is repeated after the restart must neither get a new code nor undo a takedown. */
 async function audit(session: Session): Promise<void> {
+  const toRequests = (codes: string[]) => codes.map((code) => ({ code }))
   const resolveAll = (codes: string[]) =>
-    session.sendAll(
-      'resolve',
-      codes.map((code) => ({ code })),
-    )
+    session.sendAll('resolve', toRequests(codes), auditConnections)
+  if (countsClicks(session))
+    await session.sendAll('clicks', toRequests([...confirmed, randomToken()]))
   // The reads come first, because a repeated request could recreate a lost link.
   await resolveAll([...confirmed])
   await session.sendAll('shorten', initialLinks.slice(0, takedownCandidates))
@@ -91,10 +124,14 @@ runWorkload({
       return Promise.all([link, link, createLink()].map((item) => shorten(session, item)))
     }
     const choice = Math.random()
-    if (choice < 0.01) return session.send('resolve', { code: randomToken() })
+    if (choice < 0.01) return sendOther(session, 'resolve', { code: randomToken() })
     if (choice < 0.06) return createAndTryLink(session, choice < 0.02)
-    return session.send('resolve', { code: pickByPopularity(session.trial.setup) })
+    return session.send('resolve', { code: pickLink(session) })
   },
   fault: (session) => Promise.all([disableLinkBeforePowerCut(session), shorten(session)]),
+  streams: {
+    'count requests': (session) => sendOther(session, 'clicks', { code: pickLink(session) }),
+  },
+  probe,
   audit,
 })

@@ -1,4 +1,4 @@
-import type { History, Invariant, Violation } from '../judge/history.ts'
+import type { History, Invariant, Operation, Violation } from '../judge/history.ts'
 import {
   describeWhen,
   formatTime,
@@ -6,8 +6,10 @@ import {
   selectAnswered,
   selectSent,
 } from '../judge/history.ts'
+import { clickLagMs, takedownMs } from './limits.ts'
 
-const takedownMs = 3000
+const maxAttempts = 4
+const retryDelayMs = 250
 
 const selectLinks = (history: History) =>
   selectAnswered<{ key: string; url: string }, { code?: unknown } | null>(history, 'shorten')
@@ -24,6 +26,20 @@ function selectReads(history: History) {
     link: links.get(read.args.code),
     disable: disables.find(({ args }) => args.code === read.args.code),
   }))
+}
+
+type Click = Operation<{ code: string }, { url?: unknown } | null>
+
+const isRedirect = ({ ok, answer }: Click): boolean => ok && typeof answer?.url === 'string'
+
+/** An attempt whose response was lost can count too, and the duration bounds their number. */
+function countPossibleClicks(click: Click): number {
+  if (!click.ok) return maxAttempts
+  const retries = Math.min(
+    maxAttempts - 1,
+    Math.floor((click.endMs - click.startMs) / retryDelayMs),
+  )
+  return retries + (isRedirect(click) ? 1 : 0)
 }
 
 export const invariants: Invariant[] = [
@@ -70,5 +86,26 @@ export const invariants: Invariant[] = [
         const origin = `The code ${read.args.code} was disabled at ${formatTime(disable.endMs)}`
         return { at: read, reason: `${origin}, but it resolved ${describeWhen(read, context)}` }
       }),
+  },
+  {
+    id: 'click-counts',
+    name: 'Each click is counted once, within 2 s',
+    findViolations(history, context) {
+      const all: Click[] = selectSent(history, 'resolve')
+      const reads = selectAnswered<{ code: string }, { clicks?: unknown } | null>(history, 'clicks')
+      return reads.flatMap((at) => {
+        const { code } = at.args
+        const sent = all.filter(({ args, startMs }) => args.code === code && startMs <= at.endMs)
+        const min = sent
+          .filter(isRedirect)
+          .filter(({ endMs }) => endMs + clickLagMs < at.startMs).length
+        const max = sent.reduce((sum, click) => sum + countPossibleClicks(click), 0)
+        const count = at.answer?.clicks
+        if (typeof count === 'number' && count >= min && count <= max) return []
+        const found = `The code ${code} had ${formatValue(count)} clicks ${describeWhen(at, context)}`
+        const expected = min === max ? min : `a number from ${min} to ${max}`
+        return { at, reason: `${found}, but the count must be ${expected}` }
+      })
+    },
   },
 ]

@@ -1,13 +1,95 @@
 import type { ChallengeCases } from '../design-cases.ts'
 
 const resolve = "handle('resolve', async ({ code }) => ({ url: await findUrl(code) }))"
+const redirects = 'lib/redirects.ts'
 
 export const cases: ChallengeCases = {
   nextStageFailures: ['availability', 'latency', 'availability'],
   designs: [
-    { name: 'two-small', base: 3, stage: 3 },
-    { name: 'invalidation-events', base: 3, stage: 3 },
-    { name: 'standby', base: 3, stage: 4 },
+    { name: 'quorum', base: 2, stage: 2 },
+    {
+      name: 'one-replica-and-primary',
+      base: 3,
+      stage: 3,
+      variable: 'cached',
+      edits: [
+        ['system.ts', "readReplicas: ['a', 'b']", "readReplicas: ['b']"],
+        [
+          redirects,
+          '  const result =',
+          'if (Math.random() < 0.35) return findUrl(code)\nconst result =',
+        ],
+      ],
+    },
+    { name: 'one-database-batched', base: 1, stage: 4, fails: 'latency' },
+    {
+      name: 'no-replica',
+      base: 3,
+      stage: 3,
+      fails: 'latency',
+      edits: [
+        ['system.ts', ", readReplicas: ['a', 'b']", ''],
+        [redirects, 'await loadUrl(code)', 'await findUrl(code)'],
+      ],
+    },
+    {
+      name: 'trusts-replica-miss',
+      base: 3,
+      stage: 3,
+      fails: 'confirmed-links',
+      trial: 'basic',
+      edits: [
+        [redirects, ' || result.rows.length === 0', ''],
+        [redirects, 'result.rows[0].url', 'result.rows[0]?.url ?? null'],
+      ],
+    },
+    {
+      name: 'ttl-too-long',
+      base: 3,
+      stage: 3,
+      fails: 'disabled-links',
+      trial: 'basic',
+      edits: [[redirects, 'ttlMs = 2400', 'ttlMs = 3300']],
+    },
+    {
+      name: 'relies-on-invalidation',
+      base: 3,
+      stage: 3,
+      fails: 'disabled-links',
+      trial: 'takedowns',
+      edits: [
+        [redirects, 'ttlMs = 2400', 'ttlMs = 60_000'],
+        [redirects, 'await loadUrl(code)', 'await findUrl(code)'],
+        [redirects, 'const cache =', 'export const cache ='],
+        ['api.ts', '{ resolveLink }', '{ cache, resolveLink }'],
+        [
+          'api.ts',
+          'await disableLink(code)',
+          "await disableLink(code)\nawait cache.del('link:' + code).catch(() => null)",
+        ],
+      ],
+    },
+    {
+      name: 'one-record-per-click',
+      base: 4,
+      stage: 4,
+      fails: 'click-counts',
+      edits: [['lib/click-log.ts', 'lingerMs = 100', 'lingerMs = 0']],
+    },
+    {
+      name: 'redirects-before-logging',
+      base: 4,
+      stage: 4,
+      fails: 'click-counts',
+      edits: [['api.ts', 'await recordClick(code)', 'recordClick(code).catch(() => {})']],
+    },
+    {
+      name: 'counts-twice',
+      base: 4,
+      stage: 4,
+      fails: 'click-counts',
+      edits: [['counter.ts', 'count(*)', '2 * count(*)']],
+    },
     {
       name: 'memory-only',
       base: 1,
@@ -123,13 +205,6 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      name: 'cache-never-expires',
-      base: 3,
-      stage: 3,
-      fails: 'disabled-links',
-      edits: [['api.ts', '2900', '60_000']],
-    },
-    {
       name: 'unbounded-cache-in-closure',
       base: 2,
       stage: 3,
@@ -175,13 +250,11 @@ export const cases: ChallengeCases = {
     },
     {
       name: 'standby-in-same-zone',
-      base: 3,
-      stage: 4,
+      base: 2,
+      stage: 2,
       fails: 'availability',
-      edits: [
-        ['system.ts', "{ zone: 'a' }", "{ zone: 'a', standby: 'a' }"],
-        ['system.ts', 'replicas: 2,', "replicas: 2, zones: ['a', 'b'],"],
-      ],
+      trial: 'zone',
+      edits: [['system.ts', "standby: 'b'", "standby: 'a'"]],
     },
     {
       name: 'over-budget',

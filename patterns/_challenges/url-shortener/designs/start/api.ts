@@ -14,3 +14,8 @@ handle('resolve', async (_request: { code: string }) => {
 handle('disable', async (_request: { code: string }) => {
   throw new Error('Write the handler for disable.')
 })
+
+// Only stage 4 calls this method.
+handle('clicks', async (_request: { code: string }) => {
+  throw new Error('Write the handler for clicks.')
+})

@@ -1,0 +1,7 @@
+export default {
+  entry: 'api',
+  services: {
+    api: { replicas: 2, size: 'large', zones: ['a', 'b'], database: 'main' },
+  },
+  databases: { main: { zone: 'a', standby: 'b' } },
+}

@@ -1,8 +1,0 @@
-// A managed standby replaces the hand-written replication.
-export default {
-  entry: 'api',
-  services: {
-    api: { replicas: 2, size: 'medium', zones: ['a', 'b'], database: 'main' },
-  },
-  databases: { main: { zone: 'a', standby: 'b' } },
-}
