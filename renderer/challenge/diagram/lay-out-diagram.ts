@@ -180,7 +180,7 @@ const sumSizes = (slots: readonly Slot[], gap: number): number =>
 const getMean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length
 
-/** Orders the slots by the positions of their sources, and moves each as close to them as it can. */
+/** Orders the slots by the positions of their sources, and moves each toward its own. */
 function placeTier(tier: Slot[], breadth: number, gap: number, entry: string): void {
   const getPull = (slots: readonly Slot[], fallback: number) => {
     const centers = slots.flatMap(({ sources }) => sources.map(({ center }) => center))
@@ -252,11 +252,13 @@ function drawRoute(route: Route, routes: readonly Route[], geometry: Geometry): 
   const [first, last] = [slots[0]!, slots.at(-1)!]
   if (isLoop(route)) {
     const direction = last.center < first.center ? -1 : 1
-    const reach = first === last ? -0.35 : 0.3
+    // The calls in both directions between two nodes share one arc.
+    const reach = first === last ? -0.3 : 0.42
     const from = first.center + direction * first.size * reach
-    const to = first === last ? from + 24 : last.center - direction * last.size * 0.4
+    const to = first === last ? from + 16 : last.center - direction * last.size * 0.42
     const bend = Math.max(getEnd(first), getEnd(last)) + loopPx * 1.3
-    const path = `M${at(getEnd(first), from)}C${at(bend, from)} ${at(bend, to)} ${at(getEnd(last), to)}`
+    const controls = `${at(bend, from)} ${at(bend, to)}`
+    const path = `M${at(getEnd(first), from)}C${controls} ${at(getEnd(last), to)}`
     const tip = { ...toPoint(getEnd(last), to), angle: forwardAngle + 180 }
     return { link, path, width: Math.min(width, 8), tip, isForward: false }
   }
