@@ -11,7 +11,13 @@ type LanesProps = DrawingProps<SpansData> & {
   getY: (lane: number) => number
 }
 
-const roleTones = { client: 'other', call: 'subject', work: 'cost', context: 'context' } as const
+const roleTones = {
+  client: 'other',
+  call: 'subject',
+  hedge: 'other',
+  work: 'cost',
+  context: 'context',
+} as const
 const dotStates = { failed: 'failed', late: 'wrong', empty: 'hollow' } as const
 /** Lanes that are closer together have no text on their bars. */
 const minTextPitch = 18

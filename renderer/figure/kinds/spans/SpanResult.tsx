@@ -4,7 +4,7 @@ import { axisLeftPx, ease, type Frame, interpolate, marginPx } from '../../frame
 import { type Box, Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
 import { formatMs, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { getWaitedMs } from './spans-state.ts'
+import { getStatus, getWaitedMs, listParts } from './spans-state.ts'
 
 /** Narrower cards have no text. */
 const minCardWidth = 84
@@ -18,11 +18,9 @@ export function SpanResult(props: {
 }) {
   const { frame, trace, height, getY } = props
   const panel = { x: axisLeftPx, y: 8, width: frame.width - marginPx - axisLeftPx, height }
-  const status = trace.statuses.findLast(({ event }) => frame.has(event))
-  const ink = status?.isFailure ? 'failure' : 'strong'
-  const cards = new Map<string, SpanPart>()
-  for (const part of trace.parts) if (frame.has(part.event)) cards.set(part.key, part)
-  const keys = [...cards.keys()]
+  const status = getStatus(trace, frame)
+  const cards = listParts(trace, frame)
+  const keys = cards.map(({ key }) => key)
   const pitch = (panel.width - 16) / Math.max(1, keys.length)
   const gap = Math.min(8, pitch / 4)
   const getBox = (key: string): Box => ({
@@ -34,30 +32,16 @@ export function SpanResult(props: {
   return (
     <>
       <TrackLabel y={36} title={trace.title} detail={trace.detail ?? ''} />
-      <Label x={marginPx} y={height - 24} size={30} isBold ink={ink} maxWidth={144}>
-        {formatMs(getWaitedMs(trace, frame))}
-      </Label>
-      <Label x={marginPx} y={height - 2}>
-        {t('spansFigure.waited')}
-      </Label>
+      <Stopwatch {...{ frame, trace }} y={height - 24} />
       <rect {...panel} rx={8} stroke={status?.isFailure ? 'var(--fail)' : 'var(--line2)'} />
       <Highlight frame={frame} part="result" {...panel} />
-      <Label
-        x={panel.x + 13}
-        y={panel.y + 26}
-        size={15}
-        isBold
-        ink={ink}
-        maxWidth={panel.width - 24}
-      >
-        {status?.text ?? ''}
-      </Label>
-      {[...cards.values()].map((part) => (
+      <StatusLine {...{ frame, trace }} x={panel.x + 13} y={panel.y + 26} />
+      {cards.map((part) => (
         <Card key={part.key} part={part} box={getBox(part.key)} />
       ))}
       {pitch >= minCardWidth &&
         trace.parts.map(({ event, key, value, lane }) => {
-          const way = lane === undefined || !cards.has(key) ? 0 : frame.approach(event, 0.2)
+          const way = lane === undefined || !keys.includes(key) ? 0 : frame.approach(event, 0.2)
           if (way === 0 || way === 1) return null
           const box = getBox(key)
           const x = interpolate(frame.getX(frame.nowMs), box.x + box.width / 2, ease(way))
@@ -65,6 +49,33 @@ export function SpanResult(props: {
           return <MessagePill key={`${event} ${key}`} x={x} y={y} text={value} />
         })}
     </>
+  )
+}
+
+/** The time that the client has waited, in the left margin. `y` is the baseline of the number. */
+export function Stopwatch({ frame, trace, y }: { frame: Frame; trace: SpanTrace; y: number }) {
+  const ink = getStatus(trace, frame)?.isFailure ? 'failure' : 'strong'
+  return (
+    <>
+      <Label x={marginPx} y={y} size={30} isBold ink={ink} maxWidth={144}>
+        {formatMs(getWaitedMs(trace, frame))}
+      </Label>
+      <Label x={marginPx} y={y + 22}>
+        {t('spansFigure.waited')}
+      </Label>
+    </>
+  )
+}
+
+/** The sentence about what the client has so far. */
+export function StatusLine(props: { frame: Frame; trace: SpanTrace; x: number; y: number }) {
+  const { frame, trace, x, y } = props
+  const status = getStatus(trace, frame)
+  const ink = status?.isFailure ? 'failure' : 'strong'
+  return (
+    <Label {...{ x, y, ink }} size={15} isBold maxWidth={frame.width - marginPx - x}>
+      {status?.text ?? ''}
+    </Label>
   )
 }
 

@@ -1,5 +1,7 @@
-import type { SpansData, SpanTrace } from '../../../../app/sdk/orrery.d.ts'
-import type { FigureRun, Frame, Period } from '../../frame.ts'
+import type { SpanPart, SpansData, SpanTrace } from '../../../../app/sdk/orrery.d.ts'
+import type { DrawingProps, FigureRun, Frame, Period } from '../../frame.ts'
+
+export type TraceProps = DrawingProps<SpansData> & { trace: SpanTrace }
 
 /** Returns the request that the event in focus belongs to or, for a fault, the latest one. */
 export function chooseTrace(
@@ -10,7 +12,8 @@ export function chooseTrace(
   const fallback = traces.find(({ isFeatured }) => isFeatured) ?? traces[0]
   if (focusEvent < 1 || focusEvent >= run.reader.count) return fallback
   const request = run.getRequest(focusEvent)
-  const isOwner = ({ spans }: SpanTrace) =>
+  const isOwner = ({ spans, lookupEvent }: SpanTrace) =>
+    (request > 0 && lookupEvent !== undefined && run.getRequest(lookupEvent) === request) ||
     spans.some(
       ({ event, endEvent, role }) =>
         role !== 'context' &&
@@ -19,10 +22,10 @@ export function chooseTrace(
   return traces.find(isOwner) ?? traces.findLast(({ event }) => event <= focusEvent) ?? fallback
 }
 
-/** Returns a period that includes the end of the request and of all its work. */
-export function getTracePeriod(trace: SpanTrace, run: FigureRun): Period {
+/** Returns a period that includes the end of the request and of the given spans. */
+export function getTracePeriod(trace: SpanTrace, run: FigureRun, spans = trace.spans): Period {
   const fromMs = run.getMs(trace.event)
-  const lastMs = [trace, ...trace.spans.filter(({ role }) => role !== 'context')].reduce(
+  const lastMs = [trace, ...spans.filter(({ role }) => role !== 'context')].reduce(
     (max, { endEvent }) => Math.max(max, Math.min(run.endMs, run.getMs(endEvent))),
     fromMs,
   )
@@ -32,6 +35,23 @@ export function getTracePeriod(trace: SpanTrace, run: FigureRun): Period {
 /** Returns how long the client has waited so far. */
 export const getWaitedMs = ({ event, endEvent }: SpanTrace, { run, nowMs }: Frame): number =>
   Math.max(0, Math.round(Math.min(nowMs, run.getMs(endEvent)) - run.getMs(event)))
+
+/** Returns the latest sentence about what the client has. */
+export const getStatus = ({ statuses }: SpanTrace, frame: Frame) =>
+  statuses.findLast(({ event }) => frame.has(event))
+
+/** Returns the latest record of each part of the result. */
+export function listParts({ parts }: SpanTrace, frame: Frame): SpanPart[] {
+  const known = parts.filter(({ event }) => frame.has(event))
+  return [...new Map(known.map((part) => [part.key, part])).values()]
+}
+
+/** Returns the horizontal extent of the time between two events, up to the playhead. */
+export function getExtent(frame: Frame, event: number, endEvent: number | undefined) {
+  const from = frame.getX(frame.run.getMs(event))
+  const to = frame.getX(frame.has(endEvent) ? frame.run.getMs(endEvent) : frame.nowMs)
+  return { from, to: Math.max(from, to) }
+}
 
 /** Returns the items, in order of priority, whose ranges do not overlap that of an earlier one. */
 export function dropOverlapping<Item extends { from: number; to: number }>(
