@@ -168,21 +168,129 @@ function findWrongDelay(run: Run): Witness | undefined {
   return undefined
 }
 
+function findPoorDelay(run: Run): Witness | undefined {
+  const share = measureHedgeShare(listReads(run))
+  if (share > 0.08) {
+    const because = `Hedging added ${formatPercent(share)} more calls, because ordinary calls outlast the delay. Expected at most 8%.`
+    return { event: listPages(run)[0]!.lastEvent, because }
+  }
+  const page = listPages(run).find(({ waitedMs }) => waitedMs > 300)
+  if (page === undefined) return undefined
+  const because = `A page took ${formatMs(page.waitedMs)}, because the copy of a straggler was sent late or not at all. Expected at most 300 ms.`
+  return { event: page.lastEvent, because }
+}
+
 const hedgingIsOff = 'This scenario disables hedging.'
 
 export default [
   exercise({
+    id: 'choose-the-delay',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Choose the hedge delay',
+    task: 'These leaves are slower than those in the lesson, and the service hedges half of its calls. Choose a better delay in `lib/hedge-delay.ts`.',
+    checklist: [
+      { text: 'Hedging adds at most 8% more calls.', told: ['more calls'] },
+      { text: 'No page takes more than 300 ms.' },
+    ],
+    hint: 'A delay at the P50 latency is exceeded by half of the calls.',
+    success:
+      'Only about 5% of the calls outlast the P95 latency, and they include every straggler.',
+    question: 'Why does a delay at the P99.9 latency hardly help?',
+    answer:
+      'One call in 100 is a straggler, so the P99.9 latency is itself the latency of a straggler. Most stragglers finish before the copy is sent, and the page has already waited more than a second for the others.',
+    scenario: 'hundred',
+    variant: 'no-budget',
+    knobs: { pages: 10 },
+    editable: ['lib/hedge-delay.ts'],
+    suspends: ['hedge-budget', 'hedged-all-pages-thirty'],
+    check: always('The delay removes stragglers with few extra calls', findPoorDelay, {
+      id: 'delay-fits-latency',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
+    id: 'ask-sooner',
+    alias: 'hedge-budget',
+    level: 'rebuild',
+    section: 'limit-hedging-with-a-budget',
+    title: 'Limit hedging with a budget',
+    task: 'When all leaves slow down, the page service hedges most reads. Implement the two functions in `lib/hedge-budget.ts` to limit the extra calls.',
+    checklist: [
+      {
+        text: `In any period, the number of hedged requests is at most ${maxBurst} plus \`budgetPercent\` percent of the reads that start in that period.`,
+        checks: ['hedge-budget'],
+      },
+      {
+        text: `A hedged request is allowed whenever that limit leaves room for at least ${maxBurst / 2} more.`,
+      },
+    ],
+    constraints: [
+      '`budgetPercent` is a parameter. The budget may start empty, and the limit starts over when the service restarts.',
+      'Grading uses other budgets, fan-outs, and hedge delays, and runs of up to 100 s.',
+    ],
+    success: 'This is a hedge budget. A slowdown can no longer multiply the load on the leaves.',
+    question:
+      'Why is it not enough to compare the total number of hedged requests with the total number of reads?',
+    hint: 'Let each read earn a fraction of a hedged request. Then consider how much has been earned after a long period in which few reads were late.',
+    answer:
+      'Totals let unused budget accumulate. After an hour in which 4% of the reads were hedged under a 10% budget, the remaining 6% of that hour can be spent in one burst. The service spends it when the leaves slow down, which is when extra load does the most harm. A cap on the saved budget keeps the extra load near 10% over short periods too.',
+    scenario: 'slowdown',
+    variant: 'no-budget',
+    editable: ['lib/hedge-budget.ts'],
+    // A budget that starts empty cannot hedge every straggler of the first pages.
+    suspends: ['hedged-all-pages-thirty', 'without-hedging-1-0'],
+    skip: { scenarios: { unhedged: hedgingIsOff, ten: hedgingIsOff } },
+    trials: [
+      { knobs: { budgetPercent: 5, hedgeMs: 10 }, seeds: 1 },
+      { knobs: { budgetPercent: 40, parts: 25, pages: 45 }, seeds: 1 },
+      // Long runs with few reads expose a budget that grows, resets, or expires with time.
+      { knobs: { budgetPercent: 5, hedgeMs: 10, parts: 1, pages: 1_000 }, seeds: 1 },
+      { knobs: { parts: 1, pages: 600 }, seeds: 1 },
+      {
+        faults: [pause('leaf').from(600).until(1_000), pause('leaf').from(5_000).until(5_400)],
+        seeds: 1,
+      },
+    ],
+    check: always('Late reads are hedged while the budget has room', findUnusedBudget, {
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'good-enough',
+    alias: 'partial-page',
+    level: 'extension',
+    section: 'trade-offs',
     title: 'Return a partial page at a deadline',
-    task: `Without hedging, a page waits for its slowest read and fails if any read fails. Make \`open\` return a partial page instead.
-
-- Start one read for each part immediately, with \`readPart\`. Do not retry a failed read.
-- Respond as soon as every read has succeeded or failed, or when the \`deadlineMs\` parameter has elapsed, whichever comes first. The tolerance is ${toleranceMs} ms.
-- Return \`{ parts, missing }\`. \`parts\` contains the leaves' responses that have arrived, ordered by part number. \`missing\` contains the other part numbers in ascending order.
-- Respond successfully even if every part is missing.
-- If \`pageId\` is not a string, continue to reject the request without starting any reads.
-
-Grading uses other deadlines and fan-outs, and it pauses and crashes the leaves. When is a partial result a better choice than hedging?`,
+    task: 'Without hedging, a page waits for its slowest read and fails if any read fails. Make `open` return a partial page instead.',
+    checklist: [
+      {
+        text: 'It responds as soon as every read has succeeded or failed, or when the `deadlineMs` parameter has elapsed, whichever comes first.',
+        told: ['A page took', 'A page was returned'],
+      },
+      {
+        text: "It returns `{ parts, missing }`. `parts` contains the leaves' responses that have arrived, ordered by part number. `missing` contains the other part numbers in ascending order.",
+      },
+      {
+        text: 'It responds successfully if reads fail, even if every part is missing.',
+        told: ['A page request ended as'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'It starts one read for each part immediately, with `readPart`, and does not retry a failed read.',
+        told: ['No leaf was called', 'was read again', 'different parts', 'The read of part'],
+      },
+      {
+        text: 'If `pageId` is not a string, it rejects the request without starting any reads.',
+        told: ['The request {'],
+      },
+      `Grading uses other deadlines and fan-outs, and it pauses and crashes the leaves. The tolerance is ${toleranceMs} ms.`,
+    ],
+    success: 'The deadline now bounds the latency of every page, without any extra calls.',
+    question: 'When is a partial result a better choice than hedging?',
     hint: '`Promise.all` rejects on the first failure, and a race against it discards the parts that have already arrived. Keep the result of each read separately.',
     answer:
       'A partial result needs no extra calls, and it bounds the latency even if all replicas are slow. However, with 100 reads and 1% stragglers, about 63% of the pages lack at least one part. That is acceptable for search results or recommendations, which are useful when incomplete. It is not acceptable for an invoice or an account balance, where a missing part makes the result wrong.',
@@ -238,50 +346,27 @@ Grading uses other deadlines and fan-outs, and it pauses and crashes the leaves.
   }),
 
   exercise({
-    id: 'ask-sooner',
-    title: 'Limit hedging with a budget',
-    task: `When all leaves slow down, the page service hedges most reads. Implement the two functions in \`lib/hedge-budget.ts\`.
-
-- In any period, the number of hedged requests must not exceed ${maxBurst} plus \`budgetPercent\` percent of the reads that start in that period. \`budgetPercent\` is a parameter.
-- Do not waste the budget. Allow a hedged request whenever that limit leaves room for at least ${maxBurst / 2} more. You may start with an empty budget.
-
-The limit starts over when the service restarts. Grading uses other budgets, fan-outs, and hedge delays, and runs of up to 100 s. Why is it not enough to compare the total number of hedged requests with the total number of reads?`,
-    hint: 'Let each read earn a fraction of a hedged request. Then consider how much has been earned after a long period in which few reads were late.',
-    answer:
-      'Totals let unused budget accumulate. After an hour in which 4% of the reads were hedged under a 10% budget, the remaining 6% of that hour can be spent in one burst. The service spends it when the leaves slow down, which is when extra load does the most harm. A cap on the saved budget keeps the extra load near 10% over short periods too.',
-    scenario: 'slowdown',
-    variant: 'no-budget',
-    editable: ['lib/hedge-budget.ts'],
-    // A budget that starts empty cannot hedge every straggler of the first pages.
-    suspends: ['hedged-all-pages-thirty', 'without-hedging-1-0'],
-    skip: { scenarios: { unhedged: hedgingIsOff, ten: hedgingIsOff } },
-    trials: [
-      { knobs: { budgetPercent: 5, hedgeMs: 10 }, seeds: 1 },
-      { knobs: { budgetPercent: 40, parts: 25, pages: 45 }, seeds: 1 },
-      // Long runs with few reads expose a budget that grows, resets, or expires with time.
-      { knobs: { budgetPercent: 5, hedgeMs: 10, parts: 1, pages: 1_000 }, seeds: 1 },
-      { knobs: { parts: 1, pages: 600 }, seeds: 1 },
+    id: 'adaptive-delay',
+    level: 'extension',
+    section: 'limit-hedging-with-a-budget',
+    title: 'Adapt the hedge delay to the current latency',
+    task: 'A fixed hedge delay is too short while the leaves are slow. Make `lib/hedge-delay.ts` derive the delay from the latencies that it receives in `recordLatency`.',
+    checklist: [
       {
-        faults: [pause('leaf').from(600).until(1_000), pause('leaf').from(5_000).until(5_400)],
-        seeds: 1,
+        text: `Before, during, and after a slowdown by an unknown factor, hedged requests add at most ${100 * maxHedgeShare}% more calls.`,
+        told: ['hedging added'],
+      },
+      {
+        text: `A call that is still pending is hedged within ${normalDelayMs} ms, or within that time multiplied by the factor during the slowdown.`,
       },
     ],
-    check: always('Late reads are hedged while the budget has room', findUnusedBudget, {
-      role: 'performance',
-    }),
-  }),
-
-  exercise({
-    id: 'adaptive-delay',
-    title: 'Adapt the hedge delay to the current latency',
-    task: `A fixed hedge delay is too short while the leaves are slow. Make \`lib/hedge-delay.ts\` derive the delay from the latencies that it receives in \`recordLatency\`. The service makes 100 reads per second, and the budget is raised so that it does not interfere.
-
-The run has three phases: before, during, and after a slowdown by an unknown factor. Starting ${settleMs / 1_000} s into each phase, meet both requirements:
-
-- Hedged requests add at most ${100 * maxHedgeShare}% more calls.
-- A call that is still pending is hedged within ${normalDelayMs} ms, or within that time multiplied by the factor during the slowdown.
-
-Grading uses factors from 2 to 12, a longer run, and up to 1% stragglers. Why must the samples include the calls that lose to a hedged request?`,
+    constraints: [
+      `Both requirements apply from ${settleMs / 1_000} s after the start of each of the three phases.`,
+      'The service makes 100 reads per second, and the budget is raised so that it does not interfere.',
+      'Grading uses factors from 2 to 12, a longer run, and up to 1% stragglers.',
+    ],
+    success: 'The delay now follows the leaves, so only calls that are unusually slow are hedged.',
+    question: 'Why must the samples include the calls that lose to a hedged request?',
     hint: 'A delay at P95 hedges about 5% of the calls at any speed. Consider which samples the percentile should cover, so that it follows both the slowdown and the recovery.',
     answer:
       'The calls that lose are mostly the slow ones. Without them, the samples omit the tail, so the estimated percentile is too low. A lower delay then causes more hedged requests, which remove more slow samples. The budget is still necessary, because the estimate needs time to follow a sudden slowdown.',
