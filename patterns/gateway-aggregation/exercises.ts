@@ -244,24 +244,83 @@ const slowPriceErrors: Trial = {
   seeds: 2,
 }
 const skip = { scenarios: { chain: 'A chain does not use `loadPage`.' } }
-const conditions =
-  "Each call must use the method `get` and include the product's `id`. The page must contain only its three fields. Grading varies `timeoutMs` and the response times, and any service can return errors, crash, or hang. Times are measured at the gateway, with a tolerance of 5 ms."
+const realValues = {
+  text: 'It returns `{ price, stock, reviews }` with the values that the services returned for this request, without a cache.',
+  checks: ['no-page-without-price'],
+}
+const conditions = [
+  "Each call must use the method `get` and include the product's `id`. The page must contain only its three fields.",
+  'Grading varies `timeoutMs` and the response times, and any service can return errors, crash, or hang. Times are measured at the gateway, with a tolerance of 5 ms.',
+]
+
+function findPageWithoutPrice(run: Run): Witness | undefined {
+  const getCalls = indexCalls(run)
+  const page = run
+    .requests()
+    .find((page) => !page.failed && getCalls(page, 'price').every(({ failed }) => failed))
+  if (page === undefined) return undefined
+  const because = `The price call for product ${page.payload.id} failed, but the gateway hid the error and returned \`price: ${page.result?.price}\`. Expected an error.`
+  return { event: page.endEvent, because }
+}
 
 export default [
   exercise({
+    id: 'require-the-price',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Stop offering products for free',
+    task: 'This gateway never fails a page, but some customers see a price of $0.00. Fix `loadPage`.',
+    checklist: [
+      {
+        text: 'A page has its real price, or it fails.',
+        checks: ['price-is-required', 'no-page-without-price'],
+      },
+      { text: 'A page still appears if stock or reviews fail.', checks: ['price-page'] },
+    ],
+    hint: 'Decide for each call whether the page is still useful without its result.',
+    success: 'The price is now required, and the other two fields are optional.',
+    question: 'The error rate has risen. Why is the gateway better than before?',
+    answer:
+      'The same price calls failed before, but the fallback hid those failures from the monitoring and turned them into false offers. A customer can retry after an error, whereas a wrong price looks like a real one.',
+    scenario: 'side-by-side',
+    knobs: { failing: 10 },
+    editable,
+    check: always('A page fails if its price is unavailable', findPageWithoutPrice, {
+      id: 'price-is-required',
+    }),
+  }),
+
+  exercise({
     id: 'each-alone',
+    alias: 'optional-data',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Keep the page available when optional data fails',
-    task: `The page currently fails if any of the three services fails. Change \`loadPage\` in \`lib/product-page.ts\` so that it meets these requirements:
-
-- It calls each service exactly once and starts all three calls immediately.
-- It returns \`{ price, stock, reviews }\` with the values that the services returned for this request. It does not use a cache.
-- \`stock\` or \`reviews\` is \`null\` if, and only if, that call fails or has no response within \`timeoutMs\`.
-- It throws if, and only if, the price call fails or has no response within \`timeoutMs\`.
-- It returns the page as soon as all calls have ended, and it returns or throws within \`timeoutMs\`.
-
-${conditions}
-
-Why is a default value not an acceptable fallback for the price?`,
+    task: 'The page fails if any of the three services fails. Change `loadPage` in `lib/product-page.ts` so that only the price is required.',
+    checklist: [
+      {
+        text: '`stock` or `reviews` is `null` if, and only if, that call fails or has no response within `timeoutMs`.',
+      },
+      {
+        text: 'It throws if, and only if, the price call fails or has no response within `timeoutMs`.',
+        checks: ['price-page', 'optional-data'],
+        told: ['received an error', 'returned no price', 'waiting for price'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'It calls each service exactly once and starts all three calls immediately.',
+        told: ['The gateway called', 'did not call'],
+      },
+      realValues,
+      {
+        text: 'It returns the page as soon as all calls have ended, and it returns or throws within `timeoutMs`.',
+        told: ['The gateway took'],
+      },
+      ...conditions,
+    ],
+    success: 'This is a partial response. An outage of stock or reviews now costs only one field.',
+    question: 'Why is a default value not an acceptable fallback for the price?',
     hint: '`Promise.all` rejects as soon as one of its promises rejects. Handle the failure of each optional call separately, and remember that 0 is a valid stock level.',
     answer:
       'A visitor cannot distinguish a default from real data, so a price of 0 is a false offer, which does more harm than an error. For the same reason, unavailable stock is `null` and not 0, which means sold out. Which data is required is a product decision, because it depends on what the visitor needs to complete the purchase.',
@@ -281,18 +340,40 @@ Why is a default value not an acceptable fallback for the price?`,
 
   exercise({
     id: 'one-needs-another',
+    alias: 'dependent-call',
+    level: 'extension',
+    section: 'sequential-and-chained-calls',
     title: 'Add a call that depends on another response',
-    task: `All colors of a product now share their reviews, so the reviews service rejects a request without the product's \`model\`, which the stock service returns. As a result, no page has reviews. Change \`loadPage\` in \`lib/product-page.ts\` so that it meets these requirements:
-
-- It calls price and stock immediately, once each.
-- It calls reviews once with \`{ id, model }\` as soon as stock responds. If stock is unavailable, it does not call reviews.
-- \`timeoutMs\` is one deadline for the whole page. The function returns the page as soon as all calls have ended, and it returns or throws by the deadline.
-- It returns \`{ price, stock, reviews }\` with the values that the services returned for this request, without a cache. \`stock\` or \`reviews\` is \`null\` if, and only if, that call fails, is skipped, or has no response by the deadline.
-- It throws if, and only if, the price call fails or has no response by the deadline.
-
-${conditions}
-
-Which response times now determine the latency of a page?`,
+    task: "All colors of a product now share their reviews, so the reviews service rejects a request without the product's `model`, which the stock service returns. Change `loadPage` in `lib/product-page.ts` so that pages have reviews again.",
+    checklist: [
+      {
+        text: 'It calls reviews once with `{ id, model }` as soon as stock responds. If stock is unavailable, it does not call reviews.',
+        told: ['called reviews', 'did not call reviews'],
+      },
+      {
+        text: '`timeoutMs` is one deadline for the whole page. The function returns the page as soon as all calls have ended, and it returns or throws by the deadline.',
+        told: ['The gateway took'],
+      },
+      {
+        text: '`stock` or `reviews` is `null` if, and only if, that call fails, is skipped, or has no response by the deadline.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'It calls price and stock immediately, once each.',
+        told: ['called price', 'called stock', 'did not call price', 'did not call stock'],
+      },
+      realValues,
+      {
+        text: 'It throws if, and only if, the price call fails or has no response by the deadline.',
+        checks: ['price-page', 'dependent-call'],
+        told: ['received an error', 'returned no price', 'waiting for price'],
+      },
+      ...conditions,
+    ],
+    success:
+      'Only the call that needs another result waits for it, and all calls share one deadline.',
+    question: 'Which response times now determine the latency of a page?',
     hint: 'Attach the reviews call to the promise of the stock call, so that it does not wait for the price. The reviews call can use only the time that stock has left over. `call` accepts a `signal` as well as a `timeoutMs`.',
     answer:
       'The longest path of dependent calls, called the critical path, determines the latency: max(price, stock + reviews), plus the network time. With the default parameters, stock and reviews take 22 + 62 = 84 ms at the gateway, and the 32 ms of the price call overlap with them. The dependency also reduces availability, because a stock failure now removes the reviews too.',
@@ -310,19 +391,43 @@ Which response times now determine the latency of a page?`,
 
   exercise({
     id: 'a-bad-day',
+    alias: 'retry-the-price',
+    level: 'extension',
+    section: 'required-services-multiply-their-failures',
     title: 'Raise availability without extending the deadline',
-    task: `In *Random errors and a hanging service*, about 5% of the pages fail because their price call fails. Change \`loadPage\` in \`lib/product-page.ts\` so that it meets these requirements:
-
-- In that scenario, at least 98% of the pages succeed, with an average of at most 3.2 service calls per page.
-- It starts a call to each service immediately. It calls stock and reviews once each, and price at most three times.
-- If the first price call fails with any error more than ${retryWindowMs} ms before the deadline, it retries within ${retryWindowMs} ms.
-- It throws only if every price call fails or has no response by the deadline. It must therefore keep waiting for a slow price call, even if it sends another one.
-- \`timeoutMs\` is one deadline for the whole page. The function returns the page as soon as it has a price and the other two calls have ended, and it returns or throws by the deadline.
-- It returns \`{ price, stock, reviews }\` with the values that the services returned for this request, without a cache. \`stock\` or \`reviews\` is \`null\` if, and only if, that call fails or has no response by the deadline.
-
-${conditions}
-
-Why is it a poor choice to retry every call with a new timeout?`,
+    task: 'In *Random errors and a hanging service*, about 5% of the pages fail because their price call fails. Change `loadPage` in `lib/product-page.ts` so that it recovers from most of these failures.',
+    checklist: [
+      {
+        text: `If the first price call fails with any error more than ${retryWindowMs} ms before the deadline, it retries within ${retryWindowMs} ms.`,
+        told: ['Expected a retry'],
+      },
+      {
+        text: 'In that scenario, at least 98% of the pages succeed, with an average of at most 3.2 service calls per page.',
+        told: ['of the pages succeeded', 'calls per page'],
+      },
+      {
+        text: '`timeoutMs` is one deadline for the whole page. The function returns the page as soon as it has a price and the other two calls have ended, and it returns or throws by the deadline.',
+        told: ['The gateway took'],
+      },
+      {
+        text: 'It throws only if every price call fails or has no response by the deadline. It must therefore keep waiting for a slow price call, even if it sends another one.',
+        checks: ['price-page', 'bounded-retry'],
+        told: ['received an error', 'returned no price', 'waiting for price'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'It starts a call to each service immediately. It calls stock and reviews once each, and price at most three times.',
+        told: ['The gateway called', 'did not call'],
+      },
+      realValues,
+      {
+        text: '`stock` or `reviews` is `null` if, and only if, that call fails or has no response by the deadline.',
+      },
+      ...conditions,
+    ],
+    success: 'A retry of the one required call raises availability, and the deadline still holds.',
+    question: 'Why is it a poor choice to retry every call with a new timeout?',
     hint: 'A failed price call usually ends long before the deadline. Give the next attempt only the time that remains. `call` accepts a `signal` as well as a `timeoutMs`.',
     answer:
       'If a service hangs, a retry with a new timeout doubles the wait, even for data that the page does not need. Retries also multiply the load on a service that is already failing. One retry of the required call reduces independent failures from 5% to 0.25% and adds only about 0.05 calls per page. It is safe because the call only reads data. A shorter timeout for each attempt keeps the deadline, but it discards slow responses that would have arrived in time.',
