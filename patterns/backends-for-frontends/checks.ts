@@ -213,12 +213,12 @@ export function measureMobileP95(run: Run): number {
 function findSlowScreens(run: Run): Witness | undefined {
   const p95 = measureMobileP95(run)
   if (p95 <= maxP95Ms) return undefined
-  const slow = listMobileRequests(run).find((call) => getLatencyMs(run, call) > p95 - 1)!
+  const slow = listMobileRequests(run)
+    .filter(({ waitedMs }) => waitedMs > maxP95Ms)
+    .sort((a, b) => b.waitedMs - a.waitedMs)
   const because = `The P95 latency of mobile clients is ${p95} ms. Expected at most ${maxP95Ms} ms.`
-  // The wait is still visible in the queue halfway through the request.
-  const middleMs = slow.sentMs + getLatencyMs(run, slow) / 2
-  const during = run.requests().findLast(({ sentMs }) => sentMs <= middleMs)!
-  return { event: during.event, because }
+  // The figure draws the screens of phones, but not the queries of tablets.
+  return { event: (slow.find(({ from }) => from === 'people') ?? slow[0]!).lastEvent, because }
 }
 
 /** Finds the REST responses without a 5xx status although the catalog did not respond. */

@@ -79,14 +79,16 @@ function selectThumbnail(images: readonly { url: string; width: number }[], widt
   return (sorted.find((image) => image.width >= width) ?? sorted.at(-1))?.url ?? null
 }
 
-function findThumbnailProblem(run: Run): Witness | undefined {
+/** Checks the mobile endpoint. With `hasThumbnails`, it must respect the width of each screen. */
+function findEndpointProblem(run: Run, hasThumbnails: boolean): Witness | undefined {
   const { categories } = collectSourceData(run)
   const callsFromBff = (service: string) =>
     run.calls(service).filter(({ from }) => from === 'phone-api').length
   const screens = listScreens(run)
   for (const screen of screens) {
     const event = getEndEvent(screen)
-    const { category, width } = screen.payload
+    const { category } = screen.payload
+    const width = hasThumbnails ? screen.payload.width : undefined
     const [call] = listCalls(run, 'phone-api', screen)
     const counts = ['web-api', 'catalogue', 'reviews'].map((s) => listCalls(run, s, screen).length)
     if (counts[0]! > 0 || counts[1]! > 1 || counts[2]! > 1) {
@@ -113,7 +115,8 @@ function findThumbnailProblem(run: Run): Witness | undefined {
     })
     const difference = products && findDifference(body, { products })
     if (difference) {
-      const subject = width === undefined ? 'Without a width' : `For a width of ${width}`
+      const request = width === undefined ? 'Without a width' : `For a width of ${width}`
+      const subject = hasThumbnails ? request : "In the BFF's response"
       return { event, because: `${subject}, ${difference}` }
     }
   }
@@ -261,19 +264,140 @@ function findRoutingProblem(run: Run): Witness | undefined {
   return findTimeoutProblem(run) ?? findChangedError(run) ?? findChangedQueryResult(run)
 }
 
+function findWebRequest(run: Run): Witness | undefined {
+  const call = run
+    .calls('gateway')
+    .find(({ from, http }) => from === 'phone' && http?.path.startsWith('/web'))
+  if (call === undefined) return undefined
+  const screen = listScreens(run).find(({ request }) => request === call.request)
+  const because = `The app requested ${call.http!.path}, which returns the website's data. Expected only one request to the mobile BFF.`
+  return { event: (screen ?? call).lastEvent, because }
+}
+
+const skipWebScenarios = {
+  duplicate,
+  scenarios: {
+    rush: 'The check already rejects every call from the BFF to web-api.',
+    release: 'The check already rejects every call from the BFF to web-api.',
+  },
+}
+const callLimit = {
+  text: 'For each screen, the BFF calls `catalogue` and `reviews` at most once each, and it does not call `web-api`.',
+  told: ['calls to web-api', 'calls to catalogue'],
+}
+const latencyLimit = {
+  text: 'Unless `catalogue` is slow or down, the app receives the screen within 500 ms.',
+  told: ['A screen took'],
+}
+
 export default [
   exercise({
+    id: 'use-the-bff',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Load the screen in one round trip',
+    task: "The mobile BFF is running, but the app still uses the website's API. Change `loadScreen`.",
+    checklist: [
+      {
+        text: 'The app sends one request per screen and receives only what it shows.',
+        checks: ['app-uses-bff', 'one-request-per-screen', 'phone-gets-shows-no'],
+      },
+      {
+        text: 'The screen keeps its products and ratings.',
+        checks: ['responses-match-services', 'no-failed-requests'],
+      },
+    ],
+    hint: 'The response of the BFF already contains the ratings.',
+    success: 'The app no longer joins any data. The BFF does that next to the services.',
+    question: 'The BFF also makes two calls, one after the other. Why is the screen faster?',
+    answer:
+      'Those calls stay in the data center, where a round trip takes 1 ms. Only one round trip crosses the mobile network, where it takes about 120 ms, and its response is about a tenth of the size.',
+    scenario: 'edge-of-town',
+    variant: 'naive',
+    editable: ['lib/load-screen.ts'],
+    check: always('The app calls only its own backend', findWebRequest, { id: 'app-uses-bff' }),
+  }),
+
+  exercise({
+    id: 'build-the-endpoint',
+    level: 'rebuild',
+    section: 'the-limits-of-a-general-purpose-api',
+    title: 'Build the endpoint for a screen',
+    task: "The mobile BFF only forwards the catalog's list, so the app over-fetches and has no ratings. Complete the endpoint in `phone-api.ts`.",
+    checklist: [
+      {
+        text: 'Each entry of `products` has only `id`, `name`, `priceCents`, and `rating`, which is `null` for a product without reviews.',
+        checks: [
+          'endpoint-fits-screen',
+          'phone-gets-shows-no',
+          'responses-match-services',
+          'no-failed-requests',
+        ],
+      },
+      callLimit,
+      {
+        text: 'If `reviews` is down or times out, the ratings are `null`.',
+        checks: ['endpoint-fits-screen', 'no-failed-requests', 'failed-requests'],
+        trials: ['reviews-outage'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'If `catalogue` is down, the BFF returns a 5xx status.',
+        checks: ['endpoint-fits-screen', 'catalog-failure-is-reported'],
+        trials: ['catalog-outage'],
+      },
+      latencyLimit,
+    ],
+    hint: '`lib/clients.ts` has a function that fetches the ratings of several products in one call. It throws if the call fails.',
+    success: 'The endpoint now aggregates two services and returns exactly what one screen shows.',
+    question: 'Why does the BFF hide a failure of the reviews service, but not one of the catalog?',
+    answer:
+      'A list without ratings is still useful, and `null` says that a rating is not available. Without the catalog, there is nothing to show, and an empty list would wrongly say that the category has no products. The mobile team makes this decision, because it depends on the screen.',
+    scenario: 'edge-of-town',
+    editable: ['phone-api.ts'],
+    trials: [
+      { name: 'reviews-outage', faults: reviewsPauseAndCrash, seeds: 1 },
+      { name: 'catalog-outage', faults: [catalogOutage], seeds: 1 },
+    ],
+    skip: skipWebScenarios,
+    check: always(
+      'The BFF returns what the screen shows',
+      (run) => findEndpointProblem(run, false),
+      {
+        id: 'endpoint-fits-screen',
+        role: 'performance',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'a-picture',
+    alias: 'thumbnails',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Add thumbnails without over-fetching',
-    task: `The category screen has no images. A new version of the app sends its thumbnail width in pixels, as in \`GET /mobile/categories/42?width=300\`. Extend the mobile BFF:
-
-- Add \`thumbnailUrl\` to each product, and change nothing else. It is the URL of the narrowest image that is at least \`width\` pixels wide. If no image is that wide, use the widest one. If the product has no images, use \`null\`.
-- Older apps send no \`width\`. Their responses must not change.
-- For each screen, call \`catalogue\` and \`reviews\` at most once each. Do not call \`web-api\`.
-- Keep the timeouts of 2 s for \`catalogue\` and 200 ms for \`reviews\`. If \`catalogue\` is down or times out, return a 5xx status. If \`reviews\` is down or times out, return null ratings.
-- Unless \`catalogue\` is slow or down, the app must receive the screen within 500 ms.
-
-Why does this logic belong in the BFF and not in the catalog or the app?`,
+    task: 'The category screen has no images. A new version of the app sends its thumbnail width in pixels, as in `GET /mobile/categories/42?width=300`. Make the mobile BFF add `thumbnailUrl` to each product, and change nothing else.',
+    checklist: [
+      {
+        text: '`thumbnailUrl` is the URL of the narrowest image that is at least `width` pixels wide. If no image is that wide, it is the widest one. If the product has no images, it is `null`.',
+        told: ['For a width of'],
+      },
+      {
+        text: 'Older apps send no `width`, and their responses do not change.',
+        told: ['Without a width'],
+      },
+    ],
+    constraints: [
+      callLimit,
+      {
+        text: 'The timeouts stay at 2 s for `catalogue` and 200 ms for `reviews`. If `catalogue` is down or times out, the status is 5xx. If `reviews` is down or times out, the ratings are `null`.',
+        checks: ['thumbnail-fits-width', 'no-failed-requests', 'catalog-failure-is-reported'],
+      },
+      latencyLimit,
+    ],
+    success: 'The screen has changed without a release of the catalog or the website.',
+    question: 'Why does this logic belong in the BFF and not in the catalog or the app?',
     hint: 'Each product from `fetchCategory` already has `images`, each with a `url` and a `width`. They are not sorted. `c.req.query` returns a string or undefined.',
     answer:
       'The choice of image depends on one screen of one client, so the mobile team can change it without a release of the catalog or the website. If the app made the choice, it would download the metadata of every image, and a change would reach users only when they updated the app. Old app versions stay installed, so the BFF must also keep serving their response shape.',
@@ -286,30 +410,42 @@ Why does this logic belong in the BFF and not in the catalog or the app?`,
       { faults: [hang('catalogue')], seeds: 1 },
       { knobs: { traffic: 'edge-cases' }, seeds: 3 },
     ],
-    skip: {
-      duplicate,
-      scenarios: {
-        rush: 'The check already rejects every call from the BFF to web-api.',
-        release: 'The check already rejects every call from the BFF to web-api.',
+    skip: skipWebScenarios,
+    check: always(
+      'The BFF adds the right thumbnail and nothing else',
+      (run) => findEndpointProblem(run, true),
+      {
+        id: 'thumbnail-fits-width',
+        role: 'performance',
       },
-    },
-    check: always('The BFF adds the right thumbnail and nothing else', findThumbnailProblem, {
-      id: 'thumbnail-fits-width',
-      role: 'performance',
-    }),
+    ),
   }),
 
   exercise({
     id: 'one-price',
+    level: 'extension',
+    section: 'trade-offs',
     title: 'Give every client the same sale price',
-    task: `Products now have a \`discountPercent\`, and each team has implemented the sale itself. The app and the web product page round differently, and the category page and GraphQL still show the list price. Remove the inconsistency:
-
-- \`priceCents\` must be the list price reduced by \`discountPercent\` and rounded down to a whole cent. Compute it exactly: 30% off 90 cents is 63 cents.
-- Every response that contains \`priceCents\` must have this price, including GraphQL responses. This also applies to both endpoints of \`catalogue\`, because checkout charges the price that they return.
-- All other fields, including \`discountPercent\`, must keep their values. Do not add or remove fields.
-- Keep the timeouts and the error handling. The REST endpoints return 404 for a missing product, and a 5xx status if they need \`catalogue\` and it is down or does not respond within 2 s. Product pages and mobile screens still load without \`reviews\`.
-
-Why would a pricing library that both backends import be a weaker solution?`,
+    task: 'Products now have a `discountPercent`, and each team has implemented the sale itself. The app and the web product page round differently, and the category page and GraphQL still show the list price. Remove the inconsistency.',
+    checklist: [
+      {
+        text: 'In both endpoints of `catalogue`, whose price checkout charges, `priceCents` is the list price reduced by `discountPercent` and rounded down to a whole cent. The result is exact: 30% off 90 cents is 63 cents.',
+        told: ["In the catalog's response"],
+      },
+      {
+        text: 'Every other response that contains `priceCents` has the same price, including GraphQL responses.',
+        checks: ['responses-match-services'],
+      },
+    ],
+    constraints: [
+      'All other fields, including `discountPercent`, keep their values. No field is added or removed.',
+      {
+        text: 'The timeouts and the error handling stay the same. The REST endpoints return 404 for a missing product, and a 5xx status if they need `catalogue` and it is down or does not respond within 2 s. Product pages and mobile screens still load without `reviews`.',
+        checks: ['catalog-owns-price', 'no-failed-requests', 'catalog-failure-is-reported'],
+      },
+    ],
+    success: 'One service now decides the price, and the BFFs only pass it on.',
+    question: 'Why would a pricing library that both backends import be a weaker solution?',
     hint: 'You cannot edit `lib/graphql.ts`, so look at where it gets its prices. Then find every place that applies the discount. Multiply before you divide to avoid floating-point errors.',
     answer:
       'Each backend deploys its own copy of a library. After a change to the rule, the backends disagree until every team has upgraded and released, and a service such as checkout can omit the library entirely. If the catalog applies the rule, one release changes the price for all callers. A BFF can format a price, but it should not decide it.',
@@ -345,15 +481,40 @@ Why would a pricing library that both backends import be a weaker solution?`,
 
   exercise({
     id: 'graphql-for-all',
+    alias: 'isolate-graphql',
+    level: 'extension',
+    section: 'isolate-traffic-spikes',
     title: 'Isolate mobile GraphQL clients from the website',
-    task: `Phones, tablets, and browsers all send queries to \`POST /graphql\`, which \`web-api\` executes. Mobile clients therefore wait during a web traffic spike and fail when \`web-api\` crashes. You cannot change the clients, but only mobile clients send the header \`x-client: mobile\`.
-
-- Mobile P95 latency must be at most ${maxP95Ms} ms unless \`catalogue\` or \`reviews\` is slow. Neither the spike nor a crash of \`web-api\` may cause a mobile request to fail.
-- Each query must return the same result as before: exactly the fields that it selects, with the services' values. If \`catalogue\` or \`reviews\` is slow or down, the status and the \`errors\` must also be the same. Invalid and oversized requests must keep their 4xx status.
-- Every browser request must still be served by \`web-api\` alone. Browsers receive a 5xx status while it is down.
-- The gateway must not call \`catalogue\` or \`reviews\`, and the existing REST endpoints must keep their responses, including the status and body of errors.
-
-Why did selecting fewer fields not protect the mobile clients?`,
+    task: 'Phones, tablets, and browsers all send queries to `POST /graphql`, which `web-api` executes, so mobile clients wait during a web spike and fail when `web-api` crashes. Isolate them. You cannot change the clients, but only mobile clients send the header `x-client: mobile`.',
+    checklist: [
+      {
+        text: `Mobile P95 latency is at most ${maxP95Ms} ms unless \`catalogue\` or \`reviews\` is slow.`,
+        checks: ['mobile-queries-isolated', 'web-rush-not-slow'],
+        told: ['The P95 latency'],
+      },
+      {
+        text: 'Neither the spike nor a crash of `web-api` causes a mobile request to fail.',
+        checks: ['mobile-queries-isolated', 'phones-not-notice-release'],
+        told: ['Expected it to succeed'],
+      },
+      {
+        text: '`web-api` alone still serves every browser request. Browsers receive a 5xx status while it is down.',
+        told: ["A browser's", 'A browser received'],
+      },
+    ],
+    constraints: [
+      {
+        text: "Each query returns the same result as before: exactly the fields that it selects, with the services' values. If `catalogue` or `reviews` is slow or down, the status and the `errors` are also the same. Invalid and oversized requests keep their 4xx status.",
+        checks: ['mobile-queries-isolated', 'responses-match-services', 'no-failed-requests'],
+      },
+      {
+        text: 'The gateway does not call `catalogue` or `reviews`, and the existing REST endpoints keep their responses, including the status and body of errors.',
+        told: ['The gateway called', 'the unchanged error'],
+      },
+    ],
+    success:
+      'The mobile BFF now exposes GraphQL, so its clients have their own queue and releases.',
+    question: 'Why did selecting fewer fields not protect the mobile clients?',
     hint: '`phone-api` is idle in this run. Look at how `web-api.ts` serves GraphQL and at what the gateway can use to select a backend.',
     answer:
       'Field selection determines the size of a response, but not which process computes it. A small query still waits behind the web pages that are queued for the same CPU, and it fails when that process crashes. A separate deployment for mobile clients provides the isolation. The two approaches are compatible, because a BFF can expose GraphQL.',
