@@ -64,7 +64,7 @@ export function listExperiments(run: Run) {
 }
 
 /** Returns the success rate that customers observed in the second before `atMs`. */
-function getSuccessRate(run: Run, atMs: number): number {
+export function getSuccessRate(run: Run, atMs: number): number {
   const recent = listPageRequests(run).filter(({ endMs = Infinity }) => {
     return endMs > atMs - 1_000 && endMs <= atMs
   })

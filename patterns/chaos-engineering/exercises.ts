@@ -132,14 +132,27 @@ const routingTrials: Trial[] = [
   },
 ]
 
-const routingRequirements = `- Return the server's response within 1 s if at least one server is \
-available. The other servers can be crashed or paused, and an available server needs up to 50 ms \
-per page.
-- Fail a request only after it has tried every server, and call each server at most once per \
-request.
-- Call another server only if the previous call has failed or has waited for at least 100 ms.
-- Once all servers have been available for 1 s, each must serve at least 10% of the next \
-${sampleSize} requests.`
+const servedInTime = {
+  text: "The balancer returns the server's response within 1 s if at least one server is available. The others can be crashed or paused.",
+}
+
+const everyServerOnce = {
+  text: 'A request fails only after it has tried every server, and it calls each server at most once.',
+  told: ['the same server twice', 'an attempt on every server'],
+}
+
+const evenLoad = {
+  text: `Once all servers have been available for 1 s, each serves at least 10% of the next ${sampleSize} requests.`,
+  told: ['Expected at least 10%'],
+}
+
+const routingConstraints = [
+  {
+    text: 'A request calls another server only if its previous call has failed or has waited for at least 100 ms.',
+    told: ['Expected no extra call'],
+  },
+  'An available server needs up to 50 ms per page.',
+]
 
 const maxCallsPerPause = 9
 
@@ -246,14 +259,45 @@ function findGuardrailError(run: Run): Witness | undefined {
 
 export default [
   exercise({
+    id: 'abort-on-harm',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'End a harmful experiment',
+    task: '`monitor` lets every experiment run to its end, even while customers receive errors. Add the abort condition.',
+    checklist: [
+      { text: 'The harmful experiment is aborted within 400 ms.' },
+      {
+        text: 'The harmless experiment runs for its full duration.',
+        checks: ['no-needless-abort'],
+      },
+    ],
+    hint: 'Check the success rate after each wait, and remember that `isHealthy` returns a promise.',
+    success:
+      'The experiment still reveals the weakness, but it fails about a third as many requests.',
+    question: 'Why do some requests still fail?',
+    answer:
+      'The success rate falls only after requests have failed. An abort condition shortens the harm, and a small blast radius limits how many users it reaches.',
+    variant: 'naive',
+    scenario: 'guarded',
+    editable: ['lib/guardrails.ts'],
+    suspends: ['steady-state', 'every-server-tried'],
+    check: always(
+      'A harmful experiment ends early and is reported as aborted',
+      (run) => findLateAbort(run) ?? findWrongResult(run),
+      { id: 'harm-ends-the-experiment', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'try-every-server',
+    level: 'rebuild',
+    section: 'what-a-passed-experiment-misses',
     title: 'Fix the weakness that the experiment found',
-    task: `The balancer retries a request once, so two faulty servers can fail it. Change the \
-routing to meet these requirements:
-
-${routingRequirements}
-
-Why would a fifth server not have fixed the original code?`,
+    task: 'The balancer retries a request once, so two faulty servers can fail it. Change the routing so that one working server is enough.',
+    checklist: [servedInTime, everyServerOnce],
+    constraints: [evenLoad, ...routingConstraints],
+    success: 'The steady state now holds with up to three servers down.',
+    question: 'Why would a fifth server not have fixed the original code?',
     hint:
       '`send` accepts any index. Decide how many different servers a request can try, and ' +
       'how long each attempt can take within 1 s.',
@@ -274,24 +318,39 @@ Why would a fifth server not have fixed the original code?`,
 
   exercise({
     id: 'add-abort-condition',
+    level: 'rebuild',
+    section: 'limit-the-blast-radius',
     title: 'Add an abort condition',
-    task: `The controller runs every experiment for its full duration, even if customers receive \
-errors. The method \`health\` of \`balancer\` returns \`{ successRate }\`, the percentage of good \
-responses in the last second. Implement \`canStart\` and \`monitor\` to meet these requirements:
-
-- Do not start an experiment while the success rate is below \`knob('guard')\` or cannot be read.
-- Abort a running experiment within 400 ms if the success rate stays below that threshold or \
-stays unreadable.
-- Otherwise, run each experiment for its \`durationMs\`, and for at most 400 ms longer. Skip or \
-abort an experiment only after a \`health\` call has been refused, has lost its connection, has \
-waited for at least 50 ms, or has reported a rate below the threshold.
-- Return \`'aborted'\` from \`monitor\` if you end an experiment early, and \`'completed'\` if it \
-runs for its full duration.
-- Call \`health\` at most 50 times in any second.
-
-Grading uses several thresholds and durations.
-
-Why does the abort condition use the success rate and not the number of running servers?`,
+    task: 'The controller runs every experiment for its full duration, even if customers receive errors. Implement `canStart` and `monitor`. The method `health` of `balancer` returns `{ successRate }`, the percentage of good responses in the last second.',
+    checklist: [
+      {
+        text: "No experiment starts while the success rate is below `knob('guard')` or cannot be read.",
+        told: ['An experiment started while'],
+      },
+      {
+        text: 'A running experiment is aborted within 400 ms if the success rate stays below that threshold or stays unreadable.',
+      },
+      {
+        text: 'Otherwise, each experiment runs for its `durationMs`, and for at most 400 ms longer.',
+        told: ['An experiment of'],
+      },
+      {
+        text: "`monitor` returns `'aborted'` if it ends an experiment early, and `'completed'` otherwise.",
+        told: ['`monitor` returned'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'An experiment is skipped or aborted only after a `health` call has been refused, has lost its connection, has waited for at least 50 ms, or has reported a rate below the threshold.',
+        checks: ['no-needless-abort'],
+      },
+      { text: 'The controller calls `health` at most 50 times in any second.', told: ['51 times'] },
+      'Grading uses several thresholds and durations.',
+    ],
+    success:
+      'An experiment now runs only while the controller can see that customers are being served.',
+    question:
+      'Why does the abort condition use the success rate and not the number of running servers?',
     hint:
       'The controller restores the servers as soon as `monitor` resolves. Poll the ' +
       'balancer, and consider what a call does during a network partition.',
@@ -376,14 +435,22 @@ Why does the abort condition use the success rate and not the number of running 
 
   exercise({
     id: 'avoid-unresponsive-servers',
+    level: 'extension',
+    section: 'trade-offs',
     title: 'Avoid an unresponsive server',
-    task: `A paused server keeps receiving a quarter of the requests, and each of them waits for \
-a timeout. In the scenario *Unresponsive servers*, send at most ${maxCallsPerPause} calls to a \
-server during each of its 1.5 s pauses. Keep these guarantees in every scenario:
-
-${routingRequirements}
-
-Why did the experiments with crashes not reveal this cost?`,
+    task: 'A paused server keeps receiving a quarter of the requests, and each of them waits for a timeout. Change the routing so that it avoids such a server and uses it again afterward.',
+    checklist: [
+      {
+        text: `In the scenario *Unresponsive servers*, a server receives at most ${maxCallsPerPause} calls during each of its 1.5 s pauses.`,
+        told: ['during one pause'],
+      },
+      evenLoad,
+      servedInTime,
+    ],
+    constraints: [everyServerOnce, ...routingConstraints],
+    success:
+      'This is outlier detection. An experiment with a pause revealed a cost that crashes had hidden.',
+    question: 'Why did the experiments with crashes not reveal this cost?',
     hint:
       '`listCandidates` decides the order of the attempts. The balancer can remember which ' +
       'servers failed recently or which have calls in flight.',

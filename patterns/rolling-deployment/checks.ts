@@ -81,7 +81,7 @@ export function listValidNames(
   return confirmed.length === 0 ? [`user ${user}`, ...names] : names
 }
 
-const listStaleReads = (run: Run): Witness[] =>
+export const listStaleReads = (run: Run): Witness[] =>
   run.requests().flatMap((call) => {
     if (call.method !== 'profile' || call.outcome !== 'ok') return []
     const valid = listValidNames(run, call.payload.user, call.sentMs, call.endMs!)

@@ -142,11 +142,17 @@ const deployerTrials: Trial[] = [
   { knobs: { failure: 'instance', bug: 25 }, seeds: 5 },
   { scenario: 'bug', knobs: { bugAfterMs: 1_000 }, seeds: 1 },
   { scenario: 'bug', knobs: { bugAfterMs: 2_000 }, seeds: 2 },
-  { faults: [crash('deployer').at(1_000, { restartAfterMs: 50 })], seeds: 1 },
-  { scenario: 'bug', faults: [crash('deployer').at(2_300, { restartAfterMs: 50 })], seeds: 1 },
+  { name: 'restart', faults: [crash('deployer').at(1_000, { restartAfterMs: 50 })], seeds: 1 },
+  {
+    name: 'restart',
+    scenario: 'bug',
+    faults: [crash('deployer').at(2_300, { restartAfterMs: 50 })],
+    seeds: 1,
+  },
   // The sixth health check goes to the first new instance, before it has served a request.
   {
     scenario: 'bug',
+    name: 'restart',
     faults: [crash('deployer').after('call:health', 6, { restartAfterMs: 50 })],
     seeds: 1,
   },
@@ -154,8 +160,32 @@ const deployerTrials: Trial[] = [
   {
     scenario: 'bug',
     knobs: { bugAfterMs: 2_000 },
+    name: 'restart',
     faults: [crash('deployer').after('query', 2, { restartAfterMs: 50 })],
     seeds: 1,
+  },
+]
+
+const deployerConstraints = [
+  'A defect affects either some instances from their start or all instances after up to 2 s of uptime. An affected instance then fails every request.',
+  'Running instances of the shop do not crash, and grading does not combine a restart of the deployer with a failed start.',
+  'Each run lasts at least 13 s, but the traffic can end after 4 s, so a longer initial delay can hide a defect.',
+]
+
+const completeRollback = {
+  text: 'If any instance of v2 fails a request or exits at startup, exactly five instances run v1 at the end.',
+  told: ['kept v2 in service', 'Expected five instances of v1'],
+}
+
+const handlerConstraints = [
+  {
+    text: 'A rename is confirmed only after the name is stored.',
+    told: ['while the database was down'],
+  },
+  { text: 'The handlers keep their `monitored` wrappers.', told: ['wrap the handler'] },
+  {
+    text: 'The responses stay the same, including those for unknown users.',
+    checks: ['rename-response'],
   },
 ]
 
@@ -171,17 +201,57 @@ const deployerSkips = {
 
 export default [
   exercise({
+    id: 'write-both-columns',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep the old version’s data current',
+    task: 'Version 2 adds `full_name`. No request fails, but users see outdated names after it handles a rename. Correct its `rename`.',
+    checklist: [
+      {
+        text: 'Both versions read the current name.',
+        checks: ['no-stale-reads', 'no-lost-writes'],
+      },
+      { text: 'Version 2 still stores it in `full_name`.' },
+    ],
+    hint: 'Consider which column the remaining instances of v1 read.',
+    success: 'Version 2 is now backward compatible, so it can run next to v1 and be rolled back.',
+    question: 'Why must v2 still read `name`, although it writes both columns?',
+    answer:
+      'The remaining instances of v1 write only `name`, so `full_name` is empty or outdated for each user that v1 renamed last.',
+    scenario: 'renamed',
+    editable: ['shop@v2.ts'],
+    check: eventually(
+      'Version 2 stores each confirmed rename in both columns',
+      (run) => findWrongRow(run, 'name') ?? findMissingDualWrite(run),
+      { id: 'both-columns-are-written', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
     id: 'both',
+    alias: 'add-a-column',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Add a column without breaking the old version',
-    task: `Version 2 renames the column \`name\` to \`full_name\`, so the instances of v1 fail during the rollout. Change \`shop@v2.ts\` to meet these requirements, and keep the \`monitored\` wrappers and the responses, including those for unknown users:
-
-- The rollout completes, and no request fails, unless the database is down. A rename is confirmed only after the name is stored.
-- Every profile read returns the last confirmed name, regardless of the versions that handled the rename and the read.
-- After v2 confirms a rename, the column \`full_name\` holds the new name.
-- The column \`name\` stays current, so that a rollback to v1 loses no rename.
-- The next release, v3, works alongside your version.
-
-Why is it not enough to copy all names to the new column when v2 starts?`,
+    task: 'Version 2 renames the column `name` to `full_name`, so the instances of v1 fail during the rollout. Change `shop@v2.ts` so that it introduces `full_name` without breaking them.',
+    checklist: [
+      {
+        text: 'The rollout completes, and no request fails unless the database is down.',
+        checks: ['compatible-schema', 'zero-downtime', 'rollout-completes'],
+      },
+      {
+        text: 'Every profile read returns the last confirmed name, whichever versions handled the rename and the read.',
+        checks: ['no-stale-reads'],
+      },
+      { text: 'After v2 confirms a rename, `full_name` holds the new name.' },
+      {
+        text: 'The column `name` stays current, so that a rollback to v1 loses no rename.',
+        checks: ['no-lost-writes'],
+      },
+    ],
+    constraints: [...handlerConstraints, 'The next release, v3, works alongside your version.'],
+    success: 'This is the expand step. Either version can now serve any request.',
+    question: 'Why is it not enough to copy all names to the new column when v2 starts?',
     hint: 'You cannot change v1. Consider which column it reads, which column it writes, and for how long it keeps running.',
     answer:
       'Instances of v1 keep running after the copy, and they write only the old column, so the copy becomes stale. Version 2 must therefore keep reading the old column until v1 is gone, unless a trigger copies each write to the new column.',
@@ -213,16 +283,31 @@ Why is it not enough to copy all names to the new column when v2 starts?`,
 
   exercise({
     id: 'drop-column',
+    level: 'rebuild',
+    section: 'change-a-schema-with-expand-and-contract',
     title: 'Finish the migration and drop the old column',
-    task: `Version 2 writes both columns and reads \`name\`. The next three releases are meant to complete the rename, but they return stale names. Change \`shop@v3.ts\`, \`shop@v4.ts\`, and \`shop@v5.ts\` to meet these requirements, and keep the \`monitored\` wrappers and the responses, including those for unknown users:
-
-- All four rollouts complete, and no request fails, unless the database is down. A rename is confirmed only after the name is stored.
-- Every profile read returns the last confirmed name.
-- From the end of the rollout of v3 onward, \`full_name\` holds the current name of every user.
-- After the rollout of v5, the column \`name\` no longer exists.
-- If grading makes a release defective, the deployer rolls it back instead. The preceding release must then fail no request and lose no rename.
-
-Why can the release that stops writing the old column not also drop it, even in a transaction?`,
+    task: 'Version 2 writes both columns and reads `name`. The next three releases are meant to complete the rename, but they return stale names. Correct them.',
+    checklist: [
+      { text: 'Every profile read returns the last confirmed name.', checks: ['no-stale-reads'] },
+      {
+        text: 'All four rollouts complete, and no request fails unless the database is down.',
+        checks: ['compatible-schema', 'zero-downtime', 'rollout-completes'],
+      },
+      {
+        text: 'From the end of the rollout of v3 onward, `full_name` holds the current name of every user.',
+        checks: ['no-lost-writes'],
+      },
+      { text: 'After the rollout of v5, the column `name` no longer exists.' },
+      {
+        text: 'If a release is defective and is rolled back, the preceding release fails no request and loses no rename.',
+        checks: ['limited-impact', 'complete-rollback', 'compatible-schema', 'no-lost-writes'],
+        trials: ['rollback'],
+      },
+    ],
+    constraints: handlerConstraints,
+    success: 'This completes expand and contract. Each release works next to its predecessor.',
+    question:
+      'Why can the release that stops writing the old column not also drop it, even in a transaction?',
     hint: 'Each migration runs while instances of the previous version still serve requests. Also consider a row that v2 updated first and v1 updated afterward.',
     answer:
       'The migration runs when the first new instance starts, and the remaining instances of the previous release still write the column. A transaction makes the schema change atomic, but it does not replace the code of those instances. You can drop a column only when no running version, and no version that you might roll back to, uses it.',
@@ -234,6 +319,7 @@ Why can the release that stops writing the old column not also drop it, even in 
       ...[6_500, 10_200, 14_200].map(databaseOutage),
       unknownUsers,
       ...[2, 3, 4].map((releases) => ({
+        name: 'rollback',
         scenario: 'bug',
         knobs: { releases, batch: 2 },
         seeds: 1,
@@ -258,16 +344,36 @@ Why can the release that stops writing the old column not also drop it, even in 
 
   exercise({
     id: 'sooner',
+    alias: 'shorten-the-rollout',
+    level: 'extension',
+    section: 'the-steps-of-a-batch',
     title: 'Shorten the rollout without increasing its risk',
-    task: `The deployer replaces one instance at a time, which takes about 5 s. Change \`deployer.ts\` to meet these requirements. You can ignore the parameter \`batch\`.
-
-- With a good release, no request fails, and five instances of v2 are in service within 3.6 s of the first stop or start.
-- At least three instances are always in service, and at most five exist, including those that are starting or draining.
-- If v2 fails every request from the start or always exits at startup, only one instance of it is ever started, and no request to v1 fails.
-- If any instance of v2 fails a request or exits at startup, five instances run v1 at the end. A defect affects either some instances from their start or all instances after up to 2 s of uptime. An affected instance then fails every request.
-- If the deployer restarts, it finishes the rollout or the rollback within the same limits, except for the time limit.
-
-Running instances of the shop do not crash, and grading does not combine a restart with a failed start. The traffic can end after 4 s, so a longer initial delay can hide a defect. The five instances are 48% utilized. Why should a batch not contain three of them?`,
+    task: 'The deployer replaces one instance at a time, which takes about 5 s. Make the rollout faster without exposing more instances to an obvious defect. You can ignore the parameter `batch`.',
+    checklist: [
+      {
+        text: 'With a good release, no request fails, and five instances of v2 are in service within 3.6 s of the first stop or start.',
+        checks: ['fast-rollout', 'zero-downtime', 'rollout-completes'],
+      },
+      {
+        text: 'At least three instances are always in service, and at most five exist, including those that are starting or draining.',
+        told: ['are in service', 'instances exist'],
+      },
+      {
+        text: 'If v2 fails every request from the start or always exits at startup, only one instance of it is ever started, and no request to v1 fails.',
+        checks: ['limited-impact'],
+      },
+      { ...completeRollback, checks: ['fast-rollout', 'complete-rollback', 'one-version'] },
+    ],
+    constraints: [
+      {
+        text: 'If the deployer restarts, it finishes the rollout or the rollback within the same limits, except for the time limit.',
+        trials: ['restart'],
+      },
+      ...deployerConstraints,
+    ],
+    success:
+      'The first batch still limits an obvious defect to one instance, and the later batches save time.',
+    question: 'The five instances are 48% utilized. Why should a batch not contain three of them?',
     hint: 'The batches do not need to have the same size. Consider what the deployer knows about the release before the first batch and after it.',
     answer:
       'The load keeps 2.4 instances busy. Three remaining instances run at 80% utilization, but two would need 120%, so their queues would grow until the batch returns. A first batch of one instance limits the impact of an obvious defect, and larger batches afterward save time.',
@@ -294,16 +400,39 @@ Running instances of the shop do not crash, and grading does not combine a resta
 
   exercise({
     id: 'start-first',
+    alias: 'add-surge',
+    level: 'extension',
+    section: 'trade-offs',
     title: 'Keep full capacity with surge instances',
-    task: `The deployer drains each batch before it starts the replacements, so capacity drops. Change \`deployer.ts\` to meet these requirements during both rollouts and rollbacks:
-
-- The deployer never takes a running instance out of service if fewer than five would remain. Any replacement that runs v2 can fail to start.
-- At most 5 + \`batch\` instances exist, including those that are starting or draining. Grading varies the parameter \`batch\`.
-- With a good release, no request fails, and exactly five instances run v2 at the end. If any instance of v2 fails a request or exits at startup, exactly five run v1 at the end. A defect affects either some instances from their start or all instances after up to 2 s of uptime. An affected instance then fails every request.
-- If v2 fails every request from the start or always exits at startup, at most \`batch\` instances of it are ever started, and no request to v1 fails.
-- If the deployer restarts, it finishes the rollout or the rollback within the same limits.
-
-Running instances of the shop do not crash, and grading does not combine a restart with a failed start. Each run lasts at least 13 s, but the traffic can end after 4 s, so a longer initial delay can hide a defect. What does this strategy cost, and when is it necessary?`,
+    task: 'The deployer drains each batch before it starts the replacements, so capacity drops. Keep the full capacity during both rollouts and rollbacks.',
+    checklist: [
+      {
+        text: 'The deployer never takes a running instance out of service if fewer than five would remain. Any replacement that runs v2 can fail to start.',
+      },
+      {
+        text: 'At most 5 + `batch` instances exist, including those that are starting or draining. Grading varies `batch`.',
+        told: ['instances exist'],
+      },
+      { ...completeRollback, checks: ['surge-capacity', 'complete-rollback', 'one-version'] },
+      {
+        text: 'If the deployer restarts, it finishes the rollout or the rollback within the same limits.',
+        trials: ['restart'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'With a good release, no request fails, and exactly five instances run v2 at the end.',
+        checks: ['zero-downtime', 'rollout-completes'],
+      },
+      {
+        text: 'If v2 fails every request from the start or always exits at startup, at most `batch` instances of it are ever started, and no request to v1 fails.',
+        checks: ['limited-impact'],
+      },
+      ...deployerConstraints,
+    ],
+    success:
+      'This is a rolling deployment with surge, which Kubernetes configures with `maxSurge`.',
+    question: 'What does this strategy cost, and when is it necessary?',
     hint: 'Change the order of the steps in `replaceBatch`. Then consider what it finds after a replacement has failed to start, or after the deployer has crashed between the steps.',
     answer:
       'Surge needs resources for one additional batch during the rollout, including database connections. It is necessary if the remaining instances could not handle the load without one batch. It also preserves capacity when the new version cannot start, because the old instances have not been stopped yet.',

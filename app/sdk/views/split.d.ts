@@ -77,7 +77,7 @@ export interface SplitTarget extends ViewRecord {
   name: string
   /** The name of its group. */
   group?: string
-  /** A second line, which is omitted if the box is too low. */
+  /** A second line, if the box is high enough. Defaults to the number of requests served. */
   detail?: string
   /** The fields of the store that it reads. */
   reads?: readonly string[]
@@ -105,6 +105,8 @@ export interface SplitRequest extends ViewRecord {
 export interface SplitMark extends ViewRecord {
   /** A few words, such as `Cutover`. */
   text: string
+  /** A shorter text for the history, where marks can be close together. */
+  label?: string
 }
 /** A table that the targets share. */
 export interface SplitStore {

@@ -58,7 +58,7 @@ export const split: ViewKind = {
     ),
     requests: optional(requests),
     clients: optional(list(label, 1_000)),
-    marks: optional(records({ text: label })),
+    marks: optional(records({ text: label, label: text })),
     history: optional(oneOf('lanes', 'bars')),
     store: optional(store),
     gauge: optional(gauge),

@@ -10,7 +10,7 @@ import { Label, measureText } from '../../parts/text.tsx'
 import { measureHistory, SplitHistory } from './SplitHistory.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
 import { Retries, Store } from './SplitSides.tsx'
-import { computeShares, findLatest, getTone, isHarmed, listSent } from './split-state.ts'
+import { computeShares, findLatest, getTone, listSent } from './split-state.ts'
 
 const maxTargets = 9
 const headerPx = 24
@@ -138,7 +138,11 @@ function Target(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box
     (request) => request.target === target.name && request.group === target.group,
   )
   const inFlight = own.filter(({ endEvent }) => !frame.has(endEvent))
-  const failed = own.filter((request) => isHarmed(request, frame)).length
+  const ended = own.filter(({ endEvent }) => frame.has(endEvent))
+  const count = (kind?: string) => ended.filter(({ outcome }) => outcome === kind).length
+  const [failed, wrong] = [count('failed'), count('wrong')]
+  const detail =
+    target.detail ?? t('splitFigure.served', { count: count(), retried: count('retried') })
   const statuses: Record<string, string> = {
     crash: t('figure.down'),
     pause: t('figure.paused'),
@@ -149,10 +153,14 @@ function Target(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box
   }
   const isFaulty = outage === 'crash' || outage === 'pause' || outage === 'slow'
   const isAbsent = outage === 'gone' || outage === 'starting'
-  const note = [statuses[outage ?? ''], failed > 0 && t('splitFigure.failed', { count: failed })]
+  const note = [
+    statuses[outage ?? ''],
+    failed > 0 && t('splitFigure.failed', { count: failed }),
+    wrong > 0 && t('splitFigure.wrong', { count: wrong }),
+  ]
     .filter(Boolean)
     .join(', ')
-  const hasDetail = box.height >= 44 && target.detail !== undefined
+  const hasDetail = box.height >= 44
   const y = box.y + box.height / 2 + (hasDetail ? -4 : 5)
   const version = data.hasFrames ? '' : (target.group ?? '')
   const title = target.name.replace('#', ' ')
@@ -163,7 +171,7 @@ function Target(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box
   const pitch = clamp(room / Math.max(1, inFlight.length), 6, 14)
   const shown = inFlight.slice(0, Math.max(0, Math.floor(room / pitch)))
   const flightText = t('splitFigure.inFlight')
-  const hasCaption = shown.length > 0 && shown.length * pitch + measureText(flightText) < room
+  const hasCaption = shown.length > 1 && shown.length * pitch + measureText(flightText) < room
   return (
     <>
       <Cell
@@ -198,14 +206,14 @@ function Target(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box
         y={y}
         anchor="end"
         isBold
-        ink={isFaulty || failed > 0 ? 'failure' : 'normal'}
+        ink={isFaulty || failed + wrong > 0 ? 'failure' : 'normal'}
         maxWidth={noteWidth + 1}
       >
         {note}
       </Label>
       {hasDetail && !isAbsent && (
         <Label x={box.x + 12} y={y + 19} maxWidth={box.width - 20}>
-          {target.detail ?? ''}
+          {detail}
         </Label>
       )}
     </>

@@ -34,8 +34,9 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
           <Lane key={name} {...{ data, frame, name }} y={top + (i + 0.5) * getLanePitch(frame)} />
         ))
       )}
-      {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 12} bottom={axisY} />}
-      {data.marks?.map(({ event, text }) => {
+      {data.history !== 'bars' && <Legend {...{ data, frame, top, bottom }} />}
+      {data.marks?.map((mark) => {
+        const { event, label: text = mark.text } = mark
         const ms = frame.run.getMs(event)
         if (event === 0 || !frame.has(event) || ms < frame.period.fromMs) return null
         const x = frame.getX(ms)
@@ -55,6 +56,7 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
           </g>
         )
       })}
+      {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 12} bottom={axisY} />}
       <Highlight
         frame={frame}
         part="history"
@@ -66,6 +68,22 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
       <TimeAxis frame={frame} top={top} />
     </>
   )
+}
+
+/** Explains the kinds of dot that have appeared in the lanes. */
+function Legend({ data, frame, top, bottom }: TrackProps) {
+  const states = new Set(listSent(data, frame).map((request) => getDotState(request, frame)))
+  return (['normal', 'hollow', 'failed', 'wrong'] as const)
+    .filter((state) => states.has(state))
+    .slice(0, Math.floor((bottom - top) / 17))
+    .map((state, i) => (
+      <g key={state}>
+        <RequestDot x={marginPx + 4} y={top + 9 + 17 * i} radius={4} state={state} />
+        <Label x={marginPx + 14} y={top + 13 + 17 * i} ink="faint" maxWidth={70}>
+          {t(`splitFigure.dots.${state}`)}
+        </Label>
+      </g>
+    ))
 }
 
 function Bars({ data, frame, top, bottom }: TrackProps) {
@@ -199,24 +217,26 @@ function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: nu
           {`${value}%`}
         </Label>
       ))}
-      {gauge.limits.map(({ label, value }, i) => (
-        <g key={label} display={value < lowest ? 'none' : undefined}>
-          <path
-            d={`M${axisLeftPx} ${getY(value)}H${frame.width - marginPx}`}
-            stroke="var(--ink2)"
-            strokeDasharray={i === 0 ? undefined : '5 4'}
-          />
-          <Label
-            x={i === 0 ? axisLeftPx + 6 : frame.width - marginPx}
-            y={Math.min(getY(value) + 15, bottom - 4)}
-            anchor={i === 0 ? 'start' : 'end'}
-            maxWidth={260}
-            hasHalo
-          >
-            {label}
-          </Label>
-        </g>
-      ))}
+      {gauge.limits.map(({ label, value }, i) => {
+        if (value < lowest) return null
+        const x = axisLeftPx + 6
+        const width = Math.min(200, measureText(label))
+        // The second label stands at the other end, because the limits can be equal.
+        const left = i === 0 ? x : frame.width - marginPx - width - 12
+        return (
+          <g key={label}>
+            <path
+              d={`M${axisLeftPx} ${getY(value)}H${frame.width - marginPx}`}
+              stroke="var(--ink2)"
+              strokeDasharray={i === 0 ? undefined : '5 4'}
+            />
+            <rect x={left} y={getY(value) - 7} width={width} height={14} fill="var(--paper)" />
+            <Label x={left + 3} y={getY(value) + 4} maxWidth={200}>
+              {label}
+            </Label>
+          </g>
+        )
+      })}
       <path d={paths.subject} stroke={tones.subject.line} strokeWidth={2.5} />
       <path d={paths.failure} stroke={tones.failure.line} strokeWidth={2.5} />
     </>
