@@ -2,6 +2,7 @@ import {
   always,
   type CallView,
   compare,
+  type EventView,
   eventually,
   type Run,
   sometimes,
@@ -31,7 +32,7 @@ export const getVersion = (run: Run, name: string, event: number): string =>
     ?.version ?? 'v1'
 const isGreen = (run: Run, { to, event }: CallView) => getVersion(run, to, event) === 'v2'
 
-const listRoutes = (run: Run) =>
+export const listRoutes = (run: Run) =>
   run
     .events('state')
     .filter(({ instance, name }) => instance.startsWith('router') && name === 'live')
@@ -126,7 +127,7 @@ function listInterrupted(run: Run): Witness[] {
     }))
 }
 
-const listUnreadable = (run: Run): Witness[] =>
+export const listUnreadable = (run: Run): Witness[] =>
   listFailed(run)
     .filter(({ error }) => /Unknown order status|column/.test(error ?? ''))
     .map(({ endEvent, payload, error }) => ({
@@ -335,6 +336,57 @@ export default [
     },
   ),
 
+  eventually(
+    'A release that fails payments is not live at the end',
+    (run) => {
+      const wrong = findWrongOutcome(run, 'v1')
+      const failed = listFailed(run)
+      return (
+        wrong && {
+          event: getEvent(failed[0]!),
+          because: `Version 2 failed ${failed.length} requests, but the deployer did not remove it after observing it for ${run.knobs.watchMs} ms. ${wrong.because}`,
+        }
+      )
+    },
+    {
+      id: 'failing-release-is-removed',
+      role: 'invariant',
+      // A shorter period can end before the first payment with a voucher.
+      when: (run) =>
+        /error|hang/.test(run.knobs.defect) &&
+        run.knobs.watchMs >= 500 &&
+        listFailed(run).length > 0,
+    },
+  ),
+
+  always(
+    'A rollback does not send the traffic to an environment that is down',
+    (run) => {
+      const rollback = findRollback(run)!
+      const route = run.calls('router', 'setRoute').find(({ payload }) => payload.color === 'blue')
+      // The deployer cannot know about a crash that follows its last health check.
+      const wasDown = (name: string) => {
+        const crash = run
+          .events('crash')
+          .findLast(({ instance, atMs }) => instance === name && atMs < route!.sentMs - 120)
+        const isBack = ({ instance, event }: EventView) =>
+          instance === name && event > crash!.event && event < rollback.event
+        return crash !== undefined && !run.events('restart').some(isBack)
+      }
+      if (!route?.payload.targets.every(wasDown)) return undefined
+      return {
+        event: rollback.event,
+        because:
+          'Traffic returned to blue, whose instances had all crashed. Expected a running instance.',
+      }
+    },
+    {
+      id: 'rollback-target-runs',
+      role: 'invariant',
+      when: (run) => findRollback(run) !== undefined,
+    },
+  ),
+
   eventually('Only the live environment remains at the end', (run) => findWrongOutcome(run), {
     id: 'end-set-shops-left',
     role: 'invariant',
@@ -378,6 +430,17 @@ export default [
     measure: (run) => (findRollback(run)?.atMs ?? run.endMs) - (findFirstFailureMs(run) ?? 0),
     unit: 'ms',
     holds: ({ naive, pattern }) => naive >= 500 && pattern <= 150,
+  }),
+
+  compare('A release that hangs is rolled back only if the observation outlasts the timeout', {
+    id: 'observation-outlasts-timeout',
+    runs: {
+      short: { scenario: 'vouchers', knobs: { defect: 'voucher-hang', watchMs: 2_000 } },
+      default: { scenario: 'vouchers', knobs: { defect: 'voucher-hang' } },
+    },
+    measure: (run) => (findWrongOutcome(run, 'v1') ? 0 : 1),
+    unit: 'rollbacks',
+    holds: (rollbacks) => rollbacks.short === 0 && rollbacks.default === 1,
   }),
 
   compare('A release needs twice the instances', {

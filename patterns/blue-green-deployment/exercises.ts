@@ -86,7 +86,12 @@ function findObservationError(run: Run): Witness | undefined {
       because: `${pause.instance} stopped responding and stayed live. Expected a rollback within 1 s.`,
     }
   }
-  if (!isGreenHealthy(run)) return findWrongOutcome(run, 'v1')
+  if (!isGreenHealthy(run)) {
+    const wrong = findWrongOutcome(run, 'v1')
+    const [fault] = run.outages()
+    const cause = fault ? `The fault at ${Math.round(fault.fromMs)} ms` : 'The defect in v2'
+    return wrong && { because: `${cause} did not cause a complete rollback. ${wrong.because}` }
+  }
   const wrongOutcome = findWrongOutcome(run, 'v2')
   if (wrongOutcome) return wrongOutcome
   const [drain] = run.events('drain')
@@ -172,6 +177,7 @@ function findChangedResponse(run: Run): Witness | undefined {
 
 /** With little traffic, a crash and a quick restart usually fail no request. */
 const quickRestart = (instance: string, atMs: number, watchMs = 2_000): Trial => ({
+  name: 'quick-restart',
   scenario: 'switch',
   knobs: { rate: 2, watchMs },
   faults: [crash(instance).at(atMs, { restartAfterMs: 10 })],
@@ -179,7 +185,8 @@ const quickRestart = (instance: string, atMs: number, watchMs = 2_000): Trial =>
 })
 
 /** Injects a fault into a good release that has little traffic. */
-const quietTrial = (fault: Fault): Trial => ({
+const quietTrial = (name: string, fault: Fault): Trial => ({
+  name,
   scenario: 'switch',
   knobs: { rate: 2 },
   faults: [fault],
@@ -191,18 +198,74 @@ const defectIn = (defect: string, affected: string): Trial => ({
   seeds: 1,
 })
 
+function findStopBeforeRollback(run: Run): Witness | undefined {
+  const rollback = findRollback(run)
+  const [drain] = run.events('drain')
+  if (rollback === undefined) {
+    const because =
+      'The router never switched back from green. Expected it to send payments to blue.'
+    return { event: drain?.event ?? run.requests().at(-1)!.event, because }
+  }
+  if (drain === undefined || drain.event > rollback.event) return undefined
+  return {
+    event: drain.event,
+    because: `The deployer began to stop ${drain.peer} while the router still sent payments to green. Expected the route to change first.`,
+  }
+}
+
 export default [
   exercise({
+    id: 'switch-back',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Complete the rollback',
+    task: 'The deployer detects the defect in v2 and removes green, but then every payment fails. Finish `deploy`.',
+    checklist: [
+      { text: 'Traffic returns to blue.' },
+      { text: 'Green stops only after that.', told: ['while the router still'] },
+    ],
+    hint: 'Consider where the router sends payments while green is being removed.',
+    success: 'The rollback is one change to the route, because blue is still running.',
+    question: 'Why must the route change before green is removed?',
+    answer:
+      'An instance that is draining refuses new requests. Until the route changes, the router sends every payment to green, so all of them would fail while its last requests finish.',
+    scenario: 'vouchers',
+    knobs: { watchMs: 1_000 },
+    editable: ['deployer.ts'],
+    check: always('The router leaves green before green stops', findStopBeforeRollback, {
+      id: 'route-changes-first',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'finish',
+    alias: 'drain-an-environment',
+    level: 'rebuild',
+    section: 'how-long-to-drain',
     title: 'Stop an environment without failing a payment',
-    task: `The observation period is 0 in this exercise, so the deployer calls \`stopInstances\` immediately after the cutover, and the payments in flight fail. Change \`lib/shutdown.ts\` to meet these requirements, for both a promotion and a rollback:
-
-- Stopping an instance interrupts no request. A request can take up to 3 s.
-- The unused environment is gone within 300 ms after the deployer has called the function and the environment's last request has finished.
-- If any of its instances or the router does not respond, the environment is still gone within 5 s.
-- The deployer sends at most 25 calls per second to each instance, including the router.
-
-Why is a fixed wait of twice the mean latency not sufficient?`,
+    task: 'The observation period is 0 here, so the deployer calls `stopInstances` immediately after the cutover, and the payments in flight fail. Change it so that they finish, after both a promotion and a rollback.',
+    checklist: [
+      {
+        text: 'Stopping an instance interrupts no request. A request can take up to 3 s.',
+        checks: ['switch-cuts-nobody-off', 'zero-downtime', 'whoever-paid-gets-bought'],
+      },
+      {
+        text: 'The unused environment is gone within 300 ms after the function has been called and its last request has finished.',
+      },
+      {
+        text: 'If any of its instances or the router does not respond, the environment is still gone within 5 s.',
+        trials: ['no-response'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The deployer sends at most 25 calls per second to each instance, including the router.',
+        told: ['calls to one target'],
+      },
+    ],
+    success: 'This is connection draining with a time limit.',
+    question: 'Why is a fixed wait of twice the mean latency not sufficient?',
     hint: "Read the options of `platform.stop`, or look at what the router's `stats` method returns.",
     answer:
       'The slowest request determines how long draining takes, and the mean does not bound it. A short fixed wait interrupts slow payments, and a long one keeps idle instances running. Wait until no request is in flight, and use a time limit only for an instance that never finishes.',
@@ -215,11 +278,13 @@ Why is a fixed wait of twice the mean latency not sufficient?`,
       { knobs: { slowMs: 400 }, seeds: 1 },
       { scenario: 'crash', knobs: { watchMs: 2_000, slowMs: 2_400 }, seeds: 2 },
       {
+        name: 'no-response',
         faults: ['shop#2', 'shop#3'].map((name) => pause(name).from(1_500).until(12_000)),
         seeds: 1,
       },
-      { faults: [pause('router').from(1_700).until(7_500)], seeds: 1 },
+      { name: 'no-response', faults: [pause('router').from(1_700).until(7_500)], seeds: 1 },
       {
+        name: 'no-response',
         knobs: { slowMs: 2_400 },
         faults: [partition('deployer', 'router').from(1_700).until(2_700)],
         seeds: 1,
@@ -241,21 +306,48 @@ Why is a fixed wait of twice the mean latency not sufficient?`,
 
   exercise({
     id: 'sooner',
+    alias: 'observe-green',
+    level: 'rebuild',
+    section: 'roll-back-after-a-crash',
     title: 'Detect errors and crashes within 300 ms',
-    task: `The deployer checks green only once, at the end of the observation period. Change \`lib/monitor.ts\` to meet these requirements:
-
-- Traffic returns to blue within 300 ms after a request to green fails or a green instance crashes. This also applies if the instance is idle and restarts immediately.
-- If a green instance stops responding, traffic returns to blue within 1 s.
-- If the router is unreachable for 1 s or longer during the observation, the release is rolled back.
-- A good release is observed for \`watchMs\`, plus at most 500 ms, and is then promoted, even if a blue instance crashes.
-- The deployer sends at most 25 calls per second to each instance, including the router.
-
-Why can no monitor prevent the first failed payment?`,
+    task: 'The deployer checks green only once, at the end of the observation period. Change `observe` so that it reacts to a failure when it occurs.',
+    checklist: [
+      {
+        text: 'Traffic returns to blue within 300 ms after a request to green fails.',
+        checks: ['way-back-switch', 'complete-rollback', 'failing-release-is-removed'],
+      },
+      {
+        text: 'This also holds if a green instance crashes, even if it is idle and restarts immediately.',
+        checks: ['complete-observation', 'way-back-switch', 'complete-rollback'],
+        trials: ['quick-restart'],
+      },
+      {
+        text: 'If a green instance stops responding, traffic returns to blue within 1 s.',
+        trials: ['silent-instance'],
+      },
+      {
+        text: 'If the router is unreachable for 1 s or longer during the observation, the release is rolled back.',
+        trials: ['router-outage'],
+      },
+      {
+        text: 'A good release is observed for `watchMs`, plus at most 500 ms, and is then promoted, even if a blue instance crashes.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'The deployer sends at most 25 calls per second to each instance, including the router.',
+        told: ['calls to one target'],
+      },
+    ],
+    success:
+      'The deployer now treats errors, restarts, and missing responses as reasons to roll back.',
+    question: 'Why can no monitor prevent the first failed payment?',
     hint: "The router's counters change only when a request fails. Read `lib/health.ts` to see what an instance reports about itself.",
     answer:
       'A monitor reacts to a failure that has already occurred, and green receives all traffic until the rollback. Faster detection reduces the number of affected requests, and a canary release reduces their share. Only a test before the cutover can keep the defect from all customers.',
     scenario: 'vouchers',
     variant: 'pattern',
+    knobs: { watchMs: 2_000 },
     editable: ['lib/monitor.ts'],
     trials: [
       quickRestart('shop#4', 1_750),
@@ -272,13 +364,13 @@ Why can no monitor prevent the first failed payment?`,
       { scenario: 'switch', knobs: { watchMs: 3_000, rate: 4 }, seeds: 1 },
       // At this rate, a second passes between two failed payments.
       { knobs: { rate: 4 }, seeds: 3 },
-      quietTrial(pause('shop#4').from(1_700).until(4_500)),
-      quietTrial(pause('shop#5').from(2_100).until(4_500)),
-      quietTrial(pause('shop#6').from(3_450).until(5_500)),
-      quietTrial(partition('deployer', 'router').from(1_830).until(2_830)),
-      quietTrial(pause('router').from(1_950).until(2_950)),
-      quietTrial(partition('deployer', 'router').from(2_400).until(3_400)),
-      quietTrial(crash('router').at(2_450, { restartAfterMs: 1_500 })),
+      quietTrial('silent-instance', pause('shop#4').from(1_700).until(4_500)),
+      quietTrial('silent-instance', pause('shop#5').from(2_100).until(4_500)),
+      quietTrial('silent-instance', pause('shop#6').from(3_450).until(5_500)),
+      quietTrial('router-outage', partition('deployer', 'router').from(1_830).until(2_830)),
+      quietTrial('router-outage', pause('router').from(1_950).until(2_950)),
+      quietTrial('router-outage', partition('deployer', 'router').from(2_400).until(3_400)),
+      quietTrial('router-outage', crash('router').at(2_450, { restartAfterMs: 1_500 })),
     ],
     skip: { duplicate },
     check: eventually(
@@ -298,21 +390,90 @@ Why can no monitor prevent the first failed payment?`,
   }),
 
   exercise({
+    id: 'compatible-data',
+    level: 'rebuild',
+    section: 'keep-the-data-compatible',
+    title: 'Keep the orders readable after a rollback',
+    task: 'Version 2 gives priority shipping to each order of at least $50 that it charges. After a rollback, v1 fails to read these orders. Change `shop@v2.ts` so that both versions can use the data.',
+    checklist: [
+      {
+        text: 'Version 1 can create orders and read every order while v2 runs and after a rollback.',
+        checks: ['known-status', 'compatible-data'],
+      },
+      {
+        text: 'Every instance of v2 returns `priority: true` in the receipt of a paid order if v2 charged at least $50 for it. Otherwise, it returns `false`, including for pending orders and for those that v1 charged.',
+        checks: ['correct-receipts'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A payment is confirmed only after it is stored as paid.',
+        checks: ['payments-are-stored'],
+      },
+      { text: 'The receipt of an unknown order is `null`.', told: ['for an unknown order'] },
+      {
+        text: 'The imports, the call to `chargeOrder`, and the shapes of the responses stay the same.',
+        told: ['only the amount'],
+      },
+    ],
+    success:
+      'The change is now backward compatible, so switching the traffic is a complete rollback.',
+    question:
+      'Why is restoring a database backup from before the cutover not an acceptable rollback?',
+    hint: 'You cannot change v1. Find out which columns it reads and writes, and which values it accepts.',
+    answer:
+      'The backup lacks every order that was placed after it, although the bank has charged those customers. The data must therefore remain, and v2 must write it in a form that v1 accepts. If a new status is unavoidable, first release a version that can read it, and write it only in a later release. Store the status and the priority atomically, so that no receipt shows one without the other.',
+    scenario: 'crash',
+    variant: 'new-status',
+    knobs: { watchMs: 2_000 },
+    editable: ['shop@v2.ts'],
+    trials: [
+      { knobs: { rate: 13 }, seeds: 1 },
+      { faults: [crash('database/main').at(2_200, { restartAfterMs: 600 })], seeds: 2 },
+      // After the pause, receipts are read between the statements of a payment.
+      { faults: [pause('database/main').from(1_950).until(2_650)], seeds: 2 },
+      // Requests for receipts arrive before their orders exist.
+      { faults: [partition('customers', 'router').from(1_200).until(2_200)], seeds: 1 },
+    ],
+    check: eventually(
+      'Both versions can read every order, and payments keep their response shape',
+      (run) => findUnknownStatus(run) ?? findFailedReceipt(run) ?? findChangedResponse(run),
+      {
+        id: 'known-status',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'gate',
+    alias: 'test-vouchers',
+    level: 'extension',
+    section: 'the-steps-of-a-release',
     title: 'Reject a defective release before the cutover',
-    task: `The smoke test passes, although v2 fails every payment with a voucher. Change \`lib/smoke-test.ts\` to meet these requirements:
-
-- Each green instance handles one test payment with a voucher and one without.
-- Green does not go live if any one of its instances fails, hangs, or charges the wrong amount for either payment. A voucher reduces the price by $5.
-- The test ends within 1 s and charges no real money.
-- A good release is promoted.
-
-Why does the observation period not make this test unnecessary?`,
+    task: 'The smoke test passes, although v2 fails every payment with a voucher. Change it so that such a release never reaches a customer. A voucher reduces the price by $5.',
+    checklist: [
+      {
+        text: 'Each green instance handles one test payment with a voucher and one without.',
+        told: ['without handling a payment'],
+      },
+      {
+        text: 'Green does not go live if any one of its instances fails, hangs, or charges the wrong amount for either payment.',
+      },
+      { text: 'The test ends within 1 s.', told: ['The smoke test took'] },
+    ],
+    constraints: [
+      { text: 'The test charges no real money.', checks: ['nobody-pays-twice'] },
+      { text: 'A good release is promoted.', checks: ['release-completes'] },
+    ],
+    success: 'The smoke test now finds wrong results, which the observation cannot detect.',
+    question: 'Why does the observation period not make this test unnecessary?',
     hint: 'The parameters `defect` and `affected` select the defects that you must find. `pay` responds with the charged amount.',
     answer:
       'The observation detects a defect only after customers have encountered it, and it detects only failures. A wrong price produces a successful response, so only a test that knows the expected result can find it. A release that fails the smoke test affects no customer.',
     scenario: 'vouchers',
     variant: 'pattern',
+    knobs: { watchMs: 2_000 },
     editable: ['lib/smoke-test.ts'],
     trials: [
       ...['shop#4', 'shop#5', 'shop#6'].map((name) => defectIn('wrong-price', name)),
@@ -333,40 +494,5 @@ Why does the observation period not make this test unnecessary?`,
       id: 'defect-is-rejected',
       role: 'performance',
     }),
-  }),
-
-  exercise({
-    id: 'compatible-data',
-    title: 'Keep the orders readable after a rollback',
-    task: `Version 2 gives priority shipping to each order of at least $50 that it charges. After a rollback, v1 fails to read these orders. Change \`shop@v2.ts\` to meet these requirements, and keep its imports, its call to \`chargeOrder\`, and its response shapes:
-
-- Version 1 can create orders and read every order while v2 runs and after a rollback.
-- Every instance of v2 returns \`priority: true\` in the receipt of a paid order if v2 charged at least $50 for it. Otherwise, it returns \`false\`, including for pending orders and for those that v1 charged.
-- A payment is confirmed only after it is stored as paid.
-- The receipt of an unknown order is \`null\`.
-
-Why is restoring a database backup from before the cutover not an acceptable rollback?`,
-    hint: 'You cannot change v1. Find out which columns it reads and writes, and which values it accepts.',
-    answer:
-      'The backup lacks every order that was placed after it, although the bank has charged those customers. The data must therefore remain, and v2 must write it in a form that v1 accepts. If a new status is unavoidable, first release a version that can read it, and write it only in a later release. Store the status and the priority atomically, so that no receipt shows one without the other.',
-    scenario: 'crash',
-    variant: 'new-status',
-    editable: ['shop@v2.ts'],
-    trials: [
-      { knobs: { rate: 13 }, seeds: 1 },
-      { faults: [crash('database/main').at(2_200, { restartAfterMs: 600 })], seeds: 2 },
-      // After the pause, receipts are read between the statements of a payment.
-      { faults: [pause('database/main').from(1_950).until(2_650)], seeds: 2 },
-      // Requests for receipts arrive before their orders exist.
-      { faults: [partition('customers', 'router').from(1_200).until(2_200)], seeds: 1 },
-    ],
-    check: eventually(
-      'Both versions can read every order, and payments keep their response shape',
-      (run) => findUnknownStatus(run) ?? findFailedReceipt(run) ?? findChangedResponse(run),
-      {
-        id: 'known-status',
-        role: 'invariant',
-      },
-    ),
   }),
 ]

@@ -70,9 +70,9 @@ export default lab({
       about: 'Observation period after the cutover',
       unit: 'ms',
       min: 0,
-      max: 3_000,
+      max: 5_000,
       step: 100,
-      default: 2_000,
+      default: 4_000,
     },
     rate: { about: 'Payment rate', unit: '1/s', min: 2, max: 40, default: 20 },
     slowMs: {
@@ -157,7 +157,7 @@ export default lab({
       scenarios: ['crash'],
       checks: ['lost-requests'],
       reason:
-        'Neither the smoke test nor the default observation period detects a version that hangs on vouchers. In this scenario, only the crash of a green instance triggers the rollback, so more payments fail if the deployer is down at that time.',
+        'A payment that hangs counts as a failure only after the timeout of 3 s. In this scenario, the crash of a green instance triggers the rollback sooner, so more payments fail if the deployer is down at that time.',
     },
   ],
   charts: [

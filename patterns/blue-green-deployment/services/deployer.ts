@@ -1,45 +1,36 @@
 import { every, instances, log, sleep, state } from 'orrery'
-import {
-  type Environment,
-  loadStable,
-  saveStable,
-  setRoute,
-  startInstances,
-} from './lib/control.ts'
+import { ensureStable, loadStable, saveStable, setRoute, startInstances } from './lib/control.ts'
 import { observe } from './lib/monitor.ts'
 import { stopInstances } from './lib/shutdown.ts'
 import { runSmokeTest } from './lib/smoke-test.ts'
 
-/** Releases v2 and returns the environment to keep. */
-async function release(): Promise<Environment> {
-  // The release begins after a second of normal traffic.
-  await sleep(1_000)
-  const blue: Environment = { color: 'blue', targets: instances('shop') }
-  await saveStable(blue)
-  try {
-    state.phase = 'testing'
-    const started = await startInstances(blue.targets.length, 'v2')
-    const green: Environment = { color: 'green', targets: started.map(({ name }) => name) }
-    await runSmokeTest(green.targets)
-    await setRoute(green, 1)
+/** Releases v2. Blue remains the stable environment if any step throws. */
+async function release(blue: string[]) {
+  state.phase = 'testing'
+  const started = await startInstances(blue.length, 'v2')
+  const green = started.map(({ name }) => name)
+  await runSmokeTest(green)
+  await setRoute({ color: 'green', targets: green }, 1)
 
-    // [3] Blue keeps running while the deployer observes green.
-    state.phase = 'observing'
-    await observe(started)
-    await saveStable(green)
-    return green
-  } catch (error) {
-    log(`The release failed: ${error}`)
-    return blue
-  }
+  // [3] Blue keeps running while green is observed.
+  state.phase = 'observing'
+  await observe(started)
+  await saveStable({ color: 'green', targets: green })
 }
 
 // [7] Blue is the stable environment until green is promoted,
 // so a deployer that restarts during a release rolls it back.
 async function deploy() {
-  const stable = (await loadStable()) ?? (await release())
+  if ((await loadStable()) === undefined) {
+    // The release begins after a second of normal traffic.
+    await sleep(1_000)
+    const blue = instances('shop')
+    await saveStable({ color: 'blue', targets: blue })
+    await release(blue).catch((error) => log(`The release failed: ${error}`))
+  }
+  const stable = await ensureStable()
   state.phase = stable.color === 'green' ? 'promoted' : 'rollback'
-  await setRoute(stable, 2)
+  await setRoute(stable, stable.revision)
 
   // Remove every other instance, including crashed ones. The
   // timer removes those that were still starting.

@@ -1,20 +1,16 @@
 import { CallError, call, db, handle, instances, metric, state } from 'orrery'
 import type { Environment } from './lib/control.ts'
-import { retry } from './lib/retry.ts'
 
 type Route = Environment & { revision: number }
 
-async function loadRoute(): Promise<Route> {
-  await db.migrate(
-    'create table route (id integer primary key, revision integer, color text, targets text[])',
-  )
-  await db.query("insert into route values (1, 0, 'blue', $1) on conflict do nothing", [
-    instances('shop'),
-  ])
-  return (await db.query<Route>('select revision, color, targets from route')).rows[0]!
-}
+await db.migrate(
+  'create table route (id integer primary key, revision integer, color text, targets text[])',
+)
+await db.query("insert into route values (1, 0, 'blue', $1) on conflict do nothing", [
+  instances('shop'),
+])
 
-let route = await retry(loadRoute)
+let route = (await db.query<Route>('select revision, color, targets from route')).rows[0]!
 state.live = route.color
 
 const inFlight = { blue: 0, green: 0 }

@@ -1,4 +1,4 @@
-import { call, db, platform } from 'orrery'
+import { CallError, call, db, platform } from 'orrery'
 import { retry } from './retry.ts'
 
 export interface Environment {
@@ -13,21 +13,47 @@ export interface Instance {
   bootId: string
 }
 
-// A deployer that restarts during a database outage must wait
-// for the database, so that it can complete the rollback.
-await retry(() =>
-  db.migrate('create table stable (id integer primary key, color text, targets text[])'),
+/** The revision orders the routes. Revision 1 belongs to the cutover. */
+type Stable = Environment & { revision: number }
+
+await db.migrate(
+  'create table stable (id integer primary key, color text, targets text[], revision integer)',
 )
 
 /** Returns the environment to keep, or undefined if no release has begun. */
-export async function loadStable(): Promise<Environment | undefined> {
-  return (await retry(() => db.query<Environment>('select color, targets from stable'))).rows[0]
+export async function loadStable(): Promise<Stable | undefined> {
+  return (await retry(() => db.query<Stable>('select color, targets, revision from stable')))
+    .rows[0]
 }
 
-export async function saveStable({ color, targets }: Environment) {
-  const sql =
-    'insert into stable values (1, $1, $2) on conflict (id) do update set color = $1, targets = $2'
-  await retry(() => db.query(sql, [color, targets]))
+export async function saveStable({ color, targets }: Environment): Promise<Stable> {
+  const sql = `insert into stable values (1, $1, $2, 2) on conflict (id)
+    do update set color = $1, targets = $2, revision = stable.revision + 1
+    returning color, targets, revision`
+  return (await retry(() => db.query<Stable>(sql, [color, targets]))).rows[0]!
+}
+
+/** Throws only if an instance refuses the connection. A timeout can be a network fault. */
+async function rejectIfDown(name: string) {
+  await call(name, 'health', {}, { timeoutMs: 100 }).catch((error) => {
+    if (error instanceof CallError && error.code === 'refused') throw error
+  })
+}
+
+/**
+ * Returns the stable environment, and first starts it again if all of its instances are down.
+ * Otherwise, a rollback would send all traffic to an environment that cannot serve it.
+ */
+export async function ensureStable(): Promise<Stable> {
+  const stable = (await loadStable())!
+  try {
+    await Promise.any(stable.targets.map(rejectIfDown))
+    return stable
+  } catch {
+    const version = stable.color === 'blue' ? 'v1' : 'v2'
+    const started = await retry(() => startInstances(stable.targets.length, version))
+    return saveStable({ color: stable.color, targets: started.map(({ name }) => name) })
+  }
 }
 
 export const setRoute = (environment: Environment, revision: number) =>
