@@ -1,10 +1,15 @@
 import type { ViewData, ViewRecord } from '../orrery.d.ts'
 
+/** Ordered rows and the part of them that a reader covers. `layout` selects the drawing. */
+export type TapeData = TapeRequests | TapeLedger | TapePaging | TapeLayers | TapePod
+
 /**
  * Requests in order, one per column, with the row that each stores, the total after it, and its
  * reply. The other lists name a column by the `event` of its entry.
  */
-export interface TapeData extends ViewData {
+export interface TapeRequests extends ViewData {
+  /** This is the default layout. */
+  layout?: undefined
   /** The instance that handles the requests. Its crashes are marked. */
   instance: string
   /** The labels of the four tracks. */
@@ -81,4 +86,131 @@ export interface TapeReply extends ViewRecord {
 export interface TapeSummary extends ViewRecord {
   /** Up to two numbers, each with what it counts. */
   numbers: readonly { value: number; label: string; isFailure?: boolean }[]
+}
+
+/** The changes to one total, one per column, above the total after each and its readers. */
+export interface TapeLedger extends ViewData {
+  /** Selects this layout. */
+  layout: 'ledger'
+  /** The labels of the three tracks. */
+  tracks: Record<'changes' | 'totals' | 'cards', { title: string; detail?: string }>
+  /** The symbol that precedes a total, such as `$`. */
+  unit: string
+  /** The number of columns to reserve, which keeps variants comparable. */
+  columns: number
+  /** The smallest top of the scale of the totals. */
+  scale: number
+  /** The changes, each at its commit. The first one is version 1. */
+  changes: readonly (ViewRecord & {
+    /** The command that caused it, which appears above the column. */
+    command?: string
+    /** The two lines of the stored row. A narrow column shows only `value`. */
+    name: string
+    value: string
+    /** The total after the change. */
+    total: number
+    /** The event at which a later change replaced the row. */
+    overwrittenEvent?: number
+  })[]
+  /** The ranges of versions that were read to compute a total. */
+  replays: readonly (ViewRecord & { from: number; through: number })[]
+  /** Queries, commands, or saved states. A later record replaces the one with the same `id`. */
+  cards: readonly (ViewRecord & {
+    id: number
+    /** The version that the card points to, or 0. */
+    version: number
+    /** The two lines of the card. */
+    title: string
+    text: string
+    /** A `stored` card is derived data, such as a snapshot. */
+    status?: 'stored' | 'failed'
+  })[]
+  /** The large numbers, which take the place of the commands. */
+  summaries: readonly TapeSummary[]
+}
+
+/** A sorted list at the times of two consecutive pages, next to the rows that the client has. */
+export interface TapePaging extends ViewData {
+  /** Selects this layout. */
+  layout: 'paging'
+  /** The heading of the rows that the client has received. */
+  result: { title: string; detail: string }
+  /** Every row that ever exists, in the order of the list, each at the event that inserts it. */
+  rows: readonly (ViewRecord & { key: string; value: string; removedEvent?: number })[]
+  /** The pages of one client, each at the event at which it arrived. */
+  pages: readonly TapePage[]
+  /** The large numbers. */
+  summaries: readonly TapeSummary[]
+}
+
+/** One response to a request for a page. */
+export interface TapePage extends ViewRecord {
+  /** The event at which its query read the table. */
+  readEvent: number
+  /** The keys of its rows. */
+  keys: readonly string[]
+  /** The part of the query that selects the page, such as `offset 20`. */
+  query: string
+  /** A few words about where the page starts. */
+  note?: string
+  /** Whether the page precedes the one that the client had. */
+  isBackward?: boolean
+  /** Whether the database also read all rows before the page. */
+  isScan?: boolean
+  /** The keys that the client had already received by mistake. */
+  repeated: readonly string[]
+  /** The keys that the client passed without receiving them. */
+  skipped: readonly string[]
+}
+
+/** A dataset, the parts of it that a batch view and a real-time view cover, and their sum. */
+export interface TapeLayers extends ViewData {
+  /** Selects this layout. */
+  layout: 'layers'
+  /** The instance that holds the real-time view. Its crashes are marked. */
+  speedInstance: string
+  /** The plural nouns for the records and for what is counted, and the names of both sorts. */
+  nouns: Record<'records' | 'result' | 'valid' | 'invalid', string>
+  /** The dataset. The first record has position 1, and only a valid one should count. */
+  records: readonly (ViewRecord & { isValid: boolean })[]
+  /** The batch jobs, each at its start. */
+  jobs: readonly (ViewRecord & {
+    /** The last position that the job reads. */
+    cutoff: number
+    /** The event at which its view was published, or at which it was abandoned. */
+    endEvent?: number
+    /** The event at which it had its result. */
+    resultEvent?: number
+    /** The published count. */
+    count?: number
+  })[]
+  /** The rows of the real-time view. */
+  recent: readonly (ViewRecord & { position: number; removedEvent?: number })[]
+  /** The responses, each with its count and the part of it that comes from the batch view. */
+  answers: readonly (ViewRecord & { count: number; batchCount: number; isFailure?: boolean })[]
+}
+
+/** An application and its helper in one pod, the file that they share, and their lifetimes. */
+export interface TapePod extends ViewData {
+  /** Selects this layout. */
+  layout: 'pod'
+  /** The instance that writes the lines. */
+  application: string
+  /** The instance that sends them. If it is the application, the helper is a library. */
+  sender?: string
+  /** The instance outside the pod that receives them. */
+  receiver: string
+  /** The event at which the pod and its volume were deleted. */
+  deletedEvent?: number
+  /** The lines of the file, each at the event that writes it. */
+  lines: readonly (ViewRecord & {
+    text: string
+    /** The event at which the receiver stored the line, and its text there. */
+    storedEvent?: number
+    storedText?: string
+    /** The event from which it is clear that the line does not arrive. */
+    lostEvent?: number
+  })[]
+  /** The requests that carry lines to the receiver. */
+  sends: readonly ViewRecord[]
 }

@@ -1,4 +1,4 @@
-import type { TapeData } from '../../../../app/sdk/orrery.d.ts'
+import type { TapeRequests } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { type DrawingProps, ease, interpolate } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
@@ -19,7 +19,7 @@ export interface TapeLayout {
   getX(entry: number): number | undefined
 }
 
-type ColumnProps = DrawingProps<TapeData> & { layout: TapeLayout; column: TapeColumn }
+type ColumnProps = DrawingProps<TapeRequests> & { layout: TapeLayout; column: TapeColumn }
 type PartProps = ColumnProps & { x: number }
 
 const pillY = 48
@@ -56,7 +56,7 @@ export function Column(props: ColumnProps) {
 }
 
 /** The next request, which travels to its column before it is sent. */
-export function IncomingEntry({ data, frame, x }: DrawingProps<TapeData> & { x: number }) {
+export function IncomingEntry({ data, frame, x }: DrawingProps<TapeRequests> & { x: number }) {
   const entry = data.entries.find(({ event }) => !frame.has(event))
   const way = ease(frame.approach(entry?.event, 2 * hops))
   if (entry === undefined || way === 0) return null

@@ -1,7 +1,7 @@
 import type {
-  TapeData,
   TapeEntry,
   TapeReply,
+  TapeRequests,
   TapeRow,
   TapeTotal,
 } from '../../../../app/sdk/orrery.d.ts'
@@ -17,7 +17,7 @@ export interface TapeColumn {
 
 /** Returns the latest columns up to the event `now`, and the number of earlier ones. */
 export function listColumns(
-  data: Pick<TapeData, 'entries' | 'rows' | 'totals' | 'replies'>,
+  data: Pick<TapeRequests, 'entries' | 'rows' | 'totals' | 'replies'>,
   now: number,
   capacity: number,
 ): { columns: TapeColumn[]; hiddenCount: number } {
