@@ -61,11 +61,12 @@ function listHistories(run: Run, entity: string, fromMs: number, toMs: number): 
   const acknowledged = listAccepted(run, 'change', 'reverse')
     .filter(({ payload, endMs }) => payload.entity === entity && endMs! < fromMs)
     .map(({ result }) => Number(result?.version) || 0)
+  const known = Math.max(0, ...acknowledged)
   const recorded = readStream(run, entity).filter(
-    (row) => new Date(row.recorded_at).getTime() - runStartMs <= toMs,
+    (row) => row.version <= known || new Date(row.recorded_at).getTime() - runStartMs <= toMs,
   )
   const histories = [[], ...recorded.map((_row, index) => recorded.slice(0, index + 1))]
-  return histories.slice(Math.max(0, ...acknowledged))
+  return histories.slice(known)
 }
 
 function wouldOverdraw({ method, payload }: CallView, history: EventRow[]): boolean {
@@ -188,6 +189,18 @@ const findFailedAudits = (run: Run): Witness[] =>
       because: `the query failed with "${error}"; expected a balance`,
     }))
 
+export const findWrongPastBalances = (run: Run): Witness[] =>
+  listAnswered(run, 'amountAt').flatMap(({ endEvent, payload, result }) => {
+    const atMs = new Date(payload.at).getTime() - runStartMs
+    const histories = listHistories(run, payload.entity, atMs, atMs)
+    if (histories.map(sum).includes(result?.amount)) return []
+    const expected = histories.at(-1) ?? []
+    return {
+      event: endEvent,
+      because: `the query for ${atMs} ms replayed up to version ${result?.version} and returned ${result?.amount}; expected ${sum(expected)}, from the events up to version ${expected.length}`,
+    }
+  })
+
 const measureLongestReplay = (run: Run): number => run.metric('ledger.replayed').max ?? 0
 
 export default [
@@ -212,16 +225,7 @@ export default [
 
   always(
     'a past balance is the sum of the events recorded until that time',
-    (run) =>
-      listAnswered(run, 'amountAt').flatMap(({ event, payload, result }) => {
-        const atMs = new Date(payload.at).getTime() - runStartMs
-        const sums = listHistories(run, payload.entity, atMs, atMs).map(sum)
-        if (sums.includes(result?.amount)) return []
-        return {
-          event,
-          because: `the balance at ${atMs} ms is ${result?.amount}; expected ${sums.at(-1)}`,
-        }
-      }),
+    findWrongPastBalances,
     {
       id: 'question-about-past-answered',
       role: 'invariant',

@@ -1,7 +1,8 @@
-import { always, crash, eventually, exercise, type Run, type Witness } from 'orrery'
+import { always, crash, eventually, exercise, type Run, skew, type Witness } from 'orrery'
 import {
   type EventRow,
   findUnrecordedCommands,
+  findWrongPastBalances,
   findWrongRefusals,
   findWrongReversals,
   isDebit,
@@ -17,7 +18,8 @@ function findThirdWithdrawals(run: Run): Witness[] {
   return listEntities(run).flatMap((entity) =>
     readStream(run, entity)
       .filter(({ version }) => endsWithWithdrawals(readStream(run, entity, version), 3))
-      .map(({ version }) => ({
+      .map(({ id, version }) => ({
+        event: run.requests().find(({ payload }) => payload?.id === id)?.lastEvent,
         because: `version ${version} of ${entity} is a third consecutive withdrawal; expected a refusal`,
       })),
   )
@@ -68,33 +70,82 @@ function findWrongLargestDebits(run: Run): Witness[] {
     const expected = Math.max(0, ...debits.map(({ amount }) => amount))
     const actual = run.table('statements', 'amounts').find((row) => row.entity === entity)?.largest
     if (actual === expected) return []
-    return { because: `\`largest\` for ${entity} is ${actual ?? 'missing'}; expected ${expected}` }
+    const source = readStream(run, entity).find(({ amount }) => Math.abs(amount) === actual)
+    const origin = source
+      ? `, the amount of its \`${source.type}\` event at version ${source.version}`
+      : ''
+    return {
+      because: `\`largest\` for ${entity} is ${actual ?? 'missing'}${origin}; expected ${expected}`,
+    }
   })
 }
 
 export default [
   exercise({
-    id: 'a-new-question',
-    title: 'Add a column to the projection',
-    task: 'The `amounts` table holds the balance and version of each entity. In `lib/projection.ts`, add an integer column `largest` with the highest amount of any `withdrawn` or `sold` event of that entity, or 0 if it has none. A reversal does not count and does not remove an earlier event from consideration. All columns must be correct after a rebuild and after a crash of the service or its database. How would you fill the new column in a system that has been running for a year?',
-    hint: '`project` receives each event inside the transaction that moves the checkpoint. Anything outside that transaction can disagree with the checkpoint after a crash.',
-    answer:
-      'Replay the log from the beginning, because it contains every withdrawal and sale. To keep serving queries, build a second table with its own checkpoint, and switch the readers when it has caught up. A table of current balances could provide the value only for future changes.',
-    scenario: 'rebuild',
-    editable: ['lib/projection.ts'],
-    trials: [
-      { faults: [crash('database/statements').at(1_510, { restartAfterMs: 100 })], seeds: 1 },
+    id: 'replay-until',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Stop the replay at the requested time',
+    task: 'Whichever time the auditor asks about, this ledger returns the current balance. Fix `loadStateAtTime`.',
+    checklist: [
+      { text: 'The answer includes exactly the events that were recorded up to the time `at`.' },
     ],
-    check: eventually('`largest` is the largest withdrawal or sale', findWrongLargestDebits, {
-      id: 'largest-debit',
-      role: 'invariant',
-    }),
+    constraints: ['In one run, the clock of the ledger is briefly an hour ahead.'],
+    hint: 'The query selects the last version to replay. It needs a second condition.',
+    success: 'A past state is a replay that stops early. The ledger stores nothing extra for it.',
+    question:
+      'Why can the ledger answer a question that was not planned when the events were stored?',
+    answer:
+      'The events record every change instead of one result. Any function of those changes, such as the lowest balance of a month, can be computed later by another replay.',
+    scenario: 'yesterday',
+    editable: ['lib/event-store.ts'],
+    trials: [
+      {
+        faults: [
+          skew('ledger', { stepMs: 3_600_000 }).at(150),
+          skew('ledger', { stepMs: -3_600_000 }).at(350),
+        ],
+      },
+    ],
+    check: always(
+      'each past balance comes from the events until that time',
+      findWrongPastBalances,
+      { id: 'replay-stops-in-time', role: 'invariant' },
+    ),
   }),
 
   exercise({
     id: 'correct-by-appending',
+    alias: 'reverse-an-event',
+    level: 'rebuild',
+    section: 'correct-a-mistake',
     title: 'Reverse an event exactly once',
-    task: 'The ledger refuses every reversal. Implement `reverse` in `lib/reversal.ts`. It must append an event of the type `reversed` whose signed `amount` cancels the given event, and return the resulting `{ version, amount }` of the stream. Repeated requests for the same event must return the first result and append nothing, even if they reach two instances at the same time or follow a restart. Return `{ refused: reason }` only if the event does not exist, is itself a reversal, or would leave a negative balance when reversed. The new event must have an ID that the ledger refuses from clients, so that no other command can take it first. Stored events must not change. After a reversal, what does a query for an earlier balance return?',
+    task: 'The ledger refuses every reversal. Implement `reverse` in `lib/reversal.ts`, so that it cancels an event by appending another one.',
+    checklist: [
+      {
+        text: 'It appends a `reversed` event whose signed `amount` cancels the given event, and returns the resulting `{ version, amount }` of the stream.',
+        checks: ['valid-reversals-succeed', 'reversals-apply-once', 'every-answer-sum-events'],
+      },
+      {
+        text: 'A repeated request returns the first result and appends nothing, even at the same time on another instance or after a restart.',
+        checks: ['valid-reversals-succeed', 'reversals-apply-once', 'refusals-are-justified'],
+        told: ['appended twice', 'expected the first result', 'reversals; expected at most'],
+      },
+      {
+        text: 'It returns `{ refused: reason }` only if the event does not exist, is a reversal, or would leave a negative balance when reversed.',
+        checks: ['valid-reversals-succeed', 'refusals-are-justified', 'nothing-falls-below-zero'],
+        told: ['expected it to succeed', 'expected a refusal', 'expected at least 0'],
+      },
+      {
+        text: 'The new event has an ID that the ledger refuses from clients.',
+        told: ['expected a reserved ID'],
+      },
+    ],
+    constraints: [
+      { text: 'Stored events do not change.', checks: ['written-event-neither-changed'] },
+    ],
+    success: 'This is a compensating event. The stream keeps both the mistake and its correction.',
+    question: 'After a reversal, what does a query for an earlier balance return?',
     hint: 'Read how `execute` in `lib/commands.ts` recognizes a repeated command, and which IDs `ledger.ts` reserves for its own events. `lib/event-store.ts` can find the original event.',
     answer:
       'It returns the balance that the ledger had recorded at that time, including the mistake, because the reversal has a later timestamp. To also report the corrected history, store the time at which each event takes effect in addition to the time at which it was recorded. Such a model is called bitemporal. Note that searching for an earlier reversal and then appending is unsafe by itself, because two overlapping requests can both find none. The unique event ID prevents that race. Give that ID the prefix `internal:`, which the ledger refuses from clients, so that no other command can take it.',
@@ -128,9 +179,79 @@ export default [
   }),
 
   exercise({
+    id: 'a-new-question',
+    alias: 'add-a-projection-column',
+    level: 'extension',
+    section: 'answer-queries-from-a-projection',
+    title: 'Add a column to the projection',
+    task: 'The `amounts` table holds the balance and the version of each entity. In `lib/projection.ts`, add an integer column `largest`.',
+    checklist: [
+      {
+        text: '`largest` is the highest amount of any `withdrawn` or `sold` event of the entity, or 0 if it has none.',
+        trials: ['main'],
+      },
+      {
+        text: 'It is correct after a rebuild and after a crash of the service or its database.',
+        trials: ['database-crash', 'crash'],
+      },
+      { text: 'A reversal does not count, and the event that it reverses still does.' },
+    ],
+    constraints: [
+      { text: 'The other columns stay correct.', checks: ['projection-sum-events-each'] },
+    ],
+    success: 'The projection now answers a new question about events that were already stored.',
+    question: 'How would you fill the new column in a system that has been running for a year?',
+    hint: '`project` receives each event inside the transaction that moves the checkpoint. Anything outside that transaction can disagree with the checkpoint after a crash.',
+    answer:
+      'Replay the log from the beginning, because it contains every withdrawal and sale. To keep serving queries, build a second table with its own checkpoint, and switch the readers when it has caught up. A table of current balances could provide the value only for future changes.',
+    scenario: 'rebuild',
+    editable: ['lib/projection.ts'],
+    trials: [
+      {
+        name: 'database-crash',
+        faults: [crash('database/statements').at(1_510, { restartAfterMs: 100 })],
+        seeds: 1,
+      },
+    ],
+    check: eventually('`largest` is the largest withdrawal or sale', findWrongLargestDebits, {
+      id: 'largest-debit',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'a-rule-over-history',
+    level: 'extension',
+    section: 'concurrent-commands',
     title: 'Enforce a rule that depends on history',
-    task: 'The ledger accepts any withdrawal that the balance covers. Add a fraud rule: return `{ refused: reason }` for a `withdrawn` command if the last two events of its stream are both `withdrawn`. Refuse no other command that succeeds today. The rule must hold with 12 concurrent commands, with two ledger instances, with any snapshot interval, and after a restart. Keep the responses, the snapshots, and the handling of repeated command IDs as they are. What must happen to existing snapshots when you deploy a new field in the state?',
+    task: 'The ledger accepts any withdrawal that the balance covers. Add a fraud rule that refuses a third withdrawal in a row.',
+    checklist: [
+      {
+        text: 'A `withdrawn` command returns `{ refused: reason }` if the last two events of its stream are both `withdrawn`.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds with 12 concurrent commands, two ledger instances, any snapshot interval, and restarts.',
+      },
+      {
+        text: 'No other command that succeeds today is refused.',
+        told: ['expected it to succeed'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The responses and the handling of repeated command IDs stay as they are.',
+        told: [
+          'expected only amount and version',
+          'expected the first result',
+          'the ID of another command',
+        ],
+      },
+      { text: 'The ledger still uses snapshots.', checks: ['change-reads-hardly-more'] },
+    ],
+    success:
+      'The rule depends on the history of the stream, and the version check protects it without a lock.',
+    question: 'What must happen to existing snapshots when you deploy a new field in the state?',
     hint: 'The version check protects only a decision that is based on the stream at that version. Consider what happens to your decision after a conflict.',
     answer:
       'Existing snapshots lack the field, so they must be discarded. Store a schema version with each snapshot and ignore those with another version. The replay then computes the field from the events. The rule needs no lock, because a command that was validated against an outdated history fails its append and is validated again.',

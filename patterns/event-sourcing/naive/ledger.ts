@@ -17,8 +17,7 @@ await db.migrate(`
   create table processed (id text primary key);
 `)
 
-// The row lock keeps the current balance correct, but each
-// update overwrites the previous balance.
+// The row lock keeps the current balance correct.
 handle('change', (command: NewEvent) =>
   db.transaction(async (tx) => {
     const { id, entity } = command

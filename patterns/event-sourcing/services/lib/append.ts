@@ -8,16 +8,13 @@ export async function append(event: NewEvent, expectedVersion: number): Promise<
   try {
     // [4] The lock on the log_head row lasts until the commit,
     // so events become visible in position order. A sequence
-    // does not guarantee that. `greatest` keeps the timestamps
-    // in the same order even if a clock moves back.
+    // does not guarantee that. The time comes from the database,
+    // so the clocks of the ledger's instances do not matter.
     await db.query(
-      `with head as (
-         update log_head set position = position + 1, recorded_at = greatest(recorded_at, $5)
-         returning position, recorded_at
-       )
+      `with head as (update log_head set position = position + 1 returning position)
        insert into events (position, recorded_at, id, entity, type, amount, version)
-       select position, recorded_at, $1, $2, $3, $4, $6 from head`,
-      [event.id, event.entity, event.type, event.amount, new Date(), expectedVersion + 1],
+       select position, clock_timestamp(), $1, $2, $3, $4, $5 from head`,
+      [event.id, event.entity, event.type, event.amount, expectedVersion + 1],
     )
     return true
   } catch (error) {

@@ -17,8 +17,8 @@ export const schema = `
     begin raise exception 'The events table is append-only.'; end $$;
   create trigger append_only before update or delete or truncate on events
     for each statement execute function reject_change();
-  create table log_head (position bigint not null, recorded_at timestamptz);
-  insert into log_head values (0, null);
+  create table log_head (position bigint not null);
+  insert into log_head values (0);
   create table snapshots (entity text primary key, version integer not null, state jsonb not null);
 `
 
@@ -39,10 +39,14 @@ export function readAll(after: number, limit: number): Promise<StoredEvent[]> {
   return selectEvents('where position > $1 order by position limit $2', [after, limit])
 }
 
-// [2] A past state is a replay that stops early.
+// [2] A past state is a replay that stops early. The time only
+// selects its last version, so a wrong timestamp leaves no gap.
 export async function loadStateAtTime(entity: string, at: Date): Promise<State> {
-  const clauses = 'where entity = $1 and recorded_at <= $2 order by version'
-  return (await selectEvents(clauses, [entity, at])).reduce(applyEvent, initialState)
+  const { rows } = await db.query<{ version: number | null }>(
+    'select max(version) as version from events where entity = $1 and recorded_at <= $2',
+    [entity, at],
+  )
+  return loadStateAtVersion(entity, rows[0]?.version ?? 0)
 }
 
 export async function loadStateAtVersion(entity: string, version: number): Promise<State> {

@@ -9,15 +9,12 @@ export async function append(event: NewEvent, _expectedVersion: number): Promise
     // The event gets the next free version, even if the stream
     // has changed since the command was validated.
     await db.query(
-      `with head as (
-         update log_head set position = position + 1, recorded_at = greatest(recorded_at, $5)
-         returning position, recorded_at
-       )
+      `with head as (update log_head set position = position + 1 returning position)
        insert into events (position, recorded_at, id, entity, type, amount, version)
-       select position, recorded_at, $1, $2, $3, $4,
+       select position, clock_timestamp(), $1, $2, $3, $4,
          (select coalesce(max(version), 0) + 1 from events where entity = $2)
        from head`,
-      [event.id, event.entity, event.type, event.amount, new Date()],
+      [event.id, event.entity, event.type, event.amount],
     )
     return true
   } catch (error) {
