@@ -74,13 +74,20 @@ function describeDeadLetter(run: Run, request: CallView): string {
   return ` (dead-lettered after ${afterMs} ms, at delivery ${deliveries} of ${limits.deliveries})`
 }
 
+/** Returns a suffix for a failure message that says how far the request's message got. */
+function describeLoss(run: Run, request: CallView): string {
+  if (listEvents(run, 'accept', request).length === 0) return '. The broker never stored it'
+  if (listEvents(run, 'ack', request).length === 0) return describeDeadLetter(run, request)
+  return '. It was acknowledged, so the broker did not deliver it again'
+}
+
 export function findLostVotes(run: Run): Witness[] {
   return listAccepted(run, 'vote')
     .filter(({ payload }) => !listBallots(run).some(({ id }) => id === payload.id))
     .filter((request) => !isDeadLettered(run, request))
     .map((request) => ({
       event: request.event,
-      because: `${request.payload.id} was accepted, but it has 0 ballots; expected 1${describeDeadLetter(run, request)}`,
+      because: `${request.payload.id} was accepted, but it has 0 ballots; expected 1${describeLoss(run, request)}`,
       missing: { service: 'ledger', table: 'ballots', column: 'id', value: request.payload.id },
     }))
 }
@@ -89,8 +96,17 @@ function findDuplicates(run: Run, queue: string, ids: string[], effects: string)
   return [...new Set(ids)].flatMap((id) => {
     const count = ids.filter((other) => other === id).length
     if (count === 1) return []
-    const event = listCopies(run.deliveries(queue), id).at(-1)?.event
-    return { event, because: `${id} has ${count} ${effects}; expected 1` }
+    const deliveries = listCopies(run.deliveries(queue), id)
+    const stored = listCopies(run.published(queue), id)
+    const messageIds = new Set(stored.map((message) => message.id)).size
+    const cause =
+      stored.length > 1
+        ? `It was sent ${stored.length} times, with ${messageIds > 1 ? 'different message IDs' : 'the same message ID'}`
+        : `The number of its deliveries was ${deliveries.length}`
+    return {
+      event: deliveries.at(-1)?.event,
+      because: `${id} has ${count} ${effects}; expected 1. ${cause}`,
+    }
   })
 }
 
@@ -109,7 +125,7 @@ export function findLostCharges(run: Run): Witness[] {
     if (isDeadLettered(run, request)) return []
     const { event, payload } = request
     const { id } = payload
-    const suffix = describeDeadLetter(run, request)
+    const suffix = describeLoss(run, request)
     const payments = listPayments(run).filter(({ reference }) => reference === id)
     if (payments.length === 0)
       return { event, because: `${id} was accepted, but it has 0 payments; expected 1${suffix}` }

@@ -3,6 +3,7 @@ import {
   type CallView,
   crash,
   delay,
+  drop,
   eventually,
   exercise,
   pause,
@@ -118,11 +119,98 @@ function findDeadLetterErrors(run: Run): Witness[] {
   })
 }
 
+function findReceiptErrors(run: Run): Witness[] {
+  const receipts = run.published('receipts')
+  const counted = run.table<{ id: string }>('ledger', 'ballots').map(({ id }) => id)
+  const invalid = receipts.flatMap(({ event, id, payload }) => {
+    if (!counted.includes(payload?.id))
+      return {
+        event,
+        because: `${payload?.id} has a receipt but no ballot; expected a receipt only after the commit`,
+      }
+    if (id === payload.id) return []
+    return {
+      event,
+      because: `the receipt for ${payload.id} has the message ID ${id}; expected the ID of the vote`,
+    }
+  })
+  const missing = counted
+    .filter((id) => !receipts.some(({ payload }) => payload?.id === id))
+    .map((id) => {
+      const deliveries = run.deliveries('votes').filter(({ payload }) => payload?.id === id)
+      const cause =
+        deliveries.length > 1
+          ? '. The vote was delivered again, and no delivery sent a receipt'
+          : ''
+      return {
+        event: deliveries.at(-1)?.event,
+        because: `${id} was counted, but it has 0 receipts; expected at least 1${cause}`,
+      }
+    })
+  return [...invalid, ...missing]
+}
+
 export default [
   exercise({
+    id: 'keep-the-id',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Let the ledger recognize a retry',
+    task: 'The ledger deduplicates by message ID, but votes are still counted twice after a partition. Correct one line in `sender.ts`.',
+    checklist: [
+      {
+        text: 'Each vote is counted once.',
+        checks: ['retries-are-recognized', 'no-duplicate-votes', 'every-confirmed-vote-counts'],
+      },
+      {
+        text: 'The ledger could also recognize a vote that the client submits again.',
+        checks: ['stable-message-ids'],
+      },
+    ],
+    hint: 'Compare the message IDs of two attempts. Which value is the same for all copies of a vote?',
+    success:
+      'Every copy now has the ID that the client chose, so the ledger counts only the first.',
+    question: 'Why is it not enough to generate one random ID before the loop?',
+    answer:
+      'That ID covers the retries of one request. If the client times out and submits the vote again, the sender generates another ID, and the ledger sees two different votes.',
+    scenario: 'lost-answers',
+    variant: 'pattern',
+    editable: ['sender.ts'],
+    check: always('the ledger counts a retried vote once', findDuplicateVotes, {
+      id: 'retries-are-recognized',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'count-votes-once',
+    level: 'rebuild',
+    section: 'store-the-id-with-the-effect',
     title: 'Count each vote once',
-    task: 'The ledger counts every copy of a vote. Change `ledger.ts` so that each accepted vote has exactly one row in `ballots`, with its `id` and `choice`, and adds exactly 1 to `tally`. This must hold if copies arrive at the same time, much later, or at different instances, if the ledger crashes at any point, and if its database is temporarily unavailable. Acknowledge copies of a counted vote. Keep `maxAttempts` and `retryDelayMs`, so that a vote that keeps failing is dead-lettered. Is your change still correct if the transactions of two copies overlap?',
+    task: 'The ledger counts every copy of a vote. Change `ledger.ts` so that each accepted vote counts once.',
+    checklist: [
+      {
+        text: 'Each accepted vote has exactly one row in `ballots`, with its `id` and `choice`, and adds exactly 1 to `tally`.',
+        checks: ['one-ballot-per-vote', 'data-matches-requests'],
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if copies arrive at the same time, much later, or at different instances, if the ledger crashes at any point, and if its database is temporarily unavailable.',
+        checks: ['one-ballot-per-vote', 'data-matches-requests'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The ledger acknowledges copies of a counted vote.',
+        told: ['expected an acknowledgment'],
+      },
+      {
+        text: '`maxAttempts` and `retryDelayMs` stay the same, so that a vote that keeps failing is dead-lettered.',
+        told: ['was redelivered after', 'dead-lettered after'],
+      },
+    ],
+    success: 'This is an idempotent consumer.',
+    question: 'Is your change still correct if the transactions of two copies overlap?',
     hint: 'All copies of a vote have the same ID. Consider what the database contains if the ledger crashes between any two of your statements.',
     answer:
       'It is correct if the ID has a unique constraint and commits in the same transaction as the vote. The second insert then waits for the first transaction and conflicts if that transaction commits. A plain `select` inside the transaction passes these tests but is wrong at the default isolation level, Read Committed, because both transactions can find no row and count the vote. Without a constraint, you need a lock on the ID or the Serializable isolation level.',
@@ -156,8 +244,40 @@ export default [
 
   exercise({
     id: 'charge-once',
+    level: 'rebuild',
+    section: 'call-a-third-party-once',
     title: 'Charge each customer once',
-    task: 'Billing creates a payment for every copy of a charge. Change `billing.ts` so that each accepted charge has exactly one payment, with the charge’s ID as its `reference` and the charge’s amount, and one row in `charges` with its `id` and `payment_id`. This must hold if a response is lost, if copies arrive at the same time or at different instances, if billing crashes at any point, and during an outage of the provider or the database. After billing has acknowledged a charge, it must acknowledge later copies without calling the provider, even after a restart. Keep `maxAttempts` and `retryDelayMs`, and call the provider at most once per delivery, so that a charge that keeps failing is dead-lettered. Why can a local transaction not solve this problem?',
+    task: 'Billing creates a payment for every copy of a charge. Change `billing.ts` so that each customer pays once.',
+    checklist: [
+      {
+        text: 'Each accepted charge has exactly one payment, even if a response is lost.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if copies arrive at the same time or at different instances, if billing crashes at any point, and during an outage of the provider or the database.',
+      },
+      {
+        text: 'After billing has acknowledged a charge, it acknowledges later copies without calling the provider, even after a restart.',
+        checks: ['no-call-after-acknowledgment'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A payment has the charge’s ID as its `reference`, and the charge’s amount.',
+        checks: ['data-matches-requests'],
+      },
+      {
+        text: 'Each charge has one row in `charges`, with its `id` and `payment_id`.',
+        told: ['the payment_id of'],
+      },
+      {
+        text: 'Billing keeps `maxAttempts` and `retryDelayMs` and calls the provider at most once per delivery, so that a charge that keeps failing is dead-lettered.',
+        told: ['was redelivered after', 'calls; expected at most', 'dead-lettered after'],
+      },
+    ],
+    success:
+      'The local record covers the charges that billing knows about, and the idempotency key covers the others.',
+    question: 'Why can a local transaction not solve this problem?',
     hint: 'Read `provider.ts` to see what a request can contain. Billing must handle two cases: it knows that the charge was paid, or it cannot know.',
     answer:
       'A rollback cannot undo the call, so there is always a moment at which the payment exists and billing has not recorded it. Only the provider can recognize a retry in that state, and it needs an idempotency key that is the same for all copies. The local lookup covers recorded charges, which matters because real providers expire their keys.',
@@ -209,8 +329,38 @@ export default [
 
   exercise({
     id: 'give-up-honestly',
+    alias: 'bound-retries',
+    level: 'rebuild',
+    section: 'limit-the-retries',
     title: 'Bound the retries of the sender',
-    task: 'The sender retries immediately and without a limit, so an outage floods the broker and leaves clients waiting. Change `sender.ts` so that it sends each request at most 5 times and responds within 3 s. Retry only after an attempt has failed, pause for at least 25 ms first, and keep trying for at least 700 ms from the first attempt before you give up. Every attempt must use the same message ID and wait for `confirmMs`, which is at most 200 ms in the tests. Return `{ accepted: id }` if the broker confirms the message, and throw an error otherwise. What does that error tell the client about its vote?',
+    task: 'The sender retries immediately and without a limit, so an outage floods the broker and leaves clients waiting. Change `sender.ts` so that it gives up in time.',
+    checklist: [
+      {
+        text: 'The sender sends each request at most 5 times and responds within 3 s.',
+        told: ['times; expected at most', 'for a response'],
+      },
+      {
+        text: 'It retries only after an attempt has failed, and it pauses for at least 25 ms first.',
+        told: ['without a failure', 'expected a pause'],
+      },
+      {
+        text: 'It keeps trying for at least 700 ms from the first attempt.',
+        told: ['after trying for'],
+      },
+      {
+        text: 'It returns `{ accepted: id }` if the broker confirms the message, and it throws an error otherwise.',
+        checks: ['sender-retry-limits', 'accepted-after-stored'],
+      },
+    ],
+    constraints: [
+      { text: 'Every attempt uses the same message ID.', checks: ['stable-message-ids'] },
+      {
+        text: 'Every attempt waits for `confirmMs`, which is at most 200 ms in the tests.',
+        told: ['timed out after'],
+      },
+    ],
+    success: 'The retries are now bounded, and the client learns when they have failed.',
+    question: 'What does the error tell the client about its vote?',
     hint: 'A broker that is down refuses a message immediately, whereas a partition makes each attempt time out. Your delays must meet the limits in both cases.',
     answer:
       'The error means that the outcome is unknown. The broker may have stored a message whose confirmation did not arrive in time, so the vote may still be counted. The client can safely submit it again with the same ID, because the ledger deduplicates by that ID.',
@@ -255,5 +405,55 @@ export default [
       'sender.ts remove-write confirmedIds.add(key)':
         'The sender then sends a repeated request again, which the task allows.',
     },
+  }),
+
+  exercise({
+    id: 'send-receipts',
+    level: 'extension',
+    section: 'call-a-third-party-once',
+    title: 'Send a receipt for every counted vote',
+    task: 'Voters want to know that their vote counted. Change `ledger.ts` so that it puts a receipt, `{ id }`, in the queue `receipts` for each vote. A receipt may be repeated.',
+    checklist: [
+      {
+        text: 'Every counted vote has at least one receipt, even if the ledger crashes or a message is lost.',
+        told: ['0 receipts'],
+      },
+      { text: 'A vote that was not counted has no receipt.', told: ['no ballot'] },
+      {
+        text: 'The message ID of a receipt is the ID of its vote, so that a consumer can deduplicate it.',
+        told: ['has the message ID'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each accepted vote is still counted exactly once.',
+        checks: ['every-confirmed-vote-counts', 'no-duplicate-votes', 'data-matches-requests'],
+      },
+      'The database can be unavailable. Keep `maxAttempts` and `retryDelayMs`, so that a vote that keeps failing is dead-lettered.',
+    ],
+    hint: '`enqueue(queue, payload, { id, timeoutMs })` resolves when the broker confirms the message. Consider a crash just after the commit, and what the redelivery then does.',
+    success: 'The ledger now counts each vote once and announces it at least once.',
+    question: 'Why must a copy that the ledger ignores still cause a receipt?',
+    answer:
+      'The stored ID proves only that the vote was counted. The ledger might have crashed between the commit and the receipt, and the redelivery is then its only chance to send one. Deduplication covers the effects inside the transaction. Any other effect must be repeated until it is known to have succeeded, and its receiver must deduplicate it.',
+    scenario: 'crashes',
+    variant: 'pattern',
+    editable: ['ledger.ts'],
+    trials: [
+      // The database fails permanently before the last vote.
+      { scenario: 'quiet', faults: [crash('database/ledger').at(1_450)], seeds: 1 },
+      ...[3, 4].map((nth) => ({
+        scenario: 'quiet',
+        faults: [drop('ledger', 'broker', nth)],
+        seeds: 1,
+      })),
+    ],
+    skip: { scenarios: { 'provider-timeout': noVotes } },
+    // That check would count the receipts as further attempts of the sender.
+    suspends: ['retries-are-bounded'],
+    check: eventually('exactly the counted votes have a receipt', findReceiptErrors, {
+      id: 'counted-votes-have-receipts',
+      role: 'invariant',
+    }),
   }),
 ]
