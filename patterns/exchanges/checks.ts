@@ -38,7 +38,7 @@ const listAcceptedOrders = (run: Run): CallView[] =>
   listAcceptedRequests(run).filter(({ method }) => method === 'placeOrder')
 
 /** Removes the random suffix from the name of the board's queue. */
-const getBaseName = (queue: string): string => (queue.startsWith('board.') ? 'board' : queue)
+export const getBaseName = (queue: string): string => (queue.startsWith('board.') ? 'board' : queue)
 
 /** Returns the deliveries from every queue that has received a message from an exchange. */
 export function listDeliveries(run: Run): MessageView[] {
@@ -58,14 +58,21 @@ const listInvoices = (run: Run): readonly Invoice[] => run.table('accounting', '
 const describeInvoice = (amountCents: number, region?: string | null): string =>
   `${amountCents} cents (${region ?? 'domestic'})`
 
-function findMissingInvoices(run: Run): Witness[] {
+export function findMissingInvoices(run: Run): Witness[] {
   const invoiced = new Set(listInvoices(run).map((invoice) => invoice.order_id))
   return listAcceptedOrders(run)
     .filter(({ payload }) => !invoiced.has(payload.id))
     .map((order) => {
       const { id } = order.payload
+      const isDelivered = run
+        .deliveries('invoices')
+        .some(({ request }) => request === order.request)
+      const hasCrashed = run
+        .outages('broker')
+        .some(({ kind, event }) => kind === 'crash' && event > order.event)
+      const loss = hasCrashed && !isDelivered ? ', which lost it when the broker crashed' : ''
       const cause = listQueues(run, order).includes('invoices')
-        ? 'its message reached the invoices queue'
+        ? `its message reached the invoices queue${loss}`
         : `\`${getRoutingKey(order)}\` matched no binding of the invoices queue`
       return {
         event: order.endEvent,

@@ -11,6 +11,7 @@ import {
 } from 'orrery'
 import {
   countDelayedOrders,
+  findMissingInvoices,
   getEventType,
   getRoutingKey,
   listAcceptedRequests,
@@ -55,9 +56,9 @@ const accountingOutages: Trial[] = [
 function findUnwantedDeliveries(run: Run): Witness[] {
   return listDeliveries(run)
     .filter(({ to, payload }) => to.startsWith('accounting') && payload?.type !== 'order.created')
-    .map(({ event, key }) => ({
+    .map(({ event, key, payload }) => ({
       event,
-      because: `accounting received \`${key}\`; expected only order.created events`,
+      because: `a binding of accounting matched \`${key ?? payload?.type}\`; expected only order.created events`,
     }))
 }
 
@@ -133,11 +134,119 @@ function findMissedLimit(run: Run): Witness | undefined {
   }
 }
 
+function findBoardErrors(run: Run): Witness[] {
+  return listAcceptedRequests(run).flatMap((call) => {
+    const key = getRoutingKey(call)
+    const words = key.split('.')
+    const isExpected = words[1] === 'created'
+    if (isExpected === listQueues(run, call).includes('board')) return []
+    const because = isExpected
+      ? `\`${key}\`, which has ${words.length} words, matched no binding of the board; expected a match`
+      : `\`${key}\` matched a binding of the board; expected only keys whose second word is created`
+    return { event: call.endEvent, because }
+  })
+}
+
 export default [
   exercise({
+    id: 'bind-the-board',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Write a binding for new orders and returns',
+    task: 'The board should display everything that is created, such as `order.created` and `return.created.us.ca`. Change its binding in `board.ts`.',
+    checklist: [
+      {
+        text: 'The board receives every key whose second word is `created`.',
+        told: ['matched no binding'],
+      },
+      { text: 'It receives no other key, such as `order.cancelled` or `draft.order.created`.' },
+    ],
+    hint: 'Exactly one word comes before `created`, and any number of words can follow it.',
+    success: 'The board now receives different events, and the shop did not change.',
+    question: 'Why does `#.created.#` not work?',
+    answer:
+      'The first `#` also matches several words, so the board would receive `draft.order.created`. Only `*` fixes the position of the next word.',
+    scenario: 'changes',
+    variant: 'pattern',
+    editable: ['board.ts'],
+    check: always(
+      'the board receives exactly the keys whose second word is created',
+      findBoardErrors,
+      {
+        id: 'board-receives-creations',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
+    id: 'survive-a-restart',
+    level: 'rebuild',
+    section: 'durable-queues-and-persistent-messages',
+    title: 'Keep orders across a broker restart',
+    task: 'If the broker crashes while accounting has a backlog, those orders are never invoiced. Change the shop and accounting so that the backlog survives.',
+    checklist: [
+      {
+        text: 'Every accepted order has an invoice, even if the broker crashes.',
+        checks: ['backlog-survives', 'every-order-invoice'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each order has exactly one correct row in `invoices`.',
+        checks: ['no-order-invoiced-twice', 'invoices-match-orders'],
+      },
+      {
+        text: 'The shop still responds only after the broker confirms the event. The payloads, message IDs, routing keys, and responses do not change.',
+        checks: ['accepted-events-confirmed', 'requests-succeed'],
+      },
+      {
+        text: 'Accounting keeps its prefetch limit and still dead-letters malformed orders.',
+        checks: ['paused-consumer-within-prefetch', 'malformed-orders-dead-lettered'],
+      },
+    ],
+    hint: 'Two things must be on the broker’s disk. The consumer chooses one of them, and the producer chooses the other.',
+    success: 'A durable queue now holds persistent messages.',
+    question: 'Which failure can still lose a confirmed order?',
+    answer:
+      'The loss of the broker’s disk can, because a classic queue is stored on one node. A quorum queue confirms a message only after a majority of its replicas have stored it.',
+    scenario: 'broker-dies',
+    variant: 'pattern',
+    editable: ['shop.ts', 'accounting.ts'],
+    skip: skipRoutingCases,
+    check: eventually('the backlog survives a broker crash', findMissingInvoices, {
+      id: 'backlog-survives',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'orders-and-nothing-else',
+    alias: 'narrow-the-binding',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Route only new orders to accounting',
-    task: 'Accounting receives every order event and discards most types. Change its bindings so that the broker delivers only `order.created` events to it. The shop can add event types and regions at any time, and a region can have any number of words or be absent. If a routing key starts with `order.created.`, the remaining words are always a region. Every accepted order must still have exactly one correct row in `invoices`, even if accounting, its database, or the broker crashes. Keep the prefetch limit and the dead-lettering of malformed orders. What else must you do when you deploy this change to a broker that already has the queue?',
+    task: 'Accounting receives every order event and discards most types. Change its bindings so that the broker does the filtering.',
+    checklist: [
+      {
+        text: 'Accounting receives only `order.created` events, although the shop can add event types at any time.',
+      },
+      {
+        text: 'Every accepted order has exactly one correct row in `invoices`. Its region can be new, have any number of words, or be absent.',
+        checks: ['every-order-invoice', 'no-order-invoiced-twice', 'invoices-match-orders'],
+      },
+    ],
+    constraints: [
+      'If a routing key starts with `order.created.`, the remaining words are always a region.',
+      'Accounting, its database, or the broker can crash.',
+      {
+        text: 'Accounting keeps its prefetch limit and still dead-letters malformed orders.',
+        checks: ['paused-consumer-within-prefetch', 'malformed-orders-dead-lettered'],
+      },
+    ],
+    success: 'The exchange now filters the events, so accounting spends no time on other types.',
+    question:
+      'What else must you do when you deploy this change to a broker that already has the queue?',
     hint: 'Compare the keys `order.created`, `order.created.us.ca`, `order.cancelled.eu`, and `return.created`. Decide which words are fixed and how many can follow them.',
     answer:
       'You must remove the old binding. Bindings belong to the broker and survive a deployment, so `order.#` would keep matching. Add the new binding first and then unbind the old one, so that no order is unroutable in between. An order that matches both bindings is still copied to the queue only once. Keep the type check in the handler until the queue has no older events.',
@@ -153,8 +262,31 @@ export default [
 
   exercise({
     id: 'ask-for-returns',
+    alias: 'report-unroutable',
+    level: 'extension',
+    section: 'unroutable-messages',
     title: 'Report unroutable events to the client',
-    task: 'No queue is bound to `return.created`, so the broker discards these events while the shop reports success. Change `shop.ts` so that a request of any type fails with an error if no queue receives its event. Other services can add and remove bindings at any time, and a request whose event reaches a queue must succeed unless the shop is down, loses its connection to the broker, or receives no confirm within 1 s. Do not add queues or bindings. Publish each event once, unless an attempt fails. Keep the payloads, message IDs, routing keys, and successful responses as they are. The shop must still respond only after the broker confirms the event, and accepted orders must survive a broker crash. Would this change have revealed the missing European invoices?',
+    task: 'No queue is bound to `return.created`, so the broker discards these events while the shop reports success. Change `shop.ts` so that the client learns of this.',
+    checklist: [
+      {
+        text: 'A request of any type fails with an error if no queue receives its event. Other services can add and remove bindings at any time.',
+      },
+      {
+        text: 'A request whose event reaches a queue succeeds, unless the shop is down, loses its connection to the broker, or receives no confirm within 1 s.',
+        told: ['but the request failed'],
+      },
+    ],
+    constraints: [
+      { text: 'The shop adds no queues or bindings.', told: ['declared or bound'] },
+      { text: 'It publishes each event once, unless an attempt fails.', told: ['was published'] },
+      {
+        text: 'It responds only after the broker confirms the event. The payloads, message IDs, routing keys, and successful responses do not change.',
+        checks: ['accepted-events-confirmed', 'requests-succeed'],
+      },
+      { text: 'Accepted orders survive a broker crash.', checks: ['every-order-invoice'] },
+    ],
+    success: 'The broker now returns an unroutable event to the shop.',
+    question: 'Would this change have revealed the missing European invoices?',
     hint: 'Only the broker knows the current bindings. Look up the options of `publish`.',
     answer:
       'No. The `mandatory` flag makes the broker return a message only if no queue at all receives it. The board’s queue received every European order, so the broker would have returned none of them. To detect one incorrect binding, compare the number of orders with the number of invoices.',
@@ -196,8 +328,31 @@ export default [
 
   exercise({
     id: 'lost-property',
+    alias: 'keep-unroutable',
+    level: 'extension',
+    section: 'unroutable-messages',
     title: 'Keep unroutable events',
-    task: 'The broker discards events that match no binding. Change `lib/events.ts` so that it stores them in a queue named `unclaimed`, which the admin tool starts to read at 3.5 s. The queue must receive every unroutable event, whatever its routing key is, and no event that matches another service’s binding. It must keep its messages if the broker or a service crashes. Routing to the other queues must not change. When is this design better than returning an error to the client?',
+    task: 'The broker discards events that match no binding. Change `lib/events.ts` so that it stores them in a queue named `unclaimed`.',
+    checklist: [
+      {
+        text: '`unclaimed` receives every unroutable event, whatever its routing key is.',
+        trials: ['main'],
+      },
+      {
+        text: 'It receives no event that matches another service’s binding.',
+        told: ['reached unclaimed'],
+      },
+      { text: 'It keeps its messages if the broker or a service crashes.' },
+    ],
+    constraints: [
+      {
+        text: 'Routing to the other queues does not change.',
+        told: ['reached a queue for order events'],
+      },
+      'The admin tool starts to read `unclaimed` at 3.5 s.',
+    ],
+    success: 'An alternate exchange now collects what the main exchange cannot route.',
+    question: 'When is this design better than returning an error to the client?',
     hint: 'Look up the options of `exchange`. A message keeps its routing key when it moves from one exchange to another.',
     answer:
       'It is better if the client cannot correct the problem and the event can be processed later. An operator can add the missing binding and republish the stored events. Alert on the length of the queue, because the publisher receives no error: a message that an alternate exchange routes counts as routed, even with the `mandatory` flag. RabbitMQ rejects a declaration that adds an alternate exchange to an existing exchange, so use a policy on a broker that already has `events`.',
@@ -219,8 +374,33 @@ export default [
 
   exercise({
     id: 'enough-in-hand',
+    alias: 'size-the-prefetch',
+    level: 'extension',
+    section: 'prefetch',
     title: 'Size the prefetch count',
-    task: 'Two accounting instances share 28 orders, and either one can be paused while it holds ten of them. An invoice takes about 6 ms, and the one-way latency to the broker is *L* = `knob("brokerLatencyMs")`. Change `accounting.ts` to meet two limits for every *L* from 1 to 20 ms. At most 2 + *L*/2 orders may be unacknowledged when the paused instance resumes, and 16 orders must be acknowledged within 120 + 2*L* ms after the clients send them. Every accepted order, and nothing else, must still have exactly one correct row in `invoices`, even if accounting, its database, or the broker crashes. Keep dead-lettering malformed orders. Why does a still larger prefetch count not increase throughput?',
+    task: 'Two accounting instances share 28 orders, and either one can be paused while it holds ten of them. An invoice takes about 6 ms, and the one-way latency to the broker is *L* = `knob("brokerLatencyMs")`. Change `accounting.ts` to meet two limits for every *L* from 1 to 20 ms.',
+    checklist: [
+      {
+        text: 'At most 2 + *L*/2 orders are unacknowledged when the paused instance resumes.',
+        told: ['delayed orders'],
+      },
+      {
+        text: 'Accounting acknowledges 16 orders within 120 + 2*L* ms after the clients send them.',
+        told: ['the time for'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Every accepted order, and nothing else, has exactly one correct row in `invoices`, even if accounting, its database, or the broker crashes.',
+        checks: ['every-order-invoice', 'no-order-invoiced-twice', 'invoices-match-orders'],
+      },
+      {
+        text: 'Accounting still dead-letters malformed orders.',
+        checks: ['malformed-orders-dead-lettered'],
+      },
+    ],
+    success: 'Each instance now buffers just enough messages for one round trip.',
+    question: 'Why does a still larger prefetch count not increase throughput?',
     hint: 'After an instance acknowledges a message, the replacement arrives one round trip later. Calculate how many invoices the instance can create in that time.',
     answer:
       'An instance needs one message to process and enough buffered messages to last for one round trip, which is about 1 + 2*L*/6 in total. With that count, it is never idle, so its processing time limits the throughput. Additional messages only wait in its buffer, where no other instance can process them.',
