@@ -88,11 +88,29 @@ const findFailure = (run: Run, request: number): number | undefined =>
     (failure) => failure.request === request,
   )?.event
 
-function findMissingEmails(run: Run, template: string): Witness[] {
+/** Says where the workflow of a candidate stopped on its way to an email. */
+function explainMissingEmail(run: Run, { id, request }: Candidate, template: string): string {
+  const chain = template === 'jobs' ? topics.slice(0, 3) : topics.slice(0, 1)
+  const last = chain.findLast((topic) =>
+    run.published(topic).some(({ payload }) => payload?.candidateId === id),
+  )
+  if (last === undefined) return ''
+  if (findDeadLetter(run, last, id)) return `. Its ${last} event was dead-lettered`
+  const unheard = run
+    .events('accept')
+    .find((accept) => accept.request === request && !topics.includes(accept.name))
+  if (unheard) return `. No service subscribes to its event ${unheard.name}`
+  if (last === chain.at(-1))
+    return `. Its ${last} event was published, but mail sent no email for it`
+  return `. Its last event was ${last}, and no service published ${chain[chain.indexOf(last) + 1]}`
+}
+
+export function findMissingEmails(run: Run, template: string): Witness[] {
   return listCandidates(run)
     .filter((candidate) => isReachable(candidate))
     .filter((candidate) => template === 'welcome' || needsJobs(run, candidate))
-    .flatMap(({ id, email, event, request }) => {
+    .flatMap((candidate) => {
+      const { id, email, event, request } = candidate
       const owners = listOwners(run, email)
       const count = listEmails(run, email, template).length
       if (count > owners.findIndex((owner) => owner.id === id)) return []
@@ -102,7 +120,7 @@ function findMissingEmails(run: Run, template: string): Witness[] {
           : `${owners.length} candidates share ${email}, which received ${count} ${template} emails; expected one for each`
       return {
         event: findFailure(run, request) ?? event,
-        because,
+        because: because + explainMissingEmail(run, candidate, template),
         missing: { service: 'provider', table: 'emails', column: 'recipient', value: email },
       }
     })
@@ -117,7 +135,11 @@ export function findDuplicateEmails(run: Run): Witness[] {
       const last = run
         .calls('provider', 'sendEmail')
         .findLast(({ payload }) => payload.to === email && payload.template === template)
-      const because = `${id} received ${count} ${template} emails; expected ${expected}`
+      const cause =
+        last?.payload.idempotencyKey === undefined
+          ? 'without an idempotency key'
+          : 'with a new idempotency key'
+      const because = `${id} received ${count} ${template} emails; expected ${expected}. The mail service repeated the call ${cause}`
       return { event: last?.event, because }
     }),
   )

@@ -12,6 +12,7 @@ import {
   findDeadLetter,
   findDuplicateEmails,
   findIncorrectOffers,
+  findMissingEmails,
   listCandidates,
   listJobs,
   listSkills,
@@ -93,65 +94,72 @@ function findEarlyOffers(run: Run): Witness[] {
 
 export default [
   exercise({
-    id: 'who-has-few-jobs',
-    title: 'Offer coaching to candidates with few jobs',
-    task: 'The coach publishes `CoachingOffered` for candidates with at most one skill. Change `coach.ts` so that it publishes the event if and only if the job search found fewer than three jobs for the candidate. Use the result of the job search instead of predicting it. Keep the fields of the event, and do not call another service. A repeated offer is acceptable if it has the same message ID, but no offer may be lost if the coach crashes or a message to the broker is lost. Which services would change if the coach had to improve the skills before the job search?',
-    hint: 'Another service already publishes the information that the coach needs. Look at the event that `jobs.ts` emits.',
-    answer:
-      'Two services would change. The coach would publish a new event, such as `SkillsImproved`, and the job search would subscribe to it instead of `SkillsParsed`. A reaction at the end of a workflow needs only a subscription, whereas a step in the middle also changes its successor. If the coach published `SkillsParsed` again, it would receive its own event and create a cycle.',
-    scenario: 'parser-away',
-    editable: ['coach.ts'],
-    suspends: ['coach-reacts'],
-    trials: [
-      ...loseMessages('coach'),
-      { faults: [crash('coach').before('publish', 1)], seeds: 1 },
-      { faults: [crash('coach').after('publish', 2)], seeds: 1 },
-    ],
-    check: eventually(
-      'the coach makes an offer to exactly the candidates with fewer than three jobs',
-      (run) => [
-        ...findIncorrectOffers(run, (form) => listJobs(form).length < 3),
-        ...findEarlyOffers(run),
-        ...findIncompatibleEvents(run, 'CoachingOffered'),
-      ],
-      { id: 'offers-follow-jobs', role: 'invariant' },
-    ),
-  }),
-
-  exercise({
-    id: 'read-both',
-    title: 'Support two event versions',
-    task: 'The parser dead-letters every event whose `version` is not 1. Version 2 replaces `resume` with `documents`, which is a list of zero or more texts. Change `parser.ts` so that it supports both versions and reports each skill in any of the texts once. Keep the format and the message ID of `SkillsParsed`. An event of any other version must still be dead-lettered without retries, with its version number in the reason. No event may be lost if the parser crashes or a message to the broker is lost. Why must you deploy this parser before the new form?',
-    hint: 'Select the field by `version`, because a later version can use the same field name for something else. A skill can occur in several documents.',
-    answer:
-      'The publisher does not know which versions its subscribers support. If the form is deployed first, its events are dead-lettered until the parser is updated, and an operator must replay them. Deploying the parser first is harmless. It must keep supporting version 1 for as long as old clients or queued events exist.',
-    scenario: 'new-form',
-    editable: ['parser.ts'],
-    trials: [
-      ...loseMessages('parser'),
-      { faults: [crash('parser').before('publish', 2)], seeds: 1 },
-      { faults: [crash('parser').after('publish', 2)], seeds: 1 },
-    ],
-    check: eventually(
-      'the parser reports the skills of versions 1 and 2 and rejects other versions immediately',
-      (run) => [
-        ...findRejectedForms(run),
-        ...findIncorrectSkills(run),
-        ...findIncompatibleEvents(run, 'SkillsParsed'),
-        ...findRetriedForms(run),
-      ],
+    id: 'continue-the-chain',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Complete the workflow',
+    task: 'Every registration stops after the job search, and no service reports an error. Add one line to `jobs.ts` so that the workflow continues.',
+    checklist: [
       {
-        id: 'both-versions-are-parsed',
+        text: 'Every candidate receives the matching jobs by email.',
+        checks: ['workflow-completes', 'jobs-match-skills'],
+      },
+      { text: 'The job search calls no other service.', checks: ['no-service-calls-another'] },
+    ],
+    hint: 'The job search does not tell the mail service what to do. It announces a fact. The figure shows which event the mail service waits for.',
+    success:
+      'Two services react to that one event: mail sends the jobs, and the candidate service stores them.',
+    question: 'Why did no service report the stalled registrations?',
+    answer:
+      'Every handler succeeded, and no service expects a particular event to arrive. Only a separate monitor or an orchestrator would notice that a workflow had not finished.',
+    scenario: 'parser-away',
+    variant: 'pattern',
+    editable: ['jobs.ts'],
+    check: eventually(
+      'every registration ends with an email',
+      (run) => findMissingEmails(run, 'jobs'),
+      {
+        id: 'workflow-completes',
         role: 'invariant',
-        scenarios: ['new-form', 'parser-away'],
       },
     ),
   }),
 
   exercise({
     id: 'send-once',
+    level: 'rebuild',
+    section: 'duplicates-and-third-parties',
     title: 'Send each email once',
-    task: 'This version of `mail.ts` sends an email for every delivery of an event. Make each candidate receive each email exactly once, even if the mail service crashes, its database is down for 2 s, the provider is down or returns errors for 2 s, or a call times out. Candidates who share an address get separate emails. After the provider confirms an email, do not call it for that email again, even after a restart. The only exception is a failure of the mail service or its database within 20 ms of the confirmation. An email that keeps failing must still be dead-lettered after at most 10 calls for each copy of its event, and before the run ends. Why is neither a local table nor the provider’s deduplication sufficient by itself?',
+    task: 'This version of `mail.ts` sends an email for every delivery of an event. Change it so that each candidate receives each email exactly once.',
+    checklist: [
+      {
+        text: 'No email is repeated or lost, even if the mail service crashes or a call times out.',
+        checks: [
+          'emails-are-sent-once',
+          'every-registered-candidate-hears',
+          'every-candidate-is-welcomed',
+        ],
+      },
+      {
+        text: 'After the provider confirms an email, the mail service does not call it for that email again, even after a restart.',
+        checks: ['deduplicates-before-calling'],
+      },
+      {
+        text: 'Candidates who share an address get separate emails.',
+        checks: ['every-registered-candidate-hears', 'every-candidate-is-welcomed'],
+        told: ['candidates share'],
+      },
+    ],
+    constraints: [
+      'The mail service’s database can be down for 2 s, and the provider can be down or return errors for 2 s.',
+      'A call may be repeated if the mail service or its database fails within 20 ms of the confirmation.',
+      {
+        text: 'An email that keeps failing is dead-lettered before the run ends, after at most 10 calls for each copy of its event.',
+        checks: ['attempts-are-limited', 'retries-are-bounded'],
+      },
+    ],
+    success: 'This step is now idempotent, so any earlier service can safely repeat its event.',
+    question: 'Why is neither a local table nor the provider’s deduplication sufficient by itself?',
     hint: 'The mail service has a database, and `provider.ts` shows the fields that a request can have. Consider a crash just before the call and just after it.',
     answer:
       'The call and the local record cannot commit together. If the record comes first, a crash loses the email, and if it comes second, a crash repeats the call. An idempotency key makes that repeated call harmless. However, real providers keep keys for a limited time, so only the local record protects against an event that is replayed days later.',
@@ -186,5 +194,110 @@ export default [
       id: 'emails-are-sent-once',
       role: 'invariant',
     }),
+  }),
+
+  exercise({
+    id: 'who-has-few-jobs',
+    alias: 'change-a-subscription',
+    level: 'extension',
+    section: 'add-a-step',
+    title: 'Offer coaching to candidates with few jobs',
+    task: 'The coach publishes `CoachingOffered` for candidates with at most one skill. Change `coach.ts` so that the number of jobs decides instead.',
+    checklist: [
+      {
+        text: 'A candidate has an offer if and only if the job search found fewer than three jobs.',
+        trials: ['main'],
+      },
+      {
+        text: 'The coach uses the result of the job search instead of predicting it.',
+        told: ['before the job search'],
+      },
+      { text: 'No offer is lost if the coach crashes or a message to the broker is lost.' },
+    ],
+    constraints: [
+      { text: 'The fields of the event do not change.', checks: ['events-correlation-id-belong'] },
+      { text: 'The coach calls no other service.', checks: ['no-service-calls-another'] },
+      { text: 'An offer may be repeated if it has the same message ID.', told: ['message ID'] },
+    ],
+    success:
+      'You moved a reaction to another point in the workflow without changing any other service.',
+    question:
+      'Which services would change if the coach had to improve the skills before the job search?',
+    hint: 'Another service already publishes the information that the coach needs. Look at the event that `jobs.ts` emits.',
+    answer:
+      'Two services would change. The coach would publish a new event, such as `SkillsImproved`, and the job search would subscribe to it instead of `SkillsParsed`. A reaction at the end of a workflow needs only a subscription, whereas a step in the middle also changes its successor. If the coach published `SkillsParsed` again, it would receive its own event and create a cycle.',
+    scenario: 'parser-away',
+    editable: ['coach.ts'],
+    suspends: ['coach-reacts'],
+    trials: [
+      ...loseMessages('coach'),
+      { faults: [crash('coach').before('publish', 1)], seeds: 1 },
+      { faults: [crash('coach').after('publish', 2)], seeds: 1 },
+    ],
+    check: eventually(
+      'the coach makes an offer to exactly the candidates with fewer than three jobs',
+      (run) => [
+        ...findIncorrectOffers(run, (form) => listJobs(form).length < 3),
+        ...findEarlyOffers(run),
+        ...findIncompatibleEvents(run, 'CoachingOffered'),
+      ],
+      { id: 'offers-follow-jobs', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
+    id: 'read-both',
+    alias: 'support-two-versions',
+    level: 'extension',
+    section: 'events-that-keep-failing',
+    title: 'Support two event versions',
+    task: 'The parser dead-letters every event whose `version` is not 1. Version 2 replaces `resume` with `documents`, which is a list of zero or more texts. Change `parser.ts` so that it supports both versions.',
+    checklist: [
+      { text: 'For versions 1 and 2, the parser reports each skill in any of the texts once.' },
+      {
+        text: 'An event of any other version is dead-lettered with its version number in the reason.',
+        checks: ['cannot-read-lies-aside'],
+      },
+      {
+        text: 'Such an event is neither parsed nor retried.',
+        told: ['only a dead letter', 'expected no retries'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The format and the message ID of `SkillsParsed` do not change.',
+        told: ['has version', 'message ID'],
+      },
+      {
+        text: 'No event is lost if the parser crashes or a message to the broker is lost.',
+        checks: ['every-registered-candidate-hears'],
+      },
+    ],
+    success: 'The parser now reads both versions, so the publisher can switch at any time.',
+    question: 'Why must you deploy this parser before the new form?',
+    hint: 'Select the field by `version`, because a later version can use the same field name for something else. A skill can occur in several documents.',
+    answer:
+      'The publisher does not know which versions its subscribers support. If the form is deployed first, its events are dead-lettered until the parser is updated, and an operator must replay them. Deploying the parser first is harmless. It must keep supporting version 1 for as long as old clients or queued events exist.',
+    scenario: 'new-form',
+    editable: ['parser.ts'],
+    trials: [
+      ...loseMessages('parser'),
+      { faults: [crash('parser').before('publish', 2)], seeds: 1 },
+      { faults: [crash('parser').after('publish', 2)], seeds: 1 },
+    ],
+    check: eventually(
+      'the parser reports the skills of versions 1 and 2 and rejects other versions immediately',
+      (run) => [
+        ...findRejectedForms(run),
+        ...findIncorrectSkills(run),
+        ...findIncompatibleEvents(run, 'SkillsParsed'),
+        ...findRetriedForms(run),
+      ],
+      {
+        id: 'both-versions-are-parsed',
+        role: 'invariant',
+        scenarios: ['new-form', 'parser-away'],
+      },
+    ),
   }),
 ]
