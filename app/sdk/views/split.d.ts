@@ -31,7 +31,7 @@ export interface SplitData extends ViewData {
   clients?: readonly string[]
   /** The steps of a release or an experiment. The latest one is the current status. */
   marks?: readonly SplitMark[]
-  /** Whether the history has one lane for each target, which is the default, or a bar per request. */
+  /** Whether the history has a lane for each target (the default) or a bar for each request. */
   history?: 'lanes' | 'bars'
   /** The data that the targets share. Without it, the figure draws their retries in its place. */
   store?: SplitStore

@@ -1,4 +1,4 @@
-/** Every client with its latest requests, and the two versions between which a router splits them. */
+/** Every client with its latest requests, and the two versions that a router chooses between. */
 import type { SplitData, SplitGroup, SplitRequest } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
@@ -143,7 +143,7 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
     <>
       <path d={`${upper}${lower}z`} fill={tones[tone].line} opacity={share < 0.3 ? 0.7 : 0.4} />
       {data.requests?.map(({ event, group: name }) => {
-        const way = name === group.name ? frame.approach(event, 0.5) : 0
+        const way = name === group.name && share > 0 ? frame.approach(event, 0.5) : 0
         if (way === 0 || way === 1) return null
         const point = shift(getCurvePoint(from, to, way), half * 0.7 * Math.sin(event))
         return <RequestDot key={event} {...point} radius={3.5} tone={tone} />

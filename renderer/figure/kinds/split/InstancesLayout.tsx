@@ -100,7 +100,7 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
                   {data.requests?.map((request) => {
                     const { event, target, previous, router: sender = routers[0]!.name } = request
                     const isOwn = target === name && sender === router.name && !previous
-                    const way = isOwn ? frame.approach(event, 0.5) : 0
+                    const way = isOwn && share > 0 ? frame.approach(event, 0.5) : 0
                     if (way === 0 || way === 1) return null
                     const point = getCurvePoint(from, to, way)
                     return <RequestDot key={event} {...point} tone={getTone(data, request.group)} />
