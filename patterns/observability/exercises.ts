@@ -150,18 +150,70 @@ const alertScenarios = {
 const crashTwice = (service: string) =>
   [3_300, 8_300].map((atMs) => crash(service).at(atMs, { restartAfterMs: 1_500 }))
 
+function findDetachedShipments(run: Run): Witness[] {
+  return findIncompleteTraces(run).map((witness) => ({
+    ...witness,
+    because: `${witness.because} A span that receives no valid \`traceparent\` starts a new trace.`,
+  }))
+}
+
 export default [
   exercise({
+    id: 'join-the-trace',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Continue a trace in a consumer',
+    task: 'The order service sends its trace context with each message, but searches never find the shipping span. Fix `shipping.ts`.',
+    checklist: [
+      {
+        text: "The shipping span is in the checkout's trace, as a child of the order span.",
+        checks: ['shipping-joins-trace', 'id-finds-every-service', 'spans-form-tree'],
+      },
+    ],
+    hint: 'The lesson shows where the order service puts `traceparent` when it publishes the message.',
+    success: 'Propagation needs both sides: the sender adds the context, and the receiver uses it.',
+    question: 'Why can the shipping span end after its parent?',
+    answer:
+      'The order service waits only until the broker has accepted the message. The parent ID records what caused the work, and it does not imply that the parent waited for it. The shipping span therefore adds nothing to the latency of the checkout.',
+    scenario: 'one-is-slow',
+    variant: 'pattern',
+    editable: ['shipping.ts'],
+    check: always("The shipping span belongs to the checkout's trace", findDetachedShipments, {
+      id: 'shipping-joins-trace',
+    }),
+  }),
+
+  exercise({
     id: 'pass-it-on',
+    alias: 'propagate-context',
+    level: 'rebuild',
+    section: 'what-the-trace-context-contains',
     title: 'Restore complete traces',
-    task: `In *Slow checkout*, a trace contains only three of the six services. Change the order service so that it meets these requirements:
-
-- The trace of each checkout contains a span of every service that handled it, even if the checkout failed, and no span of another checkout.
-- The parent of each inventory, payment, and shipping span is a span of the order service, which descends from the gateway's span.
-- The order service's span still covers the whole request, keeps its log line, and records whether it failed.
-- The business logic stays the same. The service calls inventory once, calls payment once, publishes one message, and then responds. It keeps its payload fields, timeouts, and response, and it fails at the first step that fails.
-
-Why must the order service not forward the \`traceparent\` that it received?`,
+    task: 'In *Slow checkout*, a trace contains only three of the six services. Change the order service so that traces are complete.',
+    checklist: [
+      {
+        text: 'The trace of each checkout contains a span of every service that handled it, even if the checkout failed, and no span of another checkout.',
+        checks: ['context-is-propagated', 'id-finds-every-service', 'no-foreign-spans'],
+        told: ['The trace contains'],
+      },
+      {
+        text: "The parent of each inventory, payment, and shipping span is a span of the order service, which descends from the gateway's span.",
+        checks: ['context-is-propagated', 'spans-form-tree'],
+        told: ['The parent of'],
+      },
+    ],
+    constraints: [
+      {
+        text: "The order service's span still covers the whole request, keeps its log line, and records whether it failed.",
+        told: ['The place call', 'the log line'],
+      },
+      {
+        text: 'The business logic stays the same. The service calls inventory once, calls payment once, publishes one message, and then responds. It keeps its payload fields, timeouts, and response, and it fails at the first step that fails.',
+        checks: ['context-is-propagated', 'correct-responses'],
+      },
+    ],
+    success: 'This is context propagation. One trace ID now finds the work of all six services.',
+    question: 'Why must the order service not forward the `traceparent` that it received?',
     hint: 'Read where `inventory.ts`, `payment.ts`, and `shipping.ts` look for the trace context. Several checkouts are in flight at the same time.',
     answer:
       'A `traceparent` contains a span ID as well as the trace ID, and the incoming value identifies the gateway’s span. If the order service forwards it, the inventory span becomes a sibling of the order span. The collector then cannot subtract the inventory call from the order span, so the order service appears to have the most self time.',
@@ -190,13 +242,29 @@ Why must the order service not forward the \`traceparent\` that it received?`,
 
   exercise({
     id: 'what-buyers-feel',
+    alias: 'latency-alert',
+    level: 'rebuild',
+    section: 'alert-on-symptoms',
     title: 'Alert on sustained latency',
-    task: `In *Supplier slowdown*, the monitor alerts only on CPU utilization and misses the incident. Its output is \`state.alert\`, and the value \`'firing'\` pages an engineer. A checkout is slow once the buyer has waited more than 1 s, whichever service causes the wait. Buyers send a checkout at least every 5 s, except in *High CPU utilization*, where they send none. Assume that all services keep running and that every scrape succeeds. Change the monitor so that it meets these requirements:
-
-- During any series of consecutive slow checkouts, the alert is firing from 35 s after the first slow response until the last one.
-- The alert is not firing whenever fewer than two slow checkouts are still in progress or have ended in the last 40 s. This also applies during *High CPU utilization*.
-
-Why is latency a better reason to page an engineer than CPU utilization?`,
+    task: 'In *Supplier slowdown*, the monitor alerts only on CPU utilization and misses the incident. Make it alert on slow checkouts instead. A checkout is slow once the buyer has waited more than 1 s, whichever service causes the wait.',
+    checklist: [
+      {
+        text: 'During any series of consecutive slow checkouts, the alert is firing from 35 s after the first slow response until the last one.',
+        checks: ['alerts-on-latency', 'latency-alert'],
+        told: ['no alert is firing'],
+      },
+      {
+        text: 'The alert is not firing whenever fewer than two slow checkouts are still in progress or have ended in the last 40 s. This also applies during *High CPU utilization*.',
+        checks: ['alerts-on-latency', 'no-false-alerts'],
+      },
+    ],
+    constraints: [
+      "The monitor's output is `state.alert`, and the value `'firing'` pages an engineer.",
+      'Buyers send a checkout at least every 5 s, except in *High CPU utilization*, where they send none.',
+      'All services keep running, and every scrape succeeds.',
+    ],
+    success: 'The alert now watches what buyers experience, whatever its cause is.',
+    question: 'Why is latency a better reason to page an engineer than CPU utilization?',
     hint: 'Each `Sample` has `shareAbove`, which reads the latency histogram. Decide which service sees the whole wait, and how many scrapes one slow checkout can affect.',
     answer:
       'Latency is a symptom that buyers experience, so one rule detects many causes, such as a slow supplier, a lock, or a long queue. CPU utilization is only one possible cause. It can be high while no buyer is affected, and it stays low while a service waits for a dependency. It belongs on the dashboard that the engineer opens after the page.',
@@ -268,15 +336,35 @@ Why is latency a better reason to page an engineer than CPU utilization?`,
 
   exercise({
     id: 'ask-at-once',
+    alias: 'critical-path',
+    level: 'extension',
+    section: 'what-the-trace-context-contains',
     title: 'Shorten the critical path',
-    task: `In *Slow checkout*, the trace shows that the inventory service accounts for almost all of the latency. Change it so that it meets these requirements:
-
-- Each \`getStock\` call makes one new lookup per warehouse and returns the supplier's unchanged responses as \`{ stock: [north, south] }\`.
-- The call takes at most 50 ms longer than its slower lookup, and never more than 6,050 ms.
-- The call fails if a lookup fails or has no response after 6 s. Otherwise, it succeeds.
-- The inventory span remains in the checkout's trace, covers the whole call, keeps its log line, and records whether it failed.
-
-After your change, how much does checkout latency fall if only the faster lookup becomes twice as fast?`,
+    task: 'In *Slow checkout*, the trace shows that the inventory service accounts for almost all of the latency. Make `getStock` faster.',
+    checklist: [
+      {
+        text: 'The call takes at most 50 ms longer than its slower lookup, and never more than 6,050 ms.',
+        told: ['getStock took'],
+      },
+      {
+        text: 'The call fails if a lookup fails or has no response after 6 s. Otherwise, it succeeds.',
+        told: ['getStock succeeded', 'getStock failed'],
+      },
+    ],
+    constraints: [
+      {
+        text: "Each call makes one new lookup per warehouse and returns the supplier's unchanged responses as `{ stock: [north, south] }`.",
+        checks: ['lookups-overlap', 'correct-responses'],
+      },
+      {
+        text: "The inventory span remains in the checkout's trace, covers the whole call, keeps its log line, and records whether it failed.",
+        checks: ['lookups-overlap', 'id-finds-every-service'],
+        told: ['The getStock call', 'the log line', 'The trace contains'],
+      },
+    ],
+    success: 'The trace told you where to look, and the checkout now takes about half as long.',
+    question:
+      'After your change, how much does checkout latency fall if only the faster lookup becomes twice as fast?',
     hint: 'Neither lookup needs the result of the other. Either one can finish or fail first.',
     answer:
       'It does not fall. The lookups overlap, so only the slower one is on the critical path, which is the chain of operations that determines the duration of the request. For the same reason, you cannot add the durations of overlapping spans to obtain the latency.',
