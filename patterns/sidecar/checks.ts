@@ -72,7 +72,7 @@ export function idleStatements(run: Run): number {
 export function findWrongLines(run: Run, transform: (message: string) => string): Witness[] {
   const written = new Map(writtenLines(run).map((line) => [line.position, line]))
   const describe = (from: string, writtenMs: number, message: string) =>
-    `\`${message}\` (source ${from}, writtenMs ${writtenMs})`
+    `${message} (source ${from}, writtenMs ${writtenMs})`
   return storedLines(run).flatMap((line) => {
     const original = written.get(line.position)
     const actual = describe(line.source, line.written_ms, line.message)
@@ -83,7 +83,11 @@ export function findWrongLines(run: Run, transform: (message: string) => string)
     const batch = run
       .calls('collector', 'append')
       .find((call) => positionsOf(call).includes(line.position))
-    const because = `The collector stored line ${line.position} as ${actual}; expected ${expected}.`
+    const differsAt = [...actual].findIndex((letter, index) => letter !== expected[index])
+    const [from, to] = [Math.max(0, differsAt - 24), differsAt + 24]
+    const quote = (text: string) =>
+      `\`${from > 0 ? '…' : ''}${text.slice(from, to)}${to < text.length ? '…' : ''}\``
+    const because = `The collector stored line ${line.position} as ${quote(actual)}; expected ${original ? quote(expected) : expected}.`
     return [{ event: batch?.event, because }]
   })
 }
@@ -185,10 +189,36 @@ function overlapsCheckoutCrash(run: Run, { sentMs, endMs = run.endMs }: CallView
   })
 }
 
+/** Returns the event at which the pod and its volume were deleted. */
+export const findPodDeletion = (run: Run): number | undefined =>
+  run.events('state').find(({ instance, name }) => instance === 'kubelet' && name === 'pod')?.event
+
+export function findDeletedLines(run: Run): Witness[] {
+  const stored = new Set(storedLines(run).map(({ position }) => position))
+  const lost = writtenLines(run).filter(({ position }) => !stored.has(position))
+  const stoppedMs = Math.round(run.events('stop').at(-1)?.atMs ?? run.endMs)
+  return lost.map(({ position }) => ({
+    event: findPodDeletion(run),
+    because: `The shipper stopped at ${stoppedMs} ms with ${lost.length} lines unsent, including line ${position}, and the volume was deleted; expected 0 unsent lines.`,
+  }))
+}
+
+/** The pod exists until the end of these scenarios, so every line has time to arrive. */
+const withoutDeletion = ['killed', 'shipper-dies', 'without']
+
 export default [
   eventually('Every line on the volume reaches the collector', findMissingLines, {
     id: 'every-line-checkout-wrote',
     role: 'invariant',
+    scenarios: withoutDeletion,
+  }),
+
+  eventually('Every line leaves the pod before the pod is deleted', findDeletedLines, {
+    id: 'lines-leave-before-deletion',
+    role: 'demonstration',
+    scenarios: ['pod-deleted'],
+    // The shipper has no shutdown code, so it needs the time for one more poll.
+    when: (run) => isUndisturbed(run) && run.knobs.graceMs >= run.knobs.pauseMs + 150,
   }),
 
   eventually(
@@ -212,7 +242,7 @@ export default [
         return [{ because: `The collector has 0 lines that start with \`${prefix}\`; expected 1.` }]
       })
     },
-    { id: 'confirmed-orders-are-logged', role: 'invariant' },
+    { id: 'confirmed-orders-are-logged', role: 'invariant', scenarios: withoutDeletion },
   ),
 
   always(
@@ -235,7 +265,7 @@ export default [
     'No order fails while checkout is running',
     (run) => {
       const failed = run
-        .requests()
+        .requests('order')
         .filter((request) => request.outcome !== 'ok' && !overlapsCheckoutCrash(run, request))
       return failed.map(({ event }) => ({
         event,
@@ -253,7 +283,12 @@ export default [
       if (p95 <= limitMs) return undefined
       return { because: `P95 delivery delay was ${p95} ms; expected at most ${limitMs} ms.` }
     },
-    { id: '95-100-lines-after', role: 'performance', when: isUndisturbed },
+    {
+      id: '95-100-lines-after',
+      role: 'performance',
+      scenarios: withoutDeletion,
+      when: isUndisturbed,
+    },
   ),
 
   sometimes(
@@ -282,6 +317,17 @@ export default [
     measure: (run) => findMissingLines(run).length,
     unit: 'missing lines',
     holds: ({ library, sidecar }) => library > 0 && sidecar === 0,
+  }),
+
+  compare('A deleted pod loses lines unless its sidecar stops last', {
+    id: 'sidecar-stops-last',
+    runs: {
+      together: { scenario: 'pod-deleted', variant: 'stop-together' },
+      last: { scenario: 'pod-deleted', variant: 'pattern' },
+    },
+    measure: (run) => findDeletedLines(run).length,
+    unit: 'lost lines',
+    holds: ({ together, last }) => together > 0 && last === 0,
   }),
 
   compare('Checkout confirms the same number of orders with and without the sidecar', {

@@ -1,4 +1,4 @@
-import { type Chance, constant, crash, type Knobs, type Load, lab, scenario } from 'orrery'
+import { burst, type Chance, constant, crash, type Knobs, type Load, lab, scenario } from 'orrery'
 
 const digits = (chance: Chance, length: number): string =>
   Array.from({ length }, () => chance.integer(0, 9)).join('')
@@ -103,6 +103,7 @@ export default lab({
     checkout: { database: 'pod', cpuMs: { order: 5 } },
     shipper: { database: 'pod', restartAfterMs: 100 },
     collector: { database: true, restartAfterMs: 300 },
+    kubelet: { restartAfterMs: 100 },
   },
   // The database `pod` represents local files, so its operations are cheap.
   database: { linkMs: 0, statementMs: 0.02, commitMs: 0 },
@@ -120,6 +121,14 @@ export default lab({
       step: 50,
       default: 500,
     },
+    graceMs: {
+      about: 'Time for the sidecar after checkout stops',
+      unit: 'ms',
+      min: 0,
+      max: 1_500,
+      step: 50,
+      default: 1_000,
+    },
     rate: { about: 'Order rate', unit: '1/s', min: 6, max: 60, default: 8 },
   },
   scenarios: {
@@ -131,6 +140,24 @@ export default lab({
       load: (knobs, chance) => [orders(knobs, chance, 100, 2_200)],
       faults: (_knobs, chance) => [crash('checkout').at(chance.integer(1_900, 1_980))],
       variant: 'naive',
+    }),
+    'pod-deleted': scenario({
+      title: 'Pod deletion',
+      about:
+        'At 1.8 s, a deployment deletes the pod with both of its processes and its volume. Watch the order in which the processes stop, and count the lines that are lost.',
+      endMs,
+      load: (knobs, chance) => [
+        orders(knobs, chance, 100, 1_770),
+        burst({
+          from: 'deployment',
+          to: 'kubelet',
+          method: 'deletePod',
+          size: 1,
+          count: 1,
+          startMs: 1_800,
+        }),
+      ],
+      variant: 'stop-together',
     }),
     'shipper-dies': scenario({
       title: 'Sidecar crashes',

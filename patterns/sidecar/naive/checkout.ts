@@ -11,7 +11,7 @@ interface Order {
 
 const unitPriceCents = 1_250
 
-// The log shipper is a library in this process, so it stops when checkout stops.
+// The log shipper is a library in this process.
 handle('order', async ({ id, quantity, card, note = '' }: Order) => {
   await writeLog(`Received order ${id} with note ${JSON.stringify(note)}`)
   if (!Number.isInteger(quantity) || quantity < 1 || quantity > 100) {
