@@ -41,6 +41,7 @@ const contentTypes = new Map([
   ['.svg', 'image/svg+xml'],
   ['.png', 'image/png'],
   ['.ico', 'image/x-icon'],
+  ['.webp', 'image/webp'],
   ['.woff2', 'font/woff2'],
   ['.ttf', 'font/ttf'],
   ['.json', 'application/json'],

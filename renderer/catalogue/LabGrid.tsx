@@ -7,6 +7,7 @@ import { catalogueStore } from '../store/catalogue.ts'
 import { labStore } from '../store/lab.ts'
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { type ChapterWithLabs, listChaptersWithLabs } from './chapters.ts'
+import { LabThumbnail } from './LabThumbnail.tsx'
 import './catalogue.css'
 
 /** Shows all labs by chapter, with the user's progress. */
@@ -49,7 +50,7 @@ function Chapter({ chapter }: { chapter: ChapterWithLabs }) {
 export function LabLinks({ labs }: { labs: readonly LabSummary[] }) {
   const openLabId = useStore(labStore, (state) => state.id)
   return (
-    <ul>
+    <ul className="lab-cards">
       {labs.map((lab) => (
         <li key={lab.id}>
           <a
@@ -58,6 +59,7 @@ export function LabLinks({ labs }: { labs: readonly LabSummary[] }) {
             className={lab.progress}
             {...(lab.id === openLabId ? { 'aria-current': 'page' as const } : {})}
           >
+            <LabThumbnail lab={lab} />
             <LabProgressDot progress={lab.progress} />
             <span>{lab.title}</span>
             {lab.edited && <EditedMark lab={lab} />}

@@ -23,6 +23,8 @@ export interface DrawingOptions {
    */
   readonly addresses: readonly string[]
   readonly sizes: readonly (readonly [width: number, height: number])[]
+  /** Stops before the first moment that needs one more run. */
+  readonly maxRuns?: number
   readonly code?: Readonly<Record<string, string>>
 }
 
@@ -57,6 +59,7 @@ export async function drawFigures(options: DrawingOptions): Promise<DrawnFigure[
       if (reference === null) continue
       const key = JSON.stringify(reference)
       const spec = { lab: files, ...reference, code: options.code ?? {}, history: true }
+      if (!runs.has(key) && runs.size === options.maxRuns) break
       if (!runs.has(key)) runs.set(key, execute(supervisor, spec))
       const run = await runs.get(key)!
       const cue = link.pane === null ? null : resolveFigureCue(link.pane, reference.scenario, lab)

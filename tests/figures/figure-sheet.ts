@@ -1,6 +1,8 @@
 /** Puts a lab's figures on a page, with the app's styles and fonts. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
+import { type Browser, chromium } from '@playwright/test'
+import { chromiumFlags, findBrowser } from '../e2e/browser.ts'
 import type { DrawnFigure } from './draw-figures.tsx'
 
 /** The smallest size that a kind must support, and its size in a window of 1440×900. */
@@ -43,4 +45,10 @@ export function createFigureSheet(
     i % 4 ? [] : `<section>${cells.slice(i, i + 4).join('')}</section>`,
   )
   return `<html data-scheme="${scheme}"><style>${[...fonts, ...styles, layout].join('\n')}</style>${sections.join('')}`
+}
+
+export async function launchSheetBrowser(): Promise<Browser> {
+  const { executablePath, environment } = await findBrowser()
+  const env = { ...process.env, ...environment }
+  return chromium.launch({ executablePath, env, args: [...chromiumFlags] })
 }

@@ -4,10 +4,8 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { parseArgs } from 'node:util'
-import { chromium } from '@playwright/test'
-import { chromiumFlags, findBrowser } from '../e2e/browser.ts'
 import { drawFigures } from './draw-figures.tsx'
-import { createFigureSheet, figureSizes } from './figure-sheet.ts'
+import { createFigureSheet, figureSizes, launchSheetBrowser } from './figure-sheet.ts'
 import { findTextProblems } from './find-text-problems.ts'
 
 const flag = { type: 'boolean', default: false } as const
@@ -34,9 +32,7 @@ export async function saveFigureShots(root: string): Promise<void> {
   const folder = path.join(root, 'out', 'figures', lab)
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
-  const { executablePath, environment } = await findBrowser()
-  const env = { ...process.env, ...environment }
-  const browser = await chromium.launch({ executablePath, env, args: [...chromiumFlags] })
+  const browser = await launchSheetBrowser()
   const page = await browser.newPage({ viewport: { width: 1_820, height: 1_560 } })
   for (const size of [0, 1]) {
     const options = { size, scheme: values.dark ? 'dark' : 'light', hasCaptions: !values.bare }

@@ -1,5 +1,5 @@
 /** Checks that the links and commands in the documentation exist. */
-import { existsSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { scripts } from '../../package.json' with { type: 'json' }
@@ -17,6 +17,13 @@ test.each(pages)('%s refers only to existing files and commands', (page) => {
   expect(broken).toEqual([])
   const commands = [...text.matchAll(/npm run (?:-s )?([a-z][\w:]*)/g)].map(([, name]) => name!)
   expect(commands.filter((name) => !(name in scripts))).toEqual([])
+})
+
+test('the catalog has two thumbnails of each lab, and no others', () => {
+  const labs = listLabIds(path.join(repositoryRoot, 'patterns'))
+  const expected = labs.flatMap((id) => [`${id}.dark.webp`, `${id}.light.webp`])
+  const found = readdirSync(path.join(repositoryRoot, 'renderer/catalogue/thumbnails'))
+  expect(found.sort(), 'Run npm run thumbnails -- LAB').toEqual(expected.sort())
 })
 
 test('the README states the correct number of labs', () => {
