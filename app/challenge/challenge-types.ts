@@ -12,7 +12,7 @@ export interface ChallengeSpec {
   /** The CPU time that a caller spends on a method of an external service. */
   readonly callCpuMs?: Readonly<Record<string, number>>
   /** The API methods whose response confirms a write. Crashes are aimed at their responses. */
-  readonly confirmingMethods?: readonly string[]
+  readonly confirmingMethods: readonly string[]
   readonly questions: readonly { readonly question: string; readonly answer: string }[]
   /** The ID of the lab that teaches the remedy, by the ID of an invariant. */
   readonly remedies: Readonly<Record<string, string>>
@@ -32,7 +32,7 @@ export interface ChallengeStage {
   readonly hints: readonly [string, string, string]
   /** How the reference design in `designs/stage-<n>` works. */
   readonly explanation: string
-  readonly debrief?: StageDebrief
+  readonly debrief: StageDebrief
 }
 
 /** What an interviewer would discuss after a stage. All text is Markdown. */

@@ -32,7 +32,7 @@ export function ReferenceDesign({ challenge, stage }: StageProps) {
           </pre>
         </details>
       ))}
-      {debrief && <Debrief {...debrief} />}
+      <Debrief {...debrief} />
     </>
   )
 }

@@ -21,7 +21,7 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
     if (cached?.run !== run) cached = { run, evidence: collectEvidence(setup, run) }
     return cached.evidence
   }
-  const invariantChecks = invariants.map(({ id, name, findViolations, measure }) => {
+  const invariantChecks = invariants.map(({ id, name, appliesTo, findViolations, measure }) => {
     const test = (run: Run) => {
       const evidence = read(run)
       return findViolations(evidence.history, evidence.context)
@@ -30,6 +30,7 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
     }
     return always(name, test, {
       ...{ id, role: 'invariant' },
+      ...(appliesTo && { when: (run) => appliesTo(read(run).context.trial) }),
       ...(measure && { measure: (run) => measure(read(run).history, read(run).context) }),
     })
   })

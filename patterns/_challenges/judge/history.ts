@@ -48,6 +48,8 @@ export interface Violation {
 export interface Invariant {
   readonly id: string
   readonly name: string
+  /** By default, an invariant is judged and listed in every trial. */
+  appliesTo?(trial: ChallengeTrial): boolean
   findViolations(history: History, context: JudgingContext): Violation[]
   /** For a numeric objective. By default, the number of violations is shown. */
   measure?(history: History, context: JudgingContext): Measurement

@@ -85,7 +85,7 @@ class FaultPlanner {
   constructor({ challenge, platform, system }: ChallengeLabSetup, seed: number, startMs: number) {
     this.#platform = platform
     this.#entry = system.entry
-    this.#confirmingMethods = challenge.confirmingMethods ?? []
+    this.#confirmingMethods = challenge.confirmingMethods
     // A log fails with the broker.
     this.#machines = system.machines.filter(({ kind }) => kind !== 'log')
     this.#state = Math.imul(seed, 0x9e3779b1) >>> 0

@@ -40,6 +40,7 @@ function checkSearch(
 export const foundOffers: Invariant = {
   id: 'found-offers',
   name: 'Searches are correct and at most 2 s old',
+  appliesTo: ({ workload }) => Boolean(workload?.offers),
   findViolations(history, context) {
     const offers = selectSent<{ offers: Offer[] }, unknown>(history, 'importOffers')
       .flatMap(({ args, ok, endMs }) => {

@@ -123,6 +123,7 @@ function findSlowAdmission(history: History, { trial, timeline }: JudgingContext
 export const roomInvariants: Invariant[] = [
   {
     id: 'exclusive-holds',
+    appliesTo: ({ workload }) => Boolean(workload?.hasWaitingRoom),
     name: 'A hold reserves its seat until it expires',
     findViolations: withoutFaults((history) => [
       ...findDoubleHolds(history),
@@ -131,16 +132,19 @@ export const roomInvariants: Invariant[] = [
   },
   {
     id: 'hold-expiry',
+    appliesTo: ({ workload }) => Boolean(workload?.hasWaitingRoom),
     name: 'The seat of an expired hold returns to sale',
     findViolations: withoutFaults(findFalseRefusals),
   },
   {
     id: 'fair-admission',
+    appliesTo: ({ workload }) => Boolean(workload?.hasWaitingRoom),
     name: 'A waiting room admits buyers in order',
     findViolations: withoutFaults(findUnfairAdmissions),
   },
   {
     id: 'admission-rate',
+    appliesTo: ({ workload }) => Boolean(workload?.hasWaitingRoom),
     name: 'A waiting room admits enough buyers',
     findViolations: findSlowAdmission,
   },

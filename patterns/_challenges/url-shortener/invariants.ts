@@ -89,6 +89,7 @@ export const invariants: Invariant[] = [
   },
   {
     id: 'click-counts',
+    appliesTo: ({ workload }) => Boolean(workload?.countsClicks),
     name: 'Each click is counted once, within 2 s',
     findViolations(history, context) {
       const all: Click[] = selectSent(history, 'resolve')

@@ -67,6 +67,7 @@ function findP95Download(history: History): Download | undefined {
 export const transferInvariants: Invariant[] = [
   {
     id: 'direct-transfer',
+    appliesTo: ({ workload }) => Boolean(workload?.hasFiles),
     name: 'Files and segments, if any, are transferred directly and intact',
     findViolations: (history, context) => [
       ...findFailedTransfers(history, context),
@@ -76,6 +77,7 @@ export const transferInvariants: Invariant[] = [
   },
   {
     id: 'download-time',
+    appliesTo: ({ workload }) => Boolean(workload?.hasFiles),
     name: 'Popular segments, if any, are downloaded on time',
     findViolations(history, { trial }) {
       const limitMs = trial.workload?.downloadMs
