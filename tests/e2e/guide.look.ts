@@ -1,5 +1,8 @@
 /** Takes the screenshots of the learner's guide and the README. */
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { getReferenceDesign } from '../../app/challenge/challenge-library.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
@@ -35,4 +38,24 @@ test('the three layouts', async ({ orrery }) => {
   await panes.show('Charts')
   await expect(page.locator('.recharts-line-curve').first()).toBeVisible()
   await save('explore')
+})
+
+test('the diagram of a design', async ({ orrery }) => {
+  const challenges = readChallenges(path.join(e2eRepositoryRoot, 'patterns'))
+  const design = getReferenceDesign(challenges.find(({ id }) => id === 'online-shop')!, 3)
+  for (const [name, text] of Object.entries(design)) {
+    const file = path.join(orrery.dataFolder, 'workspace', 'challenge-online-shop', name)
+    mkdirSync(path.dirname(file), { recursive: true })
+    writeFileSync(file, text)
+  }
+  const page = await orrery.open('#challenge-online-shop', {
+    colorScheme: 'light',
+    reducedMotion: 'reduce',
+  })
+  await page.getByRole('button', { name: 'Stage 3', exact: true }).click()
+  await page.getByRole('button', { name: /^Run/ }).first().click()
+  const diagram = page.getByRole('region', { name: 'Architecture' })
+  await expect(diagram).toContainText('is the busiest machine', { timeout: 200_000 })
+  await page.mouse.move(0, 0)
+  await page.screenshot({ path: path.join(e2eRepositoryRoot, 'docs', 'images', 'design.png') })
 })

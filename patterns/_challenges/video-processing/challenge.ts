@@ -21,7 +21,7 @@ export default {
     {
       question: 'How many videos must be rejected?',
       answer:
-        'About one video in ten has a prohibited chunk. From stage 2 on, another one in ten has a corrupt chunk. It can be any chunk of the video. The long video has neither.',
+        'About one video in ten has a prohibited chunk. From stage 2 on, another one in ten has a corrupt chunk. It can be any chunk of the video. The long video has neither, and it is the fifth upload of its trial.',
     },
     {
       question: 'What do the users do?',

@@ -206,11 +206,10 @@ export const invariants: Invariant[] = [
     'deadlineMs',
     (video) => !isLong(video),
   ),
-  createDeadline(
-    { id: 'long-deadline', name: 'A long video, if any, is finished on time' },
-    'longDeadlineMs',
-    isLong,
-  ),
+  {
+    ...createDeadline({ id: 'long-deadline', name: 'The long video is finished on time' }, 'longDeadlineMs', isLong),
+    appliesTo: ({ workload }) => Boolean(workload?.longDeadlineMs),
+  },
   {
     id: 'finished',
     name: 'Every video is finished before the audit',

@@ -68,7 +68,7 @@ export const transferInvariants: Invariant[] = [
   {
     id: 'direct-transfer',
     appliesTo: ({ workload }) => Boolean(workload?.hasFiles),
-    name: 'Files and segments, if any, are transferred directly and intact',
+    name: 'Files and segments are transferred directly and intact',
     findViolations: (history, context) => [
       ...findFailedTransfers(history, context),
       ...findMissingFiles(history),
@@ -78,7 +78,7 @@ export const transferInvariants: Invariant[] = [
   {
     id: 'download-time',
     appliesTo: ({ workload }) => Boolean(workload?.hasFiles),
-    name: 'Popular segments, if any, are downloaded on time',
+    name: 'Popular segments are downloaded on time',
     findViolations(history, { trial }) {
       const limitMs = trial.workload?.downloadMs
       const at = findP95Download(history)
