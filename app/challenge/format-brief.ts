@@ -10,7 +10,7 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
   'each-machine': 'every machine crashes in turn',
   'each-zone': 'one zone is lost permanently, in one run for each zone',
   'one-instance': 'one instance crashes',
-  'one-database': 'one database crashes',
+  'one-database': 'a randomly chosen primary database crashes',
   partition: `one instance cannot reach the other machines for ${seconds(platform.partitionMs)}`,
   pause: `one instance pauses for ${seconds(platform.partitionMs)}`,
   'cache-outage': `a shared cache, if there is one, is unreachable for ${seconds(platform.restartMs)}`,
@@ -23,7 +23,10 @@ const describeLoad = ({ rate, streams = {} }: ChallengeTrial): string =>
   [`${rate} user actions`, ...Object.entries(streams).map(([n, r]) => `${r} ${r === 1 ? n.replace(/s$/, '') : n}`)].join(' and ')
 
 function describeFaults({ faults = [], stall }: ChallengeTrial): string {
-  const events = faults.map((role) => faultDescriptions[role])
+  const events = [...new Set(faults)].map((role) => {
+    const count = faults.filter((other) => other === role).length
+    return faultDescriptions[role] + (count > 1 ? `, ${count} times` : '')
+  })
   if (stall) events.push(`\`${stall.service}\` stalls for ${seconds(stall.ms)}`)
   return events.join('; ')
 }

@@ -90,7 +90,7 @@ export default {
     },
     {
       title: 'Any one machine crashes',
-      about: 'The traffic grows, and the shop must stay open while any one machine is down.',
+      about: 'The traffic grows, and requests must still succeed when any one machine crashes.',
       trials: ['crashes'],
       budget: 120,
       hints: [
