@@ -20,7 +20,10 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
 const formatShare = (share: number): string => `${Math.round(share * 1000) / 10}%`
 
 const describeLoad = ({ rate, streams = {} }: ChallengeTrial): string =>
-  [`${rate} user actions`, ...Object.entries(streams).map(([n, r]) => `${r} ${r === 1 ? n.replace(/s$/, '') : n}`)].join(' and ')
+  [
+    `${rate} user actions`,
+    ...Object.entries(streams).map(([n, r]) => `${r} ${r === 1 ? n.replace(/s$/, '') : n}`),
+  ].join(' and ')
 
 function describeFaults({ faults = [], stall }: ChallengeTrial): string {
   const events = [...new Set(faults)].map((role) => {
@@ -50,7 +53,8 @@ function describeTrial(trial: ChallengeTrial): string {
 /** Returns the Markdown that describes a stage, without a heading. Stages are numbered from 1. */
 function formatStage({ stages, trials }: ChallengeSpec, stage: number): string {
   const { about, budget, trials: ids } = stages[stage - 1]!
-  const earlier = stage > 1 ? ' The trials of all earlier stages also apply, but their budgets do not.' : ''
+  const earlier =
+    stage > 1 ? ' The trials of all earlier stages also apply, but their budgets do not.' : ''
   const list = ids.map((id) => describeTrial(trials[id]!)).join('\n')
   return `${about} The budget is $${budget} per month.${earlier}\n\n${list}`
 }

@@ -21,11 +21,17 @@ export async function saveThumbnails(root: string): Promise<void> {
     // The moment with the most marks says the most at this size.
     const figure = figures.reduce((a, b) => (b.drawings[0]!.length > a.drawings[0]!.length ? b : a))
     for (const scheme of ['light', 'dark']) {
-      await page.setContent(createFigureSheet(root, [figure], { size: 0, scheme, hasCaptions: false }))
+      await page.setContent(
+        createFigureSheet(root, [figure], { size: 0, scheme, hasCaptions: false }),
+      )
       await page.evaluate('document.fonts.ready')
       const box = (await page.locator('figure > svg').boundingBox())!
       const clip = { ...box, scale: widthPx / box.width }
-      const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 70, clip })
+      const { data } = await session.send('Page.captureScreenshot', {
+        format: 'webp',
+        quality: 70,
+        clip,
+      })
       writeFileSync(path.join(folder, `${lab}.${scheme}.webp`), data, 'base64')
     }
     console.log(`${lab}: ${figure.name}`)

@@ -207,7 +207,11 @@ export const invariants: Invariant[] = [
     (video) => !isLong(video),
   ),
   {
-    ...createDeadline({ id: 'long-deadline', name: 'The long video is finished on time' }, 'longDeadlineMs', isLong),
+    ...createDeadline(
+      { id: 'long-deadline', name: 'The long video is finished on time' },
+      'longDeadlineMs',
+      isLong,
+    ),
     appliesTo: ({ workload }) => Boolean(workload?.longDeadlineMs),
   },
   {
