@@ -2,6 +2,7 @@
 import type { TierPool, TierRequest, TiersData } from '../../../../app/sdk/orrery.d.ts'
 import { EventKind, terminatesInstance } from '../../../../app/trace/format.ts'
 import type { TraceReader } from '../../../../app/trace/reader.ts'
+import type { Frame } from '../../frame.ts'
 
 /** A piece of CPU work or a statement. Times that never come are infinite. */
 export interface Job {
@@ -46,6 +47,14 @@ interface Processor {
   readonly machine: Machine
   readonly running: (Job | undefined)[]
   readonly waiting: Job[]
+}
+
+const loads = new WeakMap<TiersData, Load & { rows: number }>()
+
+export function getLoad(data: TiersData, { run: { reader } }: Frame): Load {
+  if (loads.get(data)?.rows !== reader.count)
+    loads.set(data, { ...collectLoad(data, reader), rows: reader.count })
+  return loads.get(data)!
 }
 
 export function collectLoad(data: TiersData, reader: TraceReader): Load {
