@@ -1,10 +1,18 @@
-import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
+import {
+  always,
+  type CallView,
+  compare,
+  type EventView,
+  type Run,
+  sometimes,
+  type Witness,
+} from 'orrery'
 
 const pageCpuMs = 30
 const maxReversals = 10
 const maxP95Ms = 250
 const maxCostPercent = 70
-const slowPageMs = 150
+export const slowPageMs = 150
 const dayScenarios = ['flapping', 'day']
 
 export const formatMs = (ms: number) => `${Math.round(ms)} ms`
@@ -49,9 +57,17 @@ export function findHighLatency(run: Run, limitMs: number): Witness | undefined 
   const slowest = run
     .requests()
     .reduce((a, b) => (getLatencyMs(run, b) > getLatencyMs(run, a) ? b : a))
+  const { sentMs } = slowest
+  const rate = run
+    .requests()
+    .filter((it) => it.sentMs > sentMs - 1_000 && it.sentMs <= sentMs).length
+  const starts = run.events('ready').filter(({ instance }) => instance.startsWith('server'))
+  const countBefore = (events: readonly EventView[]) =>
+    events.filter(({ atMs }) => atMs <= sentMs).length
+  const running = countBefore(starts) - countBefore(run.events('drain'))
   return {
     event: Math.max(slowest.event, slowest.endEvent),
-    because: `P95 latency was ${formatMs(p95Ms)}. Expected at most ${formatMs(limitMs)}.`,
+    because: `P95 latency was ${formatMs(p95Ms)}. Expected at most ${formatMs(limitMs)}. When the slowest request arrived, ${running} servers were running for ${rate} requests per second, and one server can handle ${Math.floor(1_000 / pageCpuMs)}.`,
   }
 }
 
@@ -80,7 +96,24 @@ export default [
         because: `A request ended with the outcome '${outcome}'. In this run, ${failed.length} of ${run.requests().length} requests failed. Expected none.`,
       }))
     },
-    { id: 'no-failed-requests', role: 'invariant' },
+    { id: 'no-failed-requests', role: 'invariant', scenarios: [...dayScenarios, 'metrics-outage'] },
+  ),
+
+  always(
+    'If all servers hang, requests succeed again within 2 s plus the startup time',
+    (run) => {
+      const limitMs = 2_000 + run.knobs.startMs
+      const hangMs = run.events('pause')[0]?.atMs ?? run.endMs
+      const late = run
+        .requests()
+        .filter(({ sentMs, failed }) => failed && sentMs > hangMs + limitMs)
+      if (late[0] === undefined) return undefined
+      return {
+        event: late[0].lastEvent,
+        because: `${late.length} requests failed more than ${formatMs(limitMs)} after the servers hung, and the autoscaler started ${run.events('launch').length} servers. Expected no such failure.`,
+      }
+    },
+    { id: 'hung-fleet-is-replaced', role: 'performance', scenarios: ['servers-hang'] },
   ),
 
   always(

@@ -30,7 +30,10 @@ const nightMs = 15_000
 function findHighCost(run: Run, limit: number): Witness | undefined {
   const average = measureAverageServers(run)
   if (average <= limit) return undefined
-  return { because: `The average fleet size was ${average} servers. Expected at most ${limit}.` }
+  const sizes = [run.knobs.minServers, ...listScalingActions(run).map(({ size }) => size)]
+  return {
+    because: `The average fleet size was ${average} servers. Expected at most ${limit}. The fleet grew to ${Math.max(...sizes)} servers and still had ${sizes.at(-1)} at the end of the night.`,
+  }
 }
 
 /** Omits the evaluations in which the autoscaler replaced a crashed or hung server. */
@@ -55,7 +58,13 @@ function findEarlyStop(run: Run): Witness | undefined {
     if (!isStart && size >= run.knobs.maxServers) continue
     if (isStart) lastStartMs = atMs
     else if (atMs - lastStartMs < cooldownMs - toleranceMs) {
-      const because = `The autoscaler stopped ${server} ${formatMs(atMs - lastStartMs)} after it started a server. Expected a cooldown of at least ${formatMs(cooldownMs)}.`
+      const hasRestarted = run
+        .events('restart')
+        .some((it) => it.instance === 'scaler' && it.atMs > lastStartMs && it.atMs < atMs)
+      const cause = hasRestarted
+        ? ' The autoscaler restarted in between and lost its variables.'
+        : ''
+      const because = `The autoscaler stopped ${server} ${formatMs(atMs - lastStartMs)} after it started a server. Expected a cooldown of at least ${formatMs(cooldownMs)}.${cause}`
       return { event, because }
     }
   }
@@ -180,21 +189,160 @@ const pausedReplacementTrials = [4_750, 4_950, 5_150, 5_350, 5_550].map((fromMs)
 
 export default [
   exercise({
+    id: 'track-the-target',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Size the fleet for the target utilization',
+    task: '`recommendServers` plans for 100% CPU utilization, so the fleet never grows. Make it return the number of servers that brings utilization to the target.',
+    checklist: [
+      { text: 'P95 latency is at most 250 ms.', checks: ['tracks-the-target', 'p95-latency'] },
+      {
+        text: 'The fleet costs at most 70% of eight fixed servers.',
+        checks: ['cheaper-than-fixed-fleet'],
+      },
+    ],
+    hint: 'If two cores are busy and each server should be half busy, you need four servers.',
+    success: 'This is target tracking. The fleet now grows before its servers are fully busy.',
+    question: 'Why can a target of 100% never make the fleet grow?',
+    answer:
+      'A server cannot report more than 100%, however many requests are waiting. The number of busy cores therefore never exceeds the number of servers, so the policy never asks for another one.',
+    scenario: 'day',
+    editable: ['lib/policy.ts'],
+    check: always('The fleet keeps up with the noon peak', (run) => findHighLatency(run, 250), {
+      id: 'tracks-the-target',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
+    id: 'replace-failed-servers',
+    level: 'rebuild',
+    section: 'when-metrics-are-missing',
+    title: 'Replace failed servers without causing an outage',
+    task: 'The autoscaler replaces a server after one failed probe, so a network partition makes it stop the whole fleet. Change `findFailedServers` so that it returns only servers that have really failed.',
+    checklist: [
+      {
+        text: 'It returns no healthy server during or after a partition between the autoscaler and all servers, however long that lasts.',
+        trials: ['main', 'long-partition'],
+      },
+      {
+        text: `It returns no server because of a pause of ${maxPauseMs} ms or less, even if pauses repeat.`,
+      },
+      {
+        text: 'It returns a crashed or hung server within 2 s. Either one server hangs, or up to three of the four crash together.',
+        told: ['Expected it to do so within'],
+      },
+    ],
+    constraints: [
+      { text: 'No request fails.', checks: ['no-failed-requests'] },
+      'Any server can pause, but it runs for at least 500 ms between its pauses.',
+      'Faults do not overlap, but one can begin as soon as the previous one ends. A crash or a hang lasts until the server is replaced.',
+      'A replacement can have the same name as the server that it replaces.',
+    ],
+    success:
+      'The autoscaler now replaces failed servers, and a monitoring failure no longer causes an outage.',
+    question: 'Why is a higher number of failed probes not sufficient?',
+    hint: 'Count consecutive failures for each server, and reset the counts when a round suggests a partition. Delete the count of a server that you return. A probe of a crashed server is `refused`, whereas a pause and a partition both cause a `timeout`.',
+    answer:
+      'A partition can outlast any number of probes, and one timeout does not show which side has failed. If all servers time out together, the likelier cause is the autoscaler or its network, so those rounds must not count against any server. A higher number also delays the replacement of servers that have really failed.',
+    scenario: 'metrics-outage',
+    variant: 'one-probe',
+    editable: ['lib/health.ts'],
+    trials: [
+      { faults: [4_500, 5_500, 6_500, 7_500].map((atMs) => pauseBriefly('server#1', atMs)) },
+      {
+        // The servers pause in sequence, so one probe fails in each round for 3.2 s.
+        faults: [1, 2, 3, 4, 1, 2, 3, 4].map((id, index) =>
+          pauseBriefly(`server#${id}`, 4_550 + index * maxPauseMs),
+        ),
+      },
+      { faults: [crash('server#2').at(4_200), crash('server#2').at(7_400)] },
+      {
+        faults: [
+          partition('scaler', 'server').from(4_000).until(4_850),
+          pause('server#3').from(4_850).until(9_900),
+          pause('server#1').from(7_400).until(9_900),
+        ],
+      },
+      { faults: ['server#1', 'server#2', 'server#4'].map((name) => crash(name).at(5_000)) },
+      {
+        // Pauses and partitions alternate, so one healthy server fails every probe for 5.4 s.
+        faults: [
+          ...[4_150, 5_150, 6_150, 7_150, 8_150].flatMap((fromMs) => [
+            pauseBriefly('server#4', fromMs),
+            partition('scaler', 'server')
+              .from(fromMs + maxPauseMs)
+              .until(fromMs + 1_000),
+          ]),
+          pauseBriefly('server#4', 9_150),
+        ],
+        seeds: 1,
+      },
+      {
+        name: 'long-partition',
+        faults: [partition('scaler', 'server').from(700).until(9_750)],
+        seeds: 1,
+      },
+      ...pausedReplacementTrials,
+    ].map((trial) => ({ seeds: 2, ...trial })),
+    skip: {
+      scenarios: {
+        flapping: 'No probe fails in this scenario.',
+        day: 'No probe fails in this scenario.',
+        'servers-hang': 'The task does not cover a hang of all servers.',
+      },
+    },
+    check: always(
+      'The autoscaler replaces exactly the servers that fail',
+      (run) => findLateReplacement(run) ?? findNeedlessReplacement(run),
+      {
+        id: 'replaces-failed-servers',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'patience',
+    alias: 'add-a-cooldown',
+    level: 'extension',
+    section: 'thresholds-and-cooldowns',
     title: 'Add a cooldown to a threshold policy',
-    task: `This autoscaler adds a server whenever CPU utilization is above 50% and otherwise removes one, so it flaps. Add a cooldown: **after it scales out, it must not scale in for 2 s,** even if it restarts in between. Replacing a failed server does not count as scaling.
-
-In runs without faults, it must meet these targets:
-
-- With steady traffic and with a noon peak, the fleet size must reverse direction at most 10 times, P95 latency must be at most 250 ms, and the average fleet size must be at most 7.5 servers.
-- The fleet must shrink at night. From 15 s onward, a fleet above its minimum size must not keep the same size for more than 2.5 s.
-
-In every run, it must keep the guarantees of the starting code:
-
-- The fleet stays between \`minServers\` and \`maxServers\`, which vary between runs. A server finishes its requests before it stops, and no request fails.
-- It replaces a crashed or hung server within 2 s, and it does not scale in while a probe is failing.
-
-Why should the cooldown not delay scaling out?`,
+    task: 'This autoscaler adds a server whenever CPU utilization is above 50% and otherwise removes one, so it flaps. Add a cooldown for scaling in.',
+    checklist: [
+      {
+        text: 'After it scales out, it does not scale in for 2 s, even if it restarts in between.',
+        told: ['Expected a cooldown'],
+      },
+      {
+        text: 'It keeps up with the morning traffic, so P95 latency is at most 250 ms.',
+        told: ['P95 latency'],
+      },
+      {
+        text: 'The fleet shrinks at night: from 15 s onward, it never keeps a size above its minimum for more than 2.5 s.',
+        told: ['Expected it to shrink'],
+      },
+      {
+        text: 'The fleet averages at most 7.5 servers and reverses direction at most 10 times.',
+        told: ['average fleet size', 'reversals'],
+      },
+    ],
+    constraints: [
+      'The targets for latency, size, and reversals apply to runs without faults, with steady traffic and with a noon peak.',
+      {
+        text: 'The fleet stays between `minServers` and `maxServers`, which vary between runs.',
+        checks: ['fleet-within-bounds'],
+      },
+      {
+        text: 'A server finishes its requests before it stops, and no request fails.',
+        checks: ['servers-drain', 'no-failed-requests'],
+      },
+      {
+        text: 'The autoscaler replaces a crashed or hung server within 2 s, which does not count as scaling. It does not scale in while a probe is failing.',
+      },
+    ],
+    success: 'The cooldown prevents flapping, and the fleet can still grow at every evaluation.',
+    question: 'Why should the cooldown not delay scaling out?',
     hint: 'In `scaler.ts`, record `performance.now()` when the policy scales out, and test it before the policy scales in. A restart erases that time, so begin with a full cooldown.',
     answer:
       'The two errors have different costs. A fleet that is too large wastes a little money, whereas a fleet that is too small builds a queue that every reader waits in. With one server per cooldown, this policy would add capacity more slowly than the morning traffic grows.',
@@ -233,7 +381,12 @@ Why should the cooldown not delay scaling out?`,
     ],
     // The exercise's own check grades latency, cost, and reversals in the runs without faults.
     suspends: ['cheaper-than-fixed-fleet', 'no-flapping', 'p95-latency'],
-    skip: { scenarios: { 'metrics-outage': 'A trial adds a partition to a larger fleet.' } },
+    skip: {
+      scenarios: {
+        'metrics-outage': 'A trial adds a partition to a larger fleet.',
+        'servers-hang': 'The task does not cover a hang of all servers.',
+      },
+    },
     check: always(
       'The autoscaler scales in after a cooldown',
       (run) =>
@@ -247,13 +400,27 @@ Why should the cooldown not delay scaling out?`,
 
   exercise({
     id: 'slow-start',
+    level: 'extension',
+    section: 'when-servers-start-slowly',
     title: 'Keep latency low when servers start slowly',
-    task: `Servers now take 1.5 s to start, and requests queue while traffic rises to 160 requests per second. Change the scaling policy so that **P95 latency is at most ${slowStartP95Ms} ms and the average fleet size is at most ${slowStartServers} servers.**
-
-The same policy must meet the latency target with at most ${quietDayServers} servers on average on a quiet day, when the peak is 20 requests per second. On both days, no request may fail, and the fleet size may reverse direction at most 10 times. The time of the morning increase varies between runs.
-
-Why does a longer stabilization window not solve this problem?`,
-    hint: 'Compare the Servers and Page latency charts at the start of the morning. How much does the load grow in 1.5 s, and which servers have to absorb that growth?',
+    task: 'Servers now take 1.5 s to start, and requests queue while traffic rises to 160 requests per second. Change the scaling policy so that readers wait less.',
+    checklist: [
+      {
+        text: `P95 latency is at most ${slowStartP95Ms} ms, and the fleet averages at most ${slowStartServers} servers.`,
+        trials: ['main'],
+      },
+      {
+        text: `On a quiet day with a peak of 20 requests per second, the same policy meets the latency target with at most ${quietDayServers} servers on average.`,
+      },
+    ],
+    constraints: [
+      { text: 'No request fails.', checks: ['no-failed-requests'] },
+      { text: 'The fleet size reverses direction at most 10 times.', checks: ['no-flapping'] },
+      'The time of the morning increase varies between runs.',
+    ],
+    success: 'The additional headroom absorbs the growth while new servers boot.',
+    question: 'Why does a longer stabilization window not solve this problem?',
+    hint: 'Compare the demand with the running servers at the start of the morning. How much does the load grow in 1.5 s, and which servers have to absorb that growth?',
     answer:
       'The stabilization window only delays scaling in, and the queue forms while the fleet is growing. Until a new server is ready, only the running servers can absorb the additional traffic, so the policy needs more headroom. A lower target, a few spare servers, or a larger minimum can provide it.',
     scenario: 'day',
@@ -265,6 +432,7 @@ Why does a longer stabilization window not solve this problem?`,
       scenarios: {
         flapping: 'The task sets targets only for traffic with a noon peak.',
         'metrics-outage': 'The scaling policy does not handle missing metrics.',
+        'servers-hang': 'The task does not cover a hang of all servers.',
       },
       duplicate: 'The scaling policy does not send or receive messages.',
     },
@@ -284,72 +452,5 @@ Why does a longer stabilization window not solve this problem?`,
         measure: measureAverageServers,
       },
     ],
-  }),
-
-  exercise({
-    id: 'replace-failed-servers',
-    title: 'Replace failed servers without causing an outage',
-    task: `The autoscaler replaces a server after one failed probe, so a network partition makes it stop the whole fleet. Change \`findFailedServers\` so that no request fails and these rules hold:
-
-- It returns a crashed or hung server within 2 s. Either one server hangs, or up to three of the four crash together.
-- It does not return a server because of a pause of ${maxPauseMs} ms or less. Any server can pause repeatedly, but it runs for at least 500 ms between its pauses.
-- It does not return a healthy server during or after a partition between the autoscaler and all servers, however long it lasts.
-
-These faults do not overlap, and a crash or a hang lasts until the server is replaced. A fault can begin as soon as the previous one ends. A replacement can have the same name as the server that it replaces.
-
-Why is a higher number of failed probes not sufficient?`,
-    hint: 'Count consecutive failures for each server, and reset the counts when a round suggests a partition. Delete the count of a server that you return. A probe of a crashed server is `refused`, whereas a pause and a partition both cause a `timeout`.',
-    answer:
-      'A partition can outlast any number of probes, and one timeout does not show which side has failed. If all servers time out together, the likelier cause is the autoscaler or its network, so those rounds must not count against any server. A higher number also delays the replacement of servers that have really failed.',
-    scenario: 'metrics-outage',
-    variant: 'one-probe',
-    editable: ['lib/health.ts'],
-    trials: [
-      { faults: [4_500, 5_500, 6_500, 7_500].map((atMs) => pauseBriefly('server#1', atMs)) },
-      {
-        // The servers pause in sequence, so one probe fails in each round for 3.2 s.
-        faults: [1, 2, 3, 4, 1, 2, 3, 4].map((id, index) =>
-          pauseBriefly(`server#${id}`, 4_550 + index * maxPauseMs),
-        ),
-      },
-      { faults: [crash('server#2').at(4_200), crash('server#2').at(7_400)] },
-      {
-        faults: [
-          partition('scaler', 'server').from(4_000).until(4_850),
-          pause('server#3').from(4_850).until(9_900),
-          pause('server#1').from(7_400).until(9_900),
-        ],
-      },
-      { faults: ['server#1', 'server#2', 'server#4'].map((name) => crash(name).at(5_000)) },
-      {
-        // Pauses and partitions alternate, so one healthy server fails every probe for 5.4 s.
-        faults: [
-          ...[4_150, 5_150, 6_150, 7_150, 8_150].flatMap((fromMs) => [
-            pauseBriefly('server#4', fromMs),
-            partition('scaler', 'server')
-              .from(fromMs + maxPauseMs)
-              .until(fromMs + 1_000),
-          ]),
-          pauseBriefly('server#4', 9_150),
-        ],
-        seeds: 1,
-      },
-      { faults: [partition('scaler', 'server').from(700).until(9_750)], seeds: 1 },
-      ...pausedReplacementTrials,
-    ].map((trial) => ({ seeds: 2, ...trial })),
-    skip: {
-      scenarios: {
-        flapping: 'No probe fails in this scenario.',
-        day: 'No probe fails in this scenario.',
-      },
-    },
-    check: always(
-      'The autoscaler replaces exactly the servers that fail',
-      (run) => findLateReplacement(run) ?? findNeedlessReplacement(run),
-      {
-        id: 'replaces-failed-servers',
-        role: 'invariant',
-      },
-    ),
   }),
 ]

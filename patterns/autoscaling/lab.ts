@@ -1,4 +1,4 @@
-import { type Chance, lab, partition, poisson, ramp, scenario } from 'orrery'
+import { type Chance, lab, partition, pause, poisson, ramp, scenario } from 'orrery'
 
 const nightRate = 15
 const sections = ['world', 'business', 'sports', 'culture']
@@ -112,6 +112,20 @@ export default lab({
       },
       knobs: { minServers: 4 },
       variant: 'one-probe',
+    }),
+    'servers-hang': scenario({
+      title: 'All servers hang',
+      about: 'Every server stops responding at night. Watch whether the autoscaler replaces them.',
+      endMs: 10_000,
+      load: [poisson({ ...getPage, rate: nightRate, startMs: 200, untilMs: 7_500 })],
+      faults: ({ minServers }, chance) => {
+        const fromMs = chance.integer(900, 1_300)
+        return Array.from({ length: minServers }, (_, i) =>
+          pause(`server#${i + 1}`)
+            .from(fromMs)
+            .until(9_900),
+        )
+      },
     }),
   },
   charts: [

@@ -2,17 +2,27 @@ import { CallError, call, handle, instances } from 'orrery'
 
 const timeoutMs = 2_000
 const maxAttempts = 3
+const stalledAfterMs = 1_000
 
 const inFlight = new Map<string, number>()
 const countInFlight = (server: string) => inFlight.get(server) ?? 0
 
+/** The time since which each server has had requests in flight without sending a response. */
+const silentSinceMs = new Map<string, number>()
+
 async function forward(server: string, request: unknown) {
+  if (countInFlight(server) === 0) silentSinceMs.set(server, performance.now())
   inFlight.set(server, countInFlight(server) + 1)
   try {
-    return await call(server, 'page', request, { timeoutMs })
+    const response = await call(server, 'page', request, { timeoutMs })
+    silentSinceMs.set(server, performance.now())
+    return response
   } finally {
     inFlight.set(server, countInFlight(server) - 1)
-    if (countInFlight(server) === 0) inFlight.delete(server)
+    if (countInFlight(server) === 0) {
+      inFlight.delete(server)
+      silentSinceMs.delete(server)
+    }
   }
 }
 
@@ -37,3 +47,9 @@ handle('page', async (request: unknown) => {
   }
   throw new Error('No server is available.')
 })
+
+handle('listStalledServers', () =>
+  [...silentSinceMs]
+    .filter(([, sinceMs]) => performance.now() - sinceMs >= stalledAfterMs)
+    .map(([server]) => server),
+)

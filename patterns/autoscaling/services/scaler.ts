@@ -1,8 +1,8 @@
 import { every, metric } from 'orrery'
 import { getFleetSize, isFleetSizeKnown, resizeFleet, stopServer } from './lib/fleet.ts'
-import { findFailedServers } from './lib/health.ts'
 import { averageBusyCores, intervalMs, probeServers } from './lib/metrics.ts'
 import { recommendServers } from './lib/policy.ts'
+import { findServersToReplace } from './lib/replacement.ts'
 import { stabilize } from './lib/stabilizer.ts'
 
 every(intervalMs, async () => {
@@ -17,6 +17,6 @@ every(intervalMs, async () => {
   const recommended = Math.max(recommendServers(busyCores), isComplete ? 0 : size)
   metric.gauge('recommended', recommended)
 
-  for (const server of findFailedServers(probes)) stopServer(server)
+  for (const server of await findServersToReplace(probes)) stopServer(server)
   resizeFleet(stabilize(recommended, size))
 })
