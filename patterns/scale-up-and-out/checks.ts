@@ -56,6 +56,32 @@ export const measureThroughput = (run: Run, fromMs: number, untilMs: number) =>
 export const measureSteadyThroughput = (run: Run) =>
   measureThroughput(run, run.knobs.crashAtMs / 3, run.knobs.crashAtMs)
 
+/**
+ * Lists the CPU work of the machines, apart from that for the dashboard. A handler's declared cost
+ * is the event that directly follows its start.
+ */
+export function listMachineWork(run: Run) {
+  const starts = ['receive', 'arrive', 'start'].flatMap((kind) => run.events(kind))
+  const methods = new Map(starts.map(({ event, name }) => [event + 1, name]))
+  return run
+    .events('work')
+    .filter(({ event, instance }) => instance !== 'numbers' && methods.get(event) !== 'revenue')
+    .map(({ event, atMs, value }) => ({
+      event,
+      atMs,
+      cpuMs: value / 1_000,
+      isInvoice: methods.get(event) === 'invoice',
+    }))
+}
+
+/** States how much CPU time the eight machines request for merges. */
+export function describeMerges(run: Run): string {
+  const work = listMachineWork(run).filter(({ atMs }) => atMs > 4_000 && atMs <= growingLoadEndMs)
+  const mergeMs = work.reduce((sum, { cpuMs, isInvoice }) => sum + (isInvoice ? 0 : cpuMs), 0)
+  const invoices = Math.max(1, work.filter(({ isInvoice }) => isInvoice).length)
+  return `For each invoice, the machines spent ${Math.round(mergeMs / invoices)} ms merging counters.`
+}
+
 function findSlowdown(run: Run): Witness | undefined {
   const joins = run.events('ready').filter(({ instance }) => instance.startsWith('machine'))
   const countMachines = (atMs: number) =>
@@ -68,7 +94,8 @@ function findSlowdown(run: Run): Witness | undefined {
     event: Math.max(0, ...listInvoicesBetween(run, 0, growingLoadEndMs).map((it) => it.endEvent)),
     because:
       `${more} machines issue ${after.toFixed(0)} invoices per second. ` +
-      `Expected about ${before.toFixed(0)} or more, which ${fewer} machines issued.`,
+      `Expected about ${before.toFixed(0)} or more, which ${fewer} machines issued. ` +
+      describeMerges(run),
   }
 }
 
