@@ -65,6 +65,22 @@ export function measureThroughput(requests: readonly CallView[], { fromMs, until
   return Math.floor((1_000 * served.length) / (untilMs - fromMs))
 }
 
+/** States which requests were ahead of a slow request in the queue of its server. */
+function describeQueue(run: Run, request: CallView): string {
+  const calls = listServerCalls(run)
+  const own = calls.findLast((call) => call.request === request.request)
+  if (own === undefined) return ''
+  const key = run.scenario === 'hot-function' ? 'function' : 'shop'
+  const ahead = calls.filter(
+    ({ to, event, endMs = run.endMs }) => to === own.to && event < own.event && endMs > own.sentMs,
+  )
+  const [largest] = [...Map.groupBy(ahead, ({ payload }) => payload[key])].sort(
+    (a, b) => b[1].length - a[1].length,
+  )
+  if (largest === undefined) return ''
+  return ` At ${own.to}, a request for ${request.payload[key]} waited behind ${ahead.length} others, of which ${largest[1].length} were for ${largest[0]}.`
+}
+
 export function findHighP95(
   run: Run,
   requests: readonly CallView[],
@@ -78,14 +94,14 @@ export function findHighP95(
   )
   // The queues are longest at the end of the spike.
   const witness = slow.findLast(({ endMs = run.endMs }) => endMs < period.untilMs) ?? slow[0]!
-  const because = `The P95 latency of ${label} is ${formatMs(p95Ms)}. Expected at most ${formatMs(maxP95Ms)}.`
+  const because = `The P95 latency of ${label} is ${formatMs(p95Ms)}. Expected at most ${formatMs(maxP95Ms)}.${describeQueue(run, witness)}`
   return { event: getEndEvent(witness), because }
 }
 
 export function findFailures(requests: readonly CallView[], label: string): Witness | undefined {
   const failed = requests.filter(({ outcome }) => outcome !== 'ok')
   if (failed.length === 0) return undefined
-  const because = `${failed.length} of ${requests.length} requests for ${label} did not succeed. Expected 0.`
+  const because = `${failed.length} of ${requests.length} requests for ${label} did not succeed. Expected 0. The first one ended with: ${failed[0]!.error ?? 'no response'}`
   return { event: getEndEvent(failed[0]!), because }
 }
 

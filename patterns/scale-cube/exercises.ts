@@ -12,6 +12,7 @@ import {
   maxP95Ms,
   measureSpikeP95Ms,
   measureThroughput,
+  spike,
   splitRequests,
 } from './checks.ts'
 import { isValid, spikeIntervalMs } from './lab.ts'
@@ -31,8 +32,14 @@ const crashAllServers = (atMs: number, restartAfterMs: number) => ({
   seeds: 3,
 })
 
-const routerRequirements =
-  'Under normal traffic, which resumes 3 s after a spike, every valid request must succeed even if one server crashes, and P95 latency without a crash must be at most 400 ms. Invalid requests must not reach a server, and each successful response must be the unchanged response of a server to that request.'
+const routerConstraints = [
+  'Under normal traffic, which resumes 3 s after a spike, every valid request succeeds even if one server crashes, and P95 latency without a crash is at most 400 ms.',
+  { text: 'Invalid requests do not reach a server.', told: ['received the invalid request'] },
+  {
+    text: 'Each successful response is the unchanged response of a server to that request.',
+    checks: ['correct-responses'],
+  },
+]
 
 const routerTrials: Trial[] = [
   { knobs: { spikes: 2 }, seeds: 3 },
@@ -106,11 +113,11 @@ function findUnprotectedShop(run: Run): Witness | undefined {
     findNormalTrafficViolation(run) ?? findSlowRequest(run, keepRecovered(run.requests()), 700)
   if (run.scenario === 'quiet-day') return violation
   const isServerDown = run.events('crash').length > run.events('restart').length
-  const spikeViolation = findInSpikes(run, (spike) => {
-    const { hot, others, label } = splitRequests(run, spike)
+  const spikeViolation = findInSpikes(run, (whole) => {
+    const { hot, others, label } = splitRequests(run, whole)
     const failure = findFailures(keepRecovered(others), label)
     if (isServerDown) return failure
-    const period = { ...spike, fromMs: Math.max(spike.fromMs, recoveredMs) }
+    const period = { ...whole, fromMs: Math.max(whole.fromMs, recoveredMs) }
     return (
       findHighP95(run, others, label, period) ??
       failure ??
@@ -143,9 +150,56 @@ function findUnprotectedCheckout(run: Run): Witness | undefined {
 
 export default [
   exercise({
+    id: 'choose-the-key',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Split on the key that the spike has in common',
+    task: 'The router gives each shop a pool of two servers, but one function has a spike in all shops. Change how `findServers` chooses the pool.',
+    checklist: [
+      {
+        text: 'The other functions succeed, with a P95 latency of at most 400 ms.',
+        checks: ['spike-is-confined', 'others-latency', 'others-succeed'],
+      },
+    ],
+    hint: 'Every request of the spike has the same `function`.',
+    success: 'You now route along the y-axis, so the spike reaches only two servers.',
+    question: 'What happens now if one shop has a spike instead?',
+    answer:
+      'A shop uses all three functions, so its spike reaches every pool. To isolate both kinds of spike, you would have to combine the two axes, which needs nine pools.',
+    scenario: 'hot-function',
+    variant: 'naive',
+    knobs: { axis: 'clones' },
+    editable: ['router.ts'],
+    check: always(
+      'The spike does not delay the other functions',
+      (run) => findHighP95(run, splitRequests(run).others, 'the other functions', spike),
+      { id: 'spike-is-confined', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'own-server',
+    alias: 'shard-by-shop',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Give each shop its own shard',
-    task: 'Every server currently serves all three shops, so a spike in one shop delays the others. Change `findShard` in `lib/shard-map.ts` so that each shop has exactly `replicas` servers and no server receives requests for two shops. The parameter `replicas` varies, and there are always three times that many servers. During a spike in any shop, all requests for the other shops must succeed, with a P95 latency of at most 400 ms. Under normal traffic, no request may fail if one server crashes. How does this change affect the hot shop?',
+    task: 'Every server serves all three shops, so a spike in one shop delays the others. Change `findShard` so that each shop has its own servers.',
+    checklist: [
+      { text: 'No server receives requests for two shops.', told: ['one shop per server'] },
+      {
+        text: 'Each shop has exactly `replicas` servers. That parameter varies, and there are always three times as many servers.',
+      },
+      {
+        text: 'During a spike in any shop, all requests for the other shops succeed, with a P95 latency of at most 400 ms.',
+        checks: ['others-latency', 'others-succeed'],
+      },
+      {
+        text: 'Under normal traffic, no request fails if one server crashes.',
+        checks: ['no-failed-requests'],
+      },
+    ],
+    success: 'This is the z-axis. A spike now fills only the queues of its own shard.',
+    question: 'How does this change affect the hot shop?',
     hint: "`lib/visit.ts` exports the list of shops, and `instances('server')` includes crashed servers. The router and the servers each call `findShard`, so it must return the same result in every process.",
     answer:
       'The hot shop loses throughput, because it can use only a third of the servers, even while the other shards have spare capacity. Sharding protects the other shops. To serve more of the spike, you must add replicas to the hot shard.',
@@ -168,8 +222,33 @@ export default [
 
   exercise({
     id: 'paying-goes-on',
+    alias: 'protect-checkout',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Keep checkout available during a spike',
-    task: `Six clones share all functions, so a spike in browse or search delays checkout. Change \`router.ts\` so that every checkout request succeeds, even if servers crash one at a time. Without a crash, the P95 latency of checkout during each spike must be at most 400 ms, and browse and search together must complete at least 58 requests per second. You may reject their excess requests by throwing an error. Every request must end within 3 s. ${routerRequirements} Why is a separate pool for every function not the best choice here?`,
+    task: 'Six clones share all functions, so a spike in browse or search delays checkout. Change `router.ts` so that it protects checkout and wastes little capacity.',
+    checklist: [
+      {
+        text: 'Without a crash, the P95 latency of checkout during each spike is at most 400 ms.',
+        told: ['P95 latency of checkout'],
+      },
+      {
+        text: 'Without a crash, browse and search together complete at least 58 requests per second during each spike.',
+        told: ['throughput of browse and search'],
+      },
+      {
+        text: 'Every checkout request succeeds, even if servers crash one at a time.',
+        told: ['requests for checkout'],
+      },
+    ],
+    constraints: [
+      'You may reject excess browse and search requests by throwing an error.',
+      { text: 'Every request ends within 3 s.', told: ['for a response or an error'] },
+      ...routerConstraints,
+    ],
+    success:
+      'Checkout now has its own servers, and the other functions still share their spare capacity.',
+    question: 'Why is a separate pool for every function not the best choice here?',
     hint: '`forward` accepts any list of servers and retries within that list. One server completes about 16 requests per second, and checkout receives 12.',
     answer:
       'A pool cannot use the idle capacity of another pool. With three pools of two servers, the hot function is limited to about 33 requests per second while the two other pools are mostly idle. Separate only the function that needs protection, give it a spare replica, and let the remaining functions share the other servers.',
@@ -221,8 +300,35 @@ export default [
 
   exercise({
     id: 'full-house',
+    alias: 'share-spare-capacity',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Protect other shops without wasting capacity',
-    task: `Six clones share all shops, so a spike in any one shop delays the others. Change \`router.ts\` so that during each spike, all requests for the other shops succeed, even if one server crashes. While all servers are running, the P95 latency of those requests must be at most 400 ms, and the hot shop must complete at least 50 requests per second. You may reject its excess requests by throwing an error. Every request must end within 700 ms. ${routerRequirements} If all servers crash, these requirements apply again from 100 ms after they restart. What would shards provide that your solution does not?`,
+    task: 'Six clones share all shops, so a spike in any one shop delays the others. Shards would leave most servers idle during the spike. Change `router.ts` so that it protects the other shops and still lets the hot shop use spare capacity.',
+    checklist: [
+      {
+        text: 'During each spike, all requests for the other shops succeed, even if one server crashes.',
+        told: ['requests for the other shops'],
+      },
+      {
+        text: 'While all servers are running, the P95 latency of those requests is at most 400 ms.',
+        told: ['P95 latency of the other shops'],
+      },
+      {
+        text: 'While all servers are running, the hot shop completes at least 50 requests per second.',
+        told: ['throughput of the hot shop'],
+      },
+      {
+        text: 'Every request ends within 700 ms. You may reject the hot shop’s excess requests by throwing an error.',
+        told: ['for a response or an error'],
+      },
+    ],
+    constraints: [
+      'If all servers crash, these requirements apply again from 100 ms after they restart.',
+      ...routerConstraints,
+    ],
+    success: 'One shop can no longer fill the queues, but it can still use every idle server.',
+    question: 'What would shards provide that your solution does not?',
     hint: 'A shard of two servers completes only 33 requests per second. Count the requests that each shop has in flight, and remember that `forward` can throw.',
     answer:
       'A concurrency limit per shop bounds the queue that one shop can create and still lets that shop use idle servers. However, every server still loads the data of every shop, and a request that crashes a server can reach all of them. Shards reduce the data per server and confine such a failure to one shard.',
