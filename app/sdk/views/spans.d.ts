@@ -7,7 +7,7 @@ export interface SpansData extends ViewData {
    *
    * - `fan-out`: Many thin bars. The first lane is the client's, and each other lane is one part.
    * - `page`: A product page with the parts as its fields, next to the services that fill them.
-   * - `phone`: A list of the parts on a phone. Each call of the first lane is as thick as its bytes.
+   * - `phone`: A list of the parts on a phone. Each call of lane 0 is as thick as its bytes.
    * - `tree`: Spans that are grouped by their `node`, with one row each.
    */
   layout?: 'fan-out' | 'page' | 'phone' | 'tree'
@@ -120,7 +120,7 @@ export interface Span extends ViewRecord {
   arriveEvent?: number
   /** The event at which the response left the server. */
   replyEvent?: number
-  /** For `phone`, the size of the response, the part that the client used, and a name for the rest. */
+  /** For `phone`, the size of the response, the part that was used, and a name for the rest. */
   size?: { bytes: number; usedBytes: number; unusedText?: string }
   /** For `tree`, the span's IDs. It has `selfMs` only if the lookup found it. */
   node?: { traceId: string; id: string; parentId?: string; selfMs?: number }

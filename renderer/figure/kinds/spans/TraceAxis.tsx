@@ -21,7 +21,7 @@ export function TraceAxis({ frame, trace, top }: { frame: Frame; trace: SpanTrac
       {limit && (
         <>
           {/* The dashes are wider than the playhead, which often stops exactly on them. */}
-          <path d={path} stroke="var(--ink2)" strokeWidth={3.5} strokeDasharray="5 6" />
+          <path d={path} stroke="var(--ink2)" strokeWidth={3.5} strokeDasharray="4 10" />
           <Label
             x={Math.min(limitX, frame.width - measureText(limit.text) / 2 - 8)}
             y={top - 14}
