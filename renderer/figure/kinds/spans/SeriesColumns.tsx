@@ -39,6 +39,7 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
   const { name, detail, max, maxText, limit, samples } = series
   const right = frame.width - marginPx
   const getY = (value: number) => bottom - clamp(value / max, 0, 1) * Math.max(8, height - 36)
+  const getTop = (value: number) => Math.min(bottom - (value > 0 ? 2 : 0), getY(value))
   const times = samples.map(({ atMs }) => atMs)
   const spread = frame.getX(Math.max(...times)) - frame.getX(Math.min(...times))
   const width = clamp((0.72 * spread) / Math.max(1, samples.length - 1), 1, 44)
@@ -77,7 +78,7 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
       {shown.map(({ event, atMs, value, isFailure }) => (
         <path
           key={`${event} ${atMs}`}
-          d={`M${getLeft(atMs) + width / 2} ${bottom}V${Math.min(bottom - (value > 0 ? 2 : 0), getY(value))}`}
+          d={`M${getLeft(atMs) + width / 2} ${bottom}V${getTop(value)}`}
           stroke={isFailure ? tones.failure.line : color}
           strokeWidth={width}
           strokeLinecap="butt"
