@@ -29,7 +29,7 @@ export const hasNoFaults = (run: Run): boolean =>
   faultKinds.every((kind) => run.events(kind).length === 0)
 const hasReadModel = (run: Run): boolean => run.published('review.changed').length > 0
 
-const listCommands = (run: Run): CallView[] =>
+export const listCommands = (run: Run): CallView[] =>
   run.requests().filter(({ method }) => commandNames.includes(method))
 export const listQueries = (run: Run, name: string): CallView[] =>
   run.requests().filter(({ method, outcome }) => method === name && outcome === 'ok')
@@ -174,7 +174,7 @@ export function createPageExplainer(run: Run): (page: CallView) => Review[][] {
 }
 
 /** Finds pages that lack a change that was accepted at least `ageMs` before the query. */
-function findStalePages(run: Run, ageMs: number): Witness[] {
+export function findStalePages(run: Run, ageMs: number): Witness[] {
   const explain = createPageExplainer(run)
   const accepted = listCommands(run).filter(({ result }) => result?.version)
   return listQueries(run, 'page').flatMap((page) => {
