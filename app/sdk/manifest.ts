@@ -309,6 +309,8 @@ export const sdkTypeExports: readonly string[] = [
   'TapeLayers',
   'TapePod',
   'TiersData',
+  'TierVisit',
+  'TierMessage',
   'TierGroup',
   'TierPool',
   'TierRequest',
