@@ -177,7 +177,7 @@ function findWrongInputs(run: Run): Witness[] {
 }
 
 /** A step may repeat if it failed, or if its caller crashed before it could store the result. */
-function findNeedlessRepeats(run: Run): Witness[] {
+export function findNeedlessRepeats(run: Run): Witness[] {
   return listRepeats(run).flatMap(({ previous, call }) => {
     const { outcome, endMs = run.endMs } = previous
     if (outcome !== 'ok' && endMs <= call.sentMs) return []

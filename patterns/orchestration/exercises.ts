@@ -14,6 +14,7 @@ import {
 import {
   countOrchestratorFaults,
   findIncompleteValid,
+  findNeedlessRepeats,
   isRejectable,
   listAccepted,
   listAttempts,
@@ -166,9 +167,61 @@ function findSequentialSteps(run: Run): Witness[] {
 
 export default [
   exercise({
+    id: 'resume-from-checkpoint',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Resume where the workflow stopped',
+    task: 'After a crash, this orchestrator starts each unfinished sign-up again from the first step. Make `execute` use the checkpoints.',
+    checklist: [
+      { text: 'No step that has a checkpoint runs again.', told: ['was repeated'] },
+      { text: 'Every valid sign-up finishes.' },
+    ],
+    hint: 'The loop adds `step.method` to a list after each step.',
+    success: 'The orchestrator now resumes at the first step without a checkpoint.',
+    question: 'Why can a step still run twice?',
+    answer:
+      'The call and its checkpoint are separate operations. If the orchestrator crashes between them, the step has taken effect but has no checkpoint, so it runs again.',
+    scenario: 'orchestrator-dies',
+    variant: 'pattern',
+    editable: ['signup.ts'],
+    check: eventually(
+      'a workflow resumes after its last checkpoint',
+      (run) => [...findNeedlessRepeats(run), ...findIncompleteValid(run)],
+      {
+        id: 'resumes-after-checkpoint',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'authorize-once',
+    level: 'rebuild',
+    section: 'steps-can-run-more-than-once',
     title: 'Authorize each card once',
-    task: 'The payment service places a new hold whenever the orchestrator repeats `authorize`. Change `payment.ts` so that each approved sign-up has exactly one hold, with the same reference, token, and amount as before. This must be true even if commands overlap, a response is lost, or any service or database crashes. Several sign-ups can use the same card, and a card that the bank declines must still be rejected. Keep the timeout of 200 ms, and leave retries to the orchestrator. Once the payment service has returned an approval or a rejection, it must answer later commands for that workflow without calling the bank, even after a restart. Why is a table of results not enough to prevent a second hold?',
+    task: 'The payment service places a new hold whenever the orchestrator repeats `authorize`. Make `payment.ts` idempotent.',
+    checklist: [
+      {
+        text: 'Each approved sign-up has exactly one hold, even if commands overlap, a response is lost, or any service or database crashes.',
+        checks: ['no-card-held-twice'],
+      },
+      {
+        text: 'Several sign-ups can use the same card, and a card that the bank declines is still rejected.',
+      },
+      {
+        text: 'After the service has returned an approval or a rejection, it answers later commands for that workflow without calling the bank, even after a restart.',
+        told: ['the bank was called again'],
+      },
+    ],
+    constraints: [
+      { text: 'A hold has the same reference, token, and amount as before.', told: ['cents on'] },
+      {
+        text: 'Keep the timeout of 200 ms, and leave retries to the orchestrator.',
+        told: ['ms for the bank', 'bank calls'],
+      },
+    ],
+    success: 'The orchestrator can now repeat the payment step safely.',
+    question: 'Why is a table of results not enough to prevent a second hold?',
     hint: 'Read the request fields in `bank.ts`. The payment service also has a database, which you can use through `db`.',
     answer:
       'The call to the bank and the write to the table are not atomic. If the payment service crashes between them, or if two commands overlap, the table has no result although the hold exists. Only the bank can recognize the second call, so every call for one workflow must carry the same idempotency key. The key must identify the workflow and not the card, because the bank would otherwise skip the hold for a second sign-up with that card. The table avoids needless calls and still works after the bank has expired the key.',
@@ -200,8 +253,31 @@ export default [
 
   exercise({
     id: 'limit-retries',
+    level: 'rebuild',
+    section: 'bound-the-retries',
     title: 'Bound the retries',
-    task: `This orchestrator retries a failed step on every poll and never stops. Change \`signup.ts\` so that each step gets \`knob('maxAttempts')\` attempts, after which the workflow has the status \`failed\`. Every kind of error counts as an attempt. A restart must not reset the count, although each crash may add or use up one attempt. Wait at least 100 ms before the first retry of a step, 200 ms before the second, and 400 ms before each later one, but never more than 1 s. These limits apply to the time from a failure to the next call, which includes up to 100 ms until the next poll. Valid sign-ups must still complete after an outage of 1 s. ${keepGuarantees} What should happen to a failed workflow?`,
+    task: 'This orchestrator retries a failed step on every poll and never stops. Change `signup.ts` so that it waits between attempts and eventually gives up.',
+    checklist: [
+      {
+        text: "Each step gets `knob('maxAttempts')` attempts, after which the workflow has the status `failed`. Every kind of error counts as an attempt.",
+        checks: ['workflows-end', 'every-accepted-sign-up'],
+      },
+      {
+        text: 'A restart does not reset the count, although each crash may add or use up one attempt.',
+        checks: ['bounded-attempts'],
+      },
+      {
+        text: 'The first retry of a step waits at least 100 ms, the second 200 ms, and each later one 400 ms, but none waits more than 1 s.',
+        told: ['came after'],
+      },
+      { text: 'Valid sign-ups still complete after an outage of 1 s.' },
+    ],
+    constraints: [
+      'The delays are measured from a failure to the next call, which includes up to 100 ms until the next poll.',
+      keepGuarantees,
+    ],
+    success: 'The retries back off, and their limit survives a crash.',
+    question: 'What should happen to a failed workflow?',
     hint: 'The second argument of `save` determines when a poll can claim the workflow again. Decide where the count is stored and when it starts over.',
     answer:
       'It should stay in the table with its error and its completed steps, and it should raise an alert. The customer might already have an account and a hold on the card, so deleting the workflow would hide unfinished work. An operator can fix the cause and resume the workflow, or a saga can undo the completed steps.',
@@ -228,8 +304,20 @@ export default [
 
   exercise({
     id: 'all-within-900-ms',
+    level: 'rebuild',
+    section: 'several-orchestrators',
     title: 'Recover six workflows within 900 ms',
-    task: `In this scenario, the orchestrator crashes during six sign-ups and then needs more than a second to resume them all. Change \`signup.ts\` so that each valid sign-up has its welcome email within 900 ms of the request. The orchestrator must not repeat a call for which a running instance is still waiting. ${keepGuarantees} Why is it unsafe to clear all leases at startup?`,
+    task: 'The orchestrator crashes during six sign-ups and then needs more than a second to resume them all. Change `signup.ts` so that it recovers sooner.',
+    checklist: [
+      { text: 'Each valid sign-up has its welcome email within 900 ms of the request.' },
+      {
+        text: 'The orchestrator does not repeat a call for which a running instance is still waiting.',
+        checks: ['no-needless-repeats'],
+      },
+    ],
+    constraints: [keepGuarantees],
+    success: 'The orchestrator resumes the interrupted workflows concurrently.',
+    question: 'Why is it unsafe to clear all leases at startup?',
     hint: 'Follow the restarted orchestrator in the sequence diagram, and count how many workflows it executes at a time.',
     answer:
       'A restarted instance cannot tell whether a lease belongs to its crashed predecessor or to another instance that is still running. Clearing the leases therefore repeats calls that are in progress and uses up attempts. Wait for the leases to expire, and then resume the workflows concurrently. With a large backlog, limit that concurrency so that recovery does not overload the services.',
@@ -263,8 +351,21 @@ export default [
 
   exercise({
     id: 'two-at-once',
+    level: 'extension',
+    section: 'the-workflow-as-a-state-machine',
     title: 'Run independent steps in parallel',
-    task: `The steps \`assign\` and \`suggest\` do not depend on each other, but they run in sequence. Change the orchestrator so that it starts both together after the card is authorized and calls \`welcome\` only after both have succeeded. If one of them fails, retry only that one. ${keepGuarantees} Why should \`register\` and \`authorize\` not run in parallel too?`,
+    task: 'The steps `assign` and `suggest` do not depend on each other, but they run in sequence. Change the orchestrator so that they overlap.',
+    checklist: [
+      { text: 'Both steps start together, and valid sign-ups complete.' },
+      {
+        text: 'They start after the card is authorized, and `welcome` starts only after both have succeeded.',
+        checks: ['steps-in-order'],
+      },
+      { text: 'If one of them fails, only that one is retried.', checks: ['no-needless-repeats'] },
+    ],
+    constraints: [keepGuarantees],
+    success: 'The workflow now has a parallel stage that survives failures.',
+    question: 'Why should `register` and `authorize` not run in parallel too?',
     hint: '`Promise.all` rejects as soon as one call fails, without waiting for the result of the other. Record each step that succeeds before you schedule a retry.',
     answer:
       'The user service can reject the sign-up. If the authorization ran at the same time, a customer whose email address is already registered would have a hold that must be released. Steps can run in parallel if neither needs the result of the other and neither can make the other unnecessary. The model solution stores both results together, so a crash while one call is pending repeats both steps. To avoid that, write a checkpoint as each call returns.',

@@ -51,7 +51,7 @@ const isCharged = ({ payment }: Purchase): boolean => ['authorized', 'captured']
 export const findEvent = (run: Run, topic: string, id: string): MessageView | undefined =>
   run.published(topic).find(({ payload }) => payload?.id === id)
 
-function listPurchases(run: Run): Purchase[] {
+export function listPurchases(run: Run): Purchase[] {
   const findStatus = (service: string, table: string, id: string): string =>
     run.table(service, table).find((row) => row.id === id)?.status ?? 'absent'
   const events = topics.flatMap((topic) => run.published(topic)).sort((a, b) => a.event - b.event)

@@ -13,6 +13,7 @@ import {
   describeIncompletePurchase,
   describeLostPurchase,
   findEvent,
+  findIncompletePurchases,
   findIncorrectEmails,
   findProblems,
   isValid,
@@ -144,11 +145,73 @@ function findIgnoredTerms(run: Run): Witness[] {
   })
 }
 
+/** Finds subscriptions of the order service to events that precede a successful purchase. */
+const findEarlyCancellations = (run: Run): Witness[] =>
+  ['order.created', 'security.validated', 'billing.authorized', 'seat.reserved']
+    .flatMap((topic) => run.deliveries(topic))
+    .filter(({ to }) => to.startsWith('order'))
+    .map(({ event, name }) => ({
+      event,
+      because: `the order service reacts to ${name}, which successful purchases also publish; expected an event that follows a rejection`,
+    }))
+
 export default [
   exercise({
+    id: 'cancel-the-order',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Close the order of a failed purchase',
+    task: 'When a seat is already sold, billing returns the funds, but the order stays pending. Add the missing subscription to `order.ts`.',
+    checklist: [{ text: 'The order of every failed purchase is canceled, and no other order is.' }],
+    hint: 'The figure shows the last event of the stalled purchase.',
+    success: 'The chain of compensations now reaches the first service.',
+    question: 'Why did no service report an error while the subscription was missing?',
+    answer:
+      'The broker accepts an event even if it has no subscribers, and a publisher does not wait for a reaction. Each service completed its own step, and none of them tracks the whole purchase.',
+    scenario: 'seat-gone',
+    variant: 'pattern',
+    editable: ['order.ts'],
+    check: eventually(
+      'every failed purchase has a canceled order',
+      (run) => [...findEarlyCancellations(run), ...findIncompletePurchases(run)],
+      {
+        id: 'failed-orders-are-canceled',
+        role: 'invariant',
+      },
+    ),
+  }),
+
+  exercise({
     id: 'release-the-hold',
+    level: 'rebuild',
+    section: 'crashes-between-a-commit-and-its-event',
     title: 'Compensate a purchase whose seat is unavailable',
-    task: 'In this version of `billing.ts`, a purchase whose seat is already sold keeps its hold and its pending order forever. Make it end with the payment status `released`, the correct card balance, and a canceled order. This must also hold if a customer has several holds, if duplicate events arrive together or later, if billing crashes at any point, or if its database is down for 2 s. Report a release only after it has committed. Other purchases must work as before. If a message fails on 10 deliveries, let the broker dead-letter it. Keep the tables `cards` and `payments`, because the checks read them. Why must a duplicate skip one part of your handler and repeat another?',
+    task: 'In this version of `billing.ts`, a purchase whose seat is already sold keeps its hold and its pending order forever. Write the compensation.',
+    checklist: [
+      {
+        text: 'The purchase ends with the payment status `released` and a canceled order.',
+        trials: ['main'],
+      },
+      { text: 'This holds if billing crashes at any point or its database is down for 2 s.' },
+      {
+        text: 'The card balance is correct, even if a customer has several holds or duplicate events arrive together or later.',
+        checks: ['no-cent-lost-left'],
+      },
+      {
+        text: 'Billing reports a release only after it has committed.',
+        checks: ['no-abandoned-holds'],
+      },
+    ],
+    constraints: [
+      { text: 'Other purchases work as before.', checks: ['valid-purchases-complete'] },
+      {
+        text: 'If a message fails on 10 deliveries, the broker dead-letters it.',
+        checks: ['retries-are-bounded'],
+      },
+      'Keep the tables `cards` and `payments`, because the checks read them.',
+    ],
+    success: 'The compensation is idempotent, and a crash cannot lose its event.',
+    question: 'Why must a duplicate skip one part of your handler and repeat another?',
     hint: 'Find the event that `reservation.ts` publishes for a sold seat and the events that `order.ts` waits for. Consider a crash after each statement.',
     answer:
       'The change to the card must happen once, so it shares a transaction with the status change that detects duplicates. The event cannot be part of that transaction. A duplicate therefore cannot tell whether the event was published, and it must publish the event again.',
@@ -181,8 +244,31 @@ export default [
 
   exercise({
     id: 'send-one-confirmation',
+    level: 'rebuild',
+    section: 'retries-and-third-parties',
     title: 'Send each confirmation once',
-    task: 'This version of `email.ts` calls the provider for every delivery, so a duplicate event sends a second email. Each sold seat must produce exactly one email with the current text, even if messages are lost or duplicated, the email service or its database crashes, or the provider is down for 3 s. The provider charges for each request, so once an email is sent and its event is acknowledged, a later duplicate must not call the provider, even after a restart. In a longer outage, make at most 10 attempts, at least 40 ms apart, and then let the broker dead-letter the event. Why do you need two forms of deduplication?',
+    task: 'This version of `email.ts` calls the provider for every delivery, so a duplicate event sends a second email. Send each confirmation once.',
+    checklist: [
+      {
+        text: 'Each sold seat produces exactly one email with the current text.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if messages are lost or duplicated, the email service or its database crashes, or the provider is down for 3 s.',
+      },
+      {
+        text: 'The provider charges for each request. Once an email is sent and its event is acknowledged, a later duplicate does not call the provider, even after a restart.',
+        told: ['the provider was called again'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'In a longer outage, the service makes at most 10 attempts, at least 40 ms apart, and then lets the broker dead-letter the event.',
+        checks: ['retries-are-bounded', 'retries-back-off'],
+      },
+    ],
+    success: 'A local record and an idempotency key together send each email once.',
+    question: 'Why do you need two forms of deduplication?',
     hint: 'Read the API in `provider.ts`. The email service has a database. Consider a crash just before and just after the call.',
     answer:
       'A local record cannot commit atomically with the call, so a crash or a lost response repeats the call. Only the provider can deduplicate that repetition, by its idempotency key. The local record avoids further requests, and it still works after a real provider has expired the key.',
@@ -235,8 +321,33 @@ export default [
 
   exercise({
     id: 'add-a-step',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Add a step to the saga',
-    task: 'In this version, security also checks whether each validated customer has accepted the terms of sale. It publishes `terms.accepted` or `terms.refused`, but no service reacts. Make billing hold funds only after `terms.accepted`, and cancel the order after `terms.refused`. An order must stay pending until security has decided. All other purchases must work as before, even if events are duplicated, a service crashes, or a database is down for 2 s. During these faults, a message may be delivered at most 10 times. Keep the existing tables and statuses, because the checks read them. Which services does this step affect, and how would an orchestrated saga differ?',
+    task: 'Security now also checks whether each validated customer has accepted the terms of sale. It publishes `terms.accepted` or `terms.refused`, but no service reacts. Make this decision part of the saga.',
+    checklist: [
+      {
+        text: 'Billing holds funds only after `terms.accepted`.',
+        told: ['wait for terms.accepted'],
+      },
+      { text: 'The order is canceled after `terms.refused`.', told: ['after terms.refused'] },
+      {
+        text: 'An order stays pending until security has decided.',
+        told: ['before security has decided'],
+      },
+      {
+        text: 'All other purchases work as before, even if events are duplicated, a service crashes, or a database is down for 2 s.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'During these faults, a message is delivered at most 10 times.',
+        checks: ['retries-are-bounded'],
+      },
+      'Keep the existing tables and statuses, because the checks read them.',
+    ],
+    success: 'The saga has a new step, which required changes to three services.',
+    question: 'Which services does this step affect, and how would an orchestrated saga differ?',
     hint: 'Search the services for `security.validated`, and then find the subscriptions that cancel an order.',
     answer:
       'The step affects its own service, the service that follows it, and a service that handles its rejection. You find them only by searching for subscriptions, and a forgotten subscription causes no error. In an orchestrated saga, you would add the handler and one entry in the list of steps, and the other participants would not change.',

@@ -12,6 +12,57 @@ export interface StepsData extends ViewData {
   facts: readonly StepFact[]
   /** If set, each workflow is a transfer between two participants, and it needs no steps. */
   transfers?: TransferProtocol
+  /** If set, events connect the steps. The `driver` performs the only step that is listed. */
+  choreography?: Choreography
+  /** If set, the figure shows up to six workflows together, with the driver's record of each. */
+  progress?: WorkflowProgress
+}
+/** Services that react to each other's events. */
+export interface Choreography {
+  /** Up to five services, from left to right. */
+  services: readonly string[]
+  /** The events, each at its first publication. */
+  reactions: readonly StepReaction[]
+}
+/** An event, and the step that it triggers. */
+export interface StepReaction extends ViewRecord {
+  /** The name of the workflow. */
+  workflow: string
+  /** The name of the event. */
+  topic: string
+  /** The service that publishes it. */
+  from: string
+  /** The service that receives it, or that should receive it. */
+  to: string
+  /** The step, in about twelve characters. */
+  title: string
+  /** Whether it belongs to the path that follows a rejection. */
+  isUndo?: boolean
+  /** The events at which it is delivered. */
+  deliveries: readonly number[]
+  /** The event at which the step is complete. */
+  endEvent?: number
+  /** The reason why the workflow stops here, and the event from which it is shown. */
+  problem?: { event: number; text: string }
+}
+/** What a driver knows about its workflows. */
+export interface WorkflowProgress {
+  /** The instances of the driver. */
+  instances: readonly string[]
+  /** Where the driver keeps its state, such as the name of a table. */
+  store: string
+  /** The states. A later state replaces that of the same workflow. */
+  states: readonly (ViewRecord & {
+    workflow: string
+    /** The status, in about twenty characters. */
+    text: string
+    /** The indexes of the steps that have a checkpoint. */
+    checkpoints: readonly number[]
+    /** Whether the driver has lost the state. */
+    isLost?: boolean
+  })[]
+  /** Harmful effects of steps, such as a duplicate, each in about ten characters. */
+  harms: readonly (ViewRecord & { workflow: string; step: number; text: string })[]
 }
 /** How a driver moves an amount between two participants that have their own databases. */
 export interface TransferProtocol {

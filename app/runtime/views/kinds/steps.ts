@@ -48,6 +48,28 @@ const transfers = object({
   ),
 })
 
+const choreography = object({
+  services: list(label, 5),
+  reactions: records({
+    workflow: label,
+    topic: label,
+    from: label,
+    to: label,
+    title: label,
+    isUndo: flag,
+    deliveries: list(eventNumber),
+    endEvent: optional(eventNumber),
+    problem: optional(object({ event: eventNumber, text: label })),
+  }),
+})
+
+const progress = object({
+  instances: list(label, 4),
+  store: label,
+  states: records({ workflow: label, text: label, checkpoints: list(nonNegative), isLost: flag }),
+  harms: records({ workflow: label, step: nonNegative, text: label }),
+})
+
 export const steps: ViewKind = {
   parse: figure({
     driver: label,
@@ -73,6 +95,8 @@ export const steps: ViewKind = {
       isFailure: flag,
     }),
     transfers: optional(transfers),
+    choreography: optional(choreography),
+    progress: optional(progress),
   }),
   parts: ['steps', 'compensations', 'data', 'locks'],
 }

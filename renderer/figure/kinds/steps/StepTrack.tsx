@@ -228,7 +228,7 @@ function Phases({
   })
 }
 
-function StepMark({
+export function StepMark({
   x,
   y,
   state: { status },

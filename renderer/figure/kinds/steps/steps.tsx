@@ -6,18 +6,26 @@ import { tones } from '../../parts/colors.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { ChoreographyLayout, describeChoreography } from './ChoreographyLayout.tsx'
+import { describeProgress, ProgressLayout } from './ProgressLayout.tsx'
 import { StepFacts } from './StepFacts.tsx'
 import { StepTrack } from './StepTrack.tsx'
 import { chooseWorkflow, getStepState } from './steps-state.ts'
 import { describeTransfer, TransferLayout } from './TransferLayout.tsx'
 
 export const steps: FigureKind<StepsData> = {
-  Drawing: (props) =>
-    props.data.transfers ? <TransferLayout {...props} /> : <StepsDrawing {...props} />,
+  Drawing(props) {
+    const { transfers, choreography, progress } = props.data
+    if (choreography) return <ChoreographyLayout {...props} choreography={choreography} />
+    if (progress) return <ProgressLayout {...props} progress={progress} />
+    return transfers ? <TransferLayout {...props} /> : <StepsDrawing {...props} />
+  },
   describe(data, frame) {
     const workflow = chooseWorkflow(data, frame.run, frame.focusEvent)
     if (workflow === undefined) return t('stepsFigure.idle')
     if (data.transfers) return describeTransfer(data.transfers, workflow, frame)
+    if (data.choreography) return describeChoreography(data.choreography, workflow, frame)
+    if (data.progress) return describeProgress(data, frame)
     const attempts = listAttempts(data, workflow)
     const count = (isUndo: boolean) =>
       workflow.steps.filter((_, i) => getStepState(attempts, i, isUndo, frame).status === 'done')
@@ -31,7 +39,7 @@ export const steps: FigureKind<StepsData> = {
   },
   choosePeriod(data, run, focusEvent) {
     const workflow = chooseWorkflow(data, run, focusEvent)
-    if (workflow === undefined) return undefined
+    if (workflow === undefined || data.progress) return undefined
     const [fromMs, toMs] = [run.getMs(workflow.event), run.getMs(workflow.endEvent)]
     const marginMs = Math.max(2, (toMs - fromMs) / 16)
     return { fromMs: fromMs - marginMs, toMs: toMs + marginMs }
