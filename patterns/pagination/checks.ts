@@ -90,7 +90,7 @@ function findDisplayEvent(run: Run, page: CallView): number {
   return Math.max(page.endEvent, updates.at(-1)?.event ?? 0)
 }
 
-function findDuplicates(run: Run): Witness[] {
+export function findDuplicates(run: Run): Witness[] {
   return listExports(run).flatMap((pass) => {
     const firstPages = new Map<number, number>()
     return pass.flatMap((page, index) =>
@@ -107,7 +107,7 @@ function findDuplicates(run: Run): Witness[] {
   })
 }
 
-function findSkippedPayments(run: Run): Witness[] {
+export function findSkippedPayments(run: Run): Witness[] {
   const histories = listHistories(run).sort(newestFirst)
   return listExports(run)
     .filter(isFinished)
@@ -119,7 +119,10 @@ function findSkippedPayments(run: Run): Witness[] {
         .filter(({ id }) => !received.has(id))
         .map(({ id }) => {
           const gap = pass.find((page) => rowsOf(page).some((row) => row.id < id)) ?? last
-          const because = `Payment ${id} existed throughout the export but was on no page; expected it once.`
+          const start = rowsOf(gap)[0]?.id ?? id
+          const cause =
+            start < id ? `, because page ${pass.indexOf(gap) + 1} started at payment ${start}` : ''
+          const because = `Payment ${id} existed throughout the export but was on no page${cause}; expected it once.`
           return { event: findDisplayEvent(run, gap), because }
         })
     })

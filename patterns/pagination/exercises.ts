@@ -1,7 +1,9 @@
 import { always, crash, drop, exercise, pause, type Run, type Trial, type Witness } from 'orrery'
 import {
+  findDuplicates,
   findExpensivePages,
   findFailedReads,
+  findSkippedPayments,
   findWrongPages,
   maxBlocks,
   newestFirst,
@@ -14,8 +16,22 @@ const maxSortedBlocks = 150
 /** The tasks limit the cost and the duration only for tables up to this size. */
 const maxMeasuredPayments = 2_000
 
-const unchangedBehavior =
-  '- Keep the existing behavior of `list`: the `{ id, amount }` rows, the default and maximum page sizes, the error messages for invalid input, and an error if the query fails. Tokens are strings and must work on either instance, after a restart, with a different `limit`, and after any payment is deleted.'
+const unchangedBehavior = [
+  {
+    text: 'The `{ id, amount }` rows, the default and maximum page sizes, and the error messages for invalid input stay as they are.',
+    checks: ['invalid-input-rejected'],
+  },
+  'If the query fails, `list` fails.',
+  'Tokens are strings. They work on either instance, after a restart, with a different `limit`, and after any payment is deleted.',
+]
+const nextTokenRule = {
+  text: 'A response has a `next` token if and only if more payments follow.',
+  told: ['`next` token'],
+}
+const costRule = {
+  text: `With up to 2,000 payments, a request accesses at most ${maxBlocks} database blocks.`,
+  checks: ['page-costs-gives-row'],
+}
 
 const crashFor = (target: string, atMs: number, restartAfterMs: number) =>
   crash(target).at(atMs, { restartAfterMs })
@@ -94,20 +110,99 @@ function findExportProblem(run: Run): Witness | undefined {
   return { because: `The export took ${durationMs} ms; expected at most ${limitMs} ms.` }
 }
 
+const findGapsAndRepeats = (run: Run): Witness[] => [
+  ...findDuplicates(run),
+  ...findSkippedPayments(run),
+]
+
 export default [
   exercise({
+    id: 'fix-the-cursor',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Put the right row in the cursor',
+    task: 'This API uses a cursor, but the export loses one payment between every two pages. Fix the token that `list` returns.',
+    checklist: [
+      {
+        text: 'The export receives each of the original payments exactly once.',
+        checks: [
+          'each-payment-once',
+          'every-payment-all-time',
+          'no-payment-added-up',
+          'pages-continue-list',
+        ],
+      },
+    ],
+    hint: 'The query returns one row more than the client receives. Which row does the token name?',
+    success:
+      'The cursor now names the last row that the client has, so the next page starts directly after it.',
+    question: 'Why does the API query a row that it does not return?',
+    answer:
+      'The extra row shows that another page exists. Without it, a full last page would need a token, and the client would have to request an empty page to find the end.',
+    scenario: 'sales',
+    editable: ['payments.ts'],
+    check: always('the export receives each payment once', findGapsAndRepeats, {
+      id: 'each-payment-once',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'replace-the-offset',
+    level: 'rebuild',
+    section: 'the-cost-of-deep-pages',
+    title: 'Replace the offset with a cursor',
+    task: 'This API selects pages with an offset. Change `list` in `payments.ts` so that inserts and deletes do not shift its pages.',
+    checklist: [
+      {
+        text: 'Each page contains the payments that directly follow the previous page, newest first.',
+        checks: [
+          'cursor-is-stable',
+          'pages-continue-list',
+          'no-payment-added-up',
+          'every-payment-all-time',
+        ],
+      },
+      costRule,
+    ],
+    constraints: [{ ...nextTokenRule, checks: ['pages-continue-list'] }, ...unchangedBehavior],
+    hint: 'Put an ID in the token, and compare the unmodified `id` column with it, so that PostgreSQL can use the primary key.',
+    success:
+      'This is keyset pagination. Its pages are stable, and a deep page costs as little as the first.',
+    question: 'Which feature of the old API can you no longer offer?',
+    answer:
+      'A client can no longer jump to a page number or request several pages in parallel, because each token comes from the page before it.',
+    scenario: 'sales',
+    variant: 'naive',
+    editable: ['payments.ts'],
+    skip: {
+      scenarios: {
+        'repeated-export': 'The scenario sales sends the same requests.',
+        leafing: 'The other scenarios cover inserts, deletes, and deep pages.',
+      },
+    },
+    check: always('no write makes the export repeat or skip a payment', findGapsAndRepeats, {
+      id: 'cursor-is-stable',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'what-came-meanwhile',
+    alias: 'include-new-payments',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Include payments that arrive during an export',
-    task: [
-      'The export omits payments that arrive after its first page. Change `list` in `payments.ts` to meet these requirements:',
-      '',
-      '- It returns payments in ascending order of `id`. Each page contains the `limit` payments that currently follow the previous page, or all of them if fewer remain. This includes payments that arrived after the first page.',
-      '- A response has a `next` token if and only if more payments follow.',
-      `- With up to 2,000 payments, a request accesses at most ${maxBlocks} database blocks.`,
-      unchangedBehavior,
-      '',
+    task: 'The export omits payments that arrive after its first page. Change `list` in `payments.ts` so that it returns the oldest payments first.',
+    checklist: [
+      {
+        text: 'Each page contains the `limit` payments that currently follow the previous page in ascending order of `id`, or all of them if fewer remain.',
+      },
+    ],
+    constraints: [nextTokenRule, costRule, ...unchangedBehavior],
+    success: 'New payments now sort after the cursor, so the export reaches them.',
+    question:
       'Why could this export still miss a new payment in a database that runs concurrent transactions?',
-    ].join('\n'),
     hint: 'The query states its direction twice, in `where` and in `order by`. New payments have higher IDs than existing ones.',
     answer:
       'PostgreSQL assigns an ID when a row is inserted, but the row becomes visible only when its transaction commits. If payment 205 commits after the reader has received payment 206, the cursor has already passed it. This lab runs one transaction at a time, so that cannot happen here. A consumer that needs every new row should read a feed in commit order, such as change data capture.',
@@ -132,17 +227,26 @@ export default [
 
   exercise({
     id: 'largest-first',
+    level: 'extension',
+    section: 'choose-the-sort-key-and-its-index',
     title: 'Sort by a column that is not unique',
-    task: [
-      'The accountant wants to see the largest payments first, and many payments have the same amount. Change `list` in `payments.ts` to meet these requirements:',
-      '',
-      '- It returns payments in descending order of `amount`, and equal amounts in descending order of `id`. Each page contains the `limit` payments that currently follow the previous page, or all of them if fewer remain.',
-      '- A response has a `next` token if and only if more payments follow.',
-      `- With up to 2,000 payments, a request with a \`limit\` of up to 50 accesses at most ${maxSortedBlocks} database blocks. A table of 2,000 payments occupies 200 blocks. You can change the schema with \`migrate\` from \`lib/store.ts\`.`,
-      unchangedBehavior,
-      '',
-      'What could go wrong if the amount of a payment could change during an export?',
-    ].join('\n'),
+    task: 'The accountant wants to see the largest payments first, and many payments have the same amount. Change `list` in `payments.ts` to provide that order.',
+    checklist: [
+      {
+        text: 'Payments are in descending order of `amount`, and equal amounts are in descending order of `id`.',
+        told: ['expected the specified order'],
+      },
+      {
+        text: 'Each page contains the `limit` payments that currently follow the previous page, or all of them if fewer remain.',
+      },
+      {
+        text: `With up to 2,000 payments, which occupy 200 database blocks, a request with a \`limit\` of up to 50 accesses at most ${maxSortedBlocks} blocks. You can change the schema with \`migrate\` from \`lib/store.ts\`.`,
+        told: ['database blocks'],
+      },
+    ],
+    constraints: [nextTokenRule, ...unchangedBehavior],
+    success: 'The ID is a tiebreaker, and the index lets PostgreSQL start at the cursor.',
+    question: 'What could go wrong if the amount of a payment could change during an export?',
     hint: 'The cursor must identify one position among equal amounts, even if its payment no longer exists. PostgreSQL can compare rows, as in `(a, b) < (1, 2)`. The primary key index does not provide the new order.',
     answer:
       'The payment could move across the cursor. If the reader has already received it and its amount decreases, it can appear again. If the reader has not received it and its amount increases, it can be skipped. A tiebreaker makes the order unique, but it does not keep rows in place, so an exact export needs an immutable sort key or a snapshot.',
@@ -171,18 +275,35 @@ export default [
 
   exercise({
     id: 'previous-page',
+    level: 'extension',
+    section: 'design-the-page-token',
     title: 'Add a token for the previous page',
-    task: [
-      'Users want to go back in the list. Make `list` in `payments.ts` return `{ payments, next, previous }`. A client sends either token as `token`.',
-      '',
-      '- A `previous` token returns the `limit` payments that currently come directly before its page, and a `next` token returns those directly after it. A page is shorter only if fewer payments remain. Every page is sorted newest first.',
-      '- A page that is not empty has a token for each direction in which more payments exist.',
-      '- The first page has no `previous` token. A page that reaches the end of the list in the direction in which the client is moving has no token for that direction.',
-      `- With up to 2,000 payments, a request accesses at most ${maxBlocks} database blocks.`,
-      unchangedBehavior,
-      '',
-      'Why must the query for the previous page sort in the opposite order?',
-    ].join('\n'),
+    task: 'Users want to go back in the list. Make `list` in `payments.ts` return `{ payments, next, previous }`. A client sends either token as `token`.',
+    checklist: [
+      {
+        text: 'A `previous` token returns the `limit` payments that currently come directly before its page, and a `next` token returns those directly after it.',
+      },
+      { text: 'Every page is sorted newest first.', told: ['expected the specified order'] },
+      {
+        text: 'A page that is not empty has a token for each direction in which more payments exist.',
+        told: ['token; expected one'],
+      },
+      {
+        text: 'The first page has no `previous` token. A page that reaches the end of the list has no token for the direction in which the client is moving.',
+        told: ['token; expected none'],
+      },
+    ],
+    constraints: [
+      'A page is shorter than `limit` only if fewer payments remain.',
+      {
+        ...costRule,
+        checks: [...costRule.checks, 'tokens-work-in-both-directions'],
+        told: ['database blocks'],
+      },
+      ...unchangedBehavior,
+    ],
+    success: 'One index now serves both directions.',
+    question: 'Why must the query for the previous page sort in the opposite order?',
     hint: 'A token can also contain a direction. Consider which rows `where id > $2 order by id desc limit $1` returns. The index can locate the cursor only if the condition compares the unmodified `id` column.',
     answer:
       '`LIMIT` keeps the first rows of the sorted result. In descending order, those are the newest payments in the whole table. In ascending order, they are the payments nearest to the cursor, so the query selects those and the service then reverses them. PostgreSQL can scan the same B-tree index in both directions.',
@@ -202,19 +323,43 @@ export default [
 
   exercise({
     id: 'soon-and-small',
+    alias: 'resumable-export',
+    level: 'extension',
+    section: 'design-the-page-token',
     title: 'Make the export fast and resumable',
-    task: [
-      'This version of `reader.ts` needs more than 10 s to export 2,000 payments, and one failed call ends the export. Change `addUp` to meet these requirements. You can choose the page size, and only one export runs at a time.',
-      '',
-      '- Each export reads the current list to its end and returns `{ count, sum }` for the payments on those pages, whatever the size of the table.',
-      '- Each `list` call sends the `next` token of the latest page that the reader has received, so a failure never restarts the export.',
-      '- Each export sends at most 10 `list` calls in any one-second interval, including retries.',
-      '- Without faults, it exports up to 2,000 payments within 2.5 s.',
-      '- If up to three faults occur, an export of any size succeeds, and one of up to 2,000 payments takes at most 8 s. A fault is a lost message or an outage of the API or its database that lasts up to 1 s, and faults can follow each other immediately.',
-      '- During a longer outage, an export can fail, and it must fail before the API has refused calls or failed to respond for 10 s. It never returns partial totals, and the next export starts from the first page.',
-      '',
-      'Why can the reader not request four consecutive pages in parallel?',
-    ].join('\n'),
+    task: 'This version of `reader.ts` needs more than 10 s to export 2,000 payments, and one failed call ends the export. Make `addUp` fast and resumable. You can choose the page size.',
+    checklist: [
+      {
+        text: 'Without faults, it exports up to 2,000 payments within 2.5 s.',
+        told: [`expected at most ${exportLimits.durationMs} ms`],
+      },
+      {
+        text: 'An export sends at most 10 `list` calls in any one second, including retries.',
+        told: ['calls within one second'],
+      },
+      {
+        text: 'Each call sends the `next` token of the latest page that the reader has received, so a failure never restarts the export.',
+        told: ['sent the token'],
+      },
+      {
+        text: 'With up to three lost messages or outages of up to 1 s, an export of any size succeeds, and one of up to 2,000 payments takes at most 8 s.',
+      },
+      {
+        text: 'An export fails before the API has refused calls or failed to respond for 10 s.',
+        told: ['still running'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each export reads the current list to its end and returns `{ count, sum }` for the payments on those pages, whatever the size of the table. It never returns partial totals.',
+        checks: ['totals-match-pages'],
+      },
+      'An outage affects the API or its database, and faults can follow each other immediately.',
+      'An export can fail during an outage that is longer than 1 s. The next export starts from the first page.',
+      'Only one export runs at a time.',
+    ],
+    success: 'The token is all the state that the export needs to continue after a failure.',
+    question: 'Why can the reader not request four consecutive pages in parallel?',
     hint: '`lib/paging.ts` shows the largest page that the API returns. A lost message causes no error, so a call needs `timeoutMs`. Apply the rate limit to every attempt, and limit the time that the reader spends on one page.',
     answer:
       'The token for each page arrives with the page before it, so the requests are sequential. Offsets can be computed in advance, but cursors cannot. To read in parallel, the API must let clients divide the list into disjoint ranges, such as one for each day, with a separate cursor for each range.',

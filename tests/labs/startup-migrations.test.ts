@@ -35,7 +35,6 @@ beforeEach(() => {
 })
 
 const startups: Record<string, () => Promise<unknown>> = {
-  pagination: () => load('pagination', 'store'),
   'rpc-and-rest': () => load('rpc-and-rest', 'schema'),
 }
 

@@ -7,8 +7,7 @@ interface Position {
   offset: number
 }
 
-// The query skips as many rows as the client has received. An
-// insert or a delete among those rows shifts the rest of the list.
+// The query skips as many rows as the client has received.
 async function selectPayments(offset: number, count: number): Promise<Payment[]> {
   const { rows } = await db.query<Payment>(
     'select id, amount from payments order by id desc limit $1 offset $2',

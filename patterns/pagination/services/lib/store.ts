@@ -1,18 +1,8 @@
-import { DatabaseError, db, handle, knob, sleep } from 'orrery'
+import { db, handle, knob } from 'orrery'
 
-/** Runs a migration, and waits for the database if it is unavailable. */
-export async function migrate(sql: string): Promise<void> {
-  for (;;) {
-    try {
-      return await db.migrate(sql)
-    } catch (error) {
-      // SQLSTATE class 08 contains the connection errors, and
-      // 57P03 means that the server is still starting.
-      if (!(error instanceof DatabaseError && /^(08|57P03)/.test(error.code))) throw error
-      await sleep(100 + Math.random() * 100)
-    }
-  }
-}
+// If the database is unavailable, a migration throws an error,
+// and the platform starts the instance again.
+export const migrate = (sql: string): Promise<void> => db.migrate(sql)
 
 // The fill factor is only for this lab. It leaves ten sample rows
 // in each 8 kB block, as if they were wide production rows.
