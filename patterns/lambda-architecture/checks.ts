@@ -50,7 +50,10 @@ export function findAcknowledgedPosition(run: Run, atMs: number): number {
 }
 
 /** Returns how many genuine viewers are missing from a response that claims to include them. */
-function countMissingViews(run: Run, { result: { views, cutoff, through } }: CallView): number {
+export function countMissingViews(
+  run: Run,
+  { result: { views, cutoff, through } }: CallView,
+): number {
   const recent = listViewers(run, cutoff, through)
   const earlier = new Set(listClicks(run).flatMap((c) => (c.position <= cutoff ? c.viewer : [])))
   const added = recent.filter((viewer) => !earlier.has(viewer)).length
@@ -119,10 +122,10 @@ export default [
     (run) =>
       findResponse(run, (query) => {
         const missing = countMissingViews(run, query)
-        const { views, through } = query.result
+        const { views, cutoff, through } = query.result
         return (
           missing > 0 &&
-          `the count through position ${through} is ${views}; expected at least ${views + missing}`
+          `the count through position ${through} is ${views}; expected at least ${views + missing}, because the batch view has ${countExactViews(run, cutoff)} viewers up to cutoff ${cutoff} and the others came later`
         )
       }),
     { id: 'watched-two-numbers', role: 'invariant' },

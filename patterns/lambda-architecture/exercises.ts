@@ -168,11 +168,62 @@ function findMissedLimit(run: Run): Witness | undefined {
   return missed && { because: `${missed[0]} is ${missed[1]}; expected at most ${missed[2]}` }
 }
 
+const freshnessRule = {
+  text: `Responses include every click that is ${maxLagMs} ms old.`,
+  checks: ['responses-are-fresh'],
+}
+
 export default [
   exercise({
+    id: 'add-both-views',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Include the newest clicks in the count',
+    task: 'The count on this page changes only when a batch job finishes. Fix `mergeViews` so that it also includes the newer clicks.',
+    checklist: [
+      {
+        text: 'Each response counts both the viewers up to the cutoff and the clicks after it.',
+        checks: ['both-views-are-added', 'watched-two-numbers', 'nothing-both-numbers'],
+      },
+    ],
+    hint: 'The two views cover different clicks, so neither can replace the other.',
+    success:
+      'This is the serving layer. Its count is exact up to the cutoff and an estimate after it.',
+    question: 'Why can the count now fall, although clicks are never deleted?',
+    answer:
+      'The real-time view includes bots and reloads. When the next job moves the cutoff past those clicks, its exact count replaces the estimate.',
+    scenario: 'night',
+    editable: ['serving.ts'],
+    check: always('each response is the sum of both views', findWrongRawSum, {
+      id: 'both-views-are-added',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'line',
+    alias: 'hand-over-at-the-cutoff',
+    level: 'rebuild',
+    section: 'three-rules-for-the-handover',
     title: 'Hand over to a new batch view without losing clicks',
-    task: 'When a batch job finishes, the count loses viewers who clicked while the job was running. Change `speed.ts` so that every response equals the batch view plus one view for each click after its cutoff, up to the position that the response reports. Keep the table `recent_clicks` and its `position` column, and remove the rows that a batch view includes after each `expire` call, even if newer clicks have arrived. Responses must still include every click that is 400 ms old, and no click may be lost if the speed layer or its database restarts. Why is the original defect easy to overlook?',
+    task: 'When a batch job finishes, the count loses viewers who clicked while the job was running. Change `speed.ts` so that the handover loses no click.',
+    checklist: [
+      {
+        text: 'Every response equals the batch view plus one view for each click after its cutoff, up to the position that the response reports.',
+        checks: ['handover-is-exact', 'watched-two-numbers', 'nothing-both-numbers'],
+      },
+      {
+        text: 'Each `expire` call removes the rows that the batch view includes, even if newer clicks have arrived.',
+        told: ['at or below cutoff'],
+      },
+    ],
+    constraints: [
+      'The table `recent_clicks` and its column `position` remain.',
+      freshnessRule,
+      'No click is lost if the speed layer or its database restarts.',
+    ],
+    success: 'The two views now meet at the cutoff, without a gap or an overlap.',
+    question: 'Why is the original defect easy to overlook?',
     hint: 'The `expire` request contains the last position that the batch job read. Which rows have arrived since then?',
     answer:
       'The next batch job reads the whole master dataset, so it restores the missing viewers. It then loses the viewers who clicked during its own run. The error therefore never accumulates, it disappears when traffic stops, and it looks like part of the expected correction for bots.',
@@ -200,8 +251,39 @@ export default [
 
   exercise({
     id: 'merge-views',
+    level: 'rebuild',
+    section: 'recover-from-a-speed-layer-outage',
     title: 'Serve correct counts during handovers and outages',
-    task: 'Queries fail while the speed layer is down, and they occasionally return too few views just after a batch job. Change `serving.ts` so that every query succeeds within 1 s, even if the speed layer crashes, pauses, or loses its database connection. If it is unavailable, return the latest batch view with `degraded: true` and `through` equal to `cutoff`. Otherwise, return a correct sum that includes every click that is 400 ms old, with `degraded: false`. A healthy speed layer can take up to 250 ms to respond, and responses can be stale or degraded for 700 ms after it recovers. Published batch views must remain durable, and an older view must not replace a newer one. Why does the count fall during an outage, and what could a client do about it?',
+    task: 'Queries fail while the speed layer is down, and they occasionally return too few views just after a batch job. Fix both defects in `serving.ts`.',
+    checklist: [
+      {
+        text: 'Every query succeeds within 1 s, even if the speed layer crashes, pauses, or loses its database connection.',
+        checks: ['merge-is-correct', 'requests-succeed', 'failed-requests'],
+        told: ['a query took', 'failed'],
+      },
+      {
+        text: 'If the speed layer is unavailable, the response is the latest batch view, with `degraded: true` and `through` equal to `cutoff`.',
+        told: ['degraded: false'],
+      },
+      {
+        text: 'Otherwise, it is a correct sum with `degraded: false`, even if a job finishes during the query.',
+        checks: ['merge-is-correct', 'watched-two-numbers', 'nothing-both-numbers'],
+      },
+    ],
+    constraints: [
+      {
+        ...freshnessRule,
+        text: `${freshnessRule.text} They can be stale or degraded during an outage and for 700 ms after it.`,
+      },
+      'A healthy speed layer can take up to 250 ms to respond.',
+      {
+        text: 'Published batch views remain durable, and an older view never replaces a newer one.',
+        checks: ['responses-are-valid'],
+      },
+    ],
+    success:
+      'The serving layer now detects a handover and falls back to a stale but correct count.',
+    question: 'Why does the count fall during an outage, and what could a client do about it?',
     hint: 'Consider a job that publishes its view and calls `expire` between the two reads of `mergeViews`. `lib/types.ts` describes what the speed layer reports.',
     answer:
       'The fallback omits every click after the cutoff, so the count falls by the size of the real-time view until another job finishes or the speed layer returns. A client can use `degraded` to label the count as delayed, or it can keep showing its last merged count. It should not always keep the highest count, because that would also hide the legitimate corrections for bots.',
@@ -239,8 +321,30 @@ export default [
 
   exercise({
     id: 'twice',
+    alias: 'filter-in-the-speed-layer',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Apply the counting rules in the speed layer',
-    task: 'The speed layer counts every click, so bots and reloads inflate the count until the next batch job. Change `speed.ts` so that it applies the batch layer’s rules to the clicks after the requested cutoff, and only to those clicks. A viewer counts once, and a viewer with more than `maxClicks` of those clicks does not count. Read that parameter with `knob`. Responses must still include every click that is 400 ms old, each `expire` call must still delete the expired rows from `recent_clicks`, and no click may be lost if the speed layer or its database restarts. Why can the sum still differ from the next batch view?',
+    task: 'The speed layer counts every click, so bots and reloads inflate the count until the next batch job. Apply the batch layer’s rules in `speed.ts`.',
+    checklist: [
+      {
+        text: "A viewer counts once, and a viewer with more than `knob('maxClicks')` clicks does not count.",
+        trials: ['main'],
+      },
+      {
+        text: 'The rules apply only to the clicks after the requested cutoff, and they hold for any `maxClicks`.',
+      },
+    ],
+    constraints: [
+      freshnessRule,
+      {
+        text: 'Each `expire` call still deletes the expired rows from `recent_clicks`.',
+        told: ['at or below cutoff'],
+      },
+      'No click is lost if the speed layer or its database restarts.',
+    ],
+    success: 'The estimate is now closer, and the counting rules exist in two programs.',
+    question: 'Why can the sum still differ from the next batch view?',
     hint: 'Each row of `recent_clicks` has a `viewer`. A viewer who has already been counted can later turn out to be a bot.',
     answer:
       'Distinct counts are not additive. A viewer with clicks on both sides of the cutoff counts once in each view, and a bot whose clicks span the cutoff can stay below the limit in both. An exact merge needs per-viewer counts from both layers. The rules also exist twice, in `batch.ts` and `speed.ts`, so a change to only one file makes the count jump after every job.',
@@ -269,8 +373,39 @@ export default [
 
   exercise({
     id: 'whole-again',
+    alias: 'schedule-batch-jobs',
+    level: 'extension',
+    section: 'recover-from-a-speed-layer-outage',
     title: 'Limit staleness within a scan budget',
-    task: 'While the speed layer is down, the count is only as recent as the last batch view, and jobs run 3 s apart. Change the scheduling in `batch.ts` so that every response includes each click that is 2.2 s old, even if the speed layer crashes or pauses. About 60 clicks arrive during the first 2.7 s, and a scan takes 12 ms per click. All jobs together may read at most 190 clicks from the dataset. You can ignore `batchMs`. Each new batch view must still come from a complete `scan` up to its cutoff, and the job must still expire the real-time view after it has published the batch view. After a crash of any other service, the two limits do not apply, but a batch view must eventually include every click, even one that arrives much later, and at most 80 of your calls may fail during a 3 s outage. Why can no schedule meet these limits indefinitely if clicks keep arriving?',
+    task: 'While the speed layer is down, the count is only as recent as the last batch view, and jobs run 3 s apart. Change the scheduling in `batch.ts`. About 60 clicks arrive during the first 2.7 s, and a scan takes 12 ms per click.',
+    checklist: [
+      {
+        text: 'Every response includes each click that is 2.2 s old, even if the speed layer crashes or pauses.',
+        told: ['oldest omitted click'],
+      },
+      {
+        text: 'All jobs together read at most 190 clicks from the dataset.',
+        told: ['clicks that jobs read'],
+      },
+      {
+        text: 'A batch view eventually includes every click, even one that arrives much later.',
+        checks: ['batch-catches-up'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Each new batch view comes from a complete `scan` up to its cutoff, and the job expires the real-time view after it has published the batch view.',
+      },
+      'After a crash of a service other than the speed layer, the limits on age and on reads do not apply.',
+      {
+        text: 'At most 80 of your calls fail during an outage of 3 s.',
+        told: ['calls from batch failed'],
+      },
+      'You can ignore `batchMs`.',
+    ],
+    success:
+      'Jobs now run soon after new clicks arrive, and they do not run if nothing has changed.',
+    question: 'Why can no schedule meet these limits indefinitely if clicks keep arriving?',
     hint: 'A click that just misses a cutoff waits for the current job, the delay, and the next job. Which jobs produce nothing new, and how long does a job wait for a paused speed layer?',
     answer:
       'Every job scans the whole history, so both its cost and its duration grow with the dataset. Worst-case staleness is two job durations plus the delay between them, and it eventually exceeds any fixed limit. Production systems add machines or recompute only recent partitions. If you skip jobs when there is no new data, you must still force a job when the counting rules change.',
