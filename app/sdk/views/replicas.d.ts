@@ -2,13 +2,19 @@ import type { ViewData, ViewRecord } from '../orrery.d.ts'
 
 /** Holders of the same data, side by side, with the clients that use them. */
 export interface ReplicasData extends ViewData {
-  /** Two or three instances, from left to right. */
+  /** Two or three instances, from left to right, or up to six in the layout `placed`. */
   readonly holders: readonly ReplicaHolder[]
   /**
    * `aligned` gives a key the same position in every holder and links the holders to each other.
-   * `separate` suits holders that each have their own keys. The default is `aligned`.
+   * `separate` suits holders that each have their own keys. `placed` puts each holder in its `box`
+   * and draws `links` instead of the transfers, the store, and the routes of the requests. The
+   * default is `aligned`.
    */
-  readonly layout?: 'aligned' | 'separate'
+  readonly layout?: 'aligned' | 'separate' | 'placed'
+  /** For `placed`: the arrows. A record replaces the earlier one between the same two holders. */
+  readonly links?: readonly ReplicaLink[]
+  /** For `placed`: the meaning of each appearance of a row. */
+  readonly legend?: readonly Pick<ReplicaRow, 'text' | 'tone' | 'state'>[]
   /** A store that all holders share, which is drawn below them in the layout `separate`. */
   readonly store?: ReplicaHolder
   /** The label of a load balancer between the clients and the holders. */
@@ -40,6 +46,25 @@ export interface ReplicaHolder {
   readonly emptyText?: string
   /** Whether this design lacks the holder, which is then only an outline with its title. */
   readonly isMissing?: boolean
+  /** For `placed`: its left edge, top edge, width, and height, in percent of the drawing's area. */
+  readonly box?: readonly number[]
+  /** For `placed`: the keys that have a fixed position. By default, rows fill it in order. */
+  readonly keys?: readonly string[]
+  /** For `placed`: the number of columns of rows. The default is 1. */
+  readonly columns?: number
+}
+/** An arrow between two holders that are beside or above each other. */
+export interface ReplicaLink extends ViewRecord {
+  /** The name of the holder at which it starts. */
+  readonly from: string
+  /** The name of the holder to which it points. */
+  readonly to: string
+  /** The label, in a few words. An empty label removes the arrow. */
+  readonly text: string
+  /** The color. The default is `context`. */
+  readonly tone?: ReplicaTone
+  /** Whether the latest call along it failed. */
+  readonly isFailure?: boolean
 }
 /** A version of a row in one holder. */
 export interface ReplicaRow extends ViewRecord {
@@ -53,11 +78,18 @@ export interface ReplicaRow extends ViewRecord {
   readonly tone?: ReplicaTone
   /**
    * A `lost` row should exist but does not, and a `wrong` row should not exist. A `tombstone`
-   * records a deletion, and a `deleted` row leaves no record.
+   * records a deletion, and a `deleted` row leaves no record. In `placed`, a `stale` row has
+   * stripes, and a `missing` row is a dashed outline.
    */
-  readonly state?: 'lost' | 'wrong' | 'tombstone' | 'deleted'
+  readonly state?: 'lost' | 'wrong' | 'tombstone' | 'deleted' | 'stale' | 'missing'
+  /** For `placed`: the holder from which this version travels. */
+  readonly from?: string
+  /** For `placed`: the position among the rows of a holder without `keys`, lowest first. */
+  readonly rank?: number
+  /** For `placed`: draws the row as a bar that has this share of the full width, from 0 to 1. */
+  readonly share?: number
 }
-/** A value that is drawn above the rows of a holder. */
+/** A value that is drawn above the rows of a holder. In `placed`, it replaces the `note`. */
 export interface ReplicaSummary extends ViewRecord {
   /** The name of the holder. */
   readonly holder: string

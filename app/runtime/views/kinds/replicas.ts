@@ -8,6 +8,7 @@ import {
   object,
   oneOf,
   optional,
+  positive,
   records,
   type ViewKind,
 } from '../view-parsers.ts'
@@ -20,18 +21,32 @@ const holder = object({
   note: optional(label),
   emptyText: optional(label),
   isMissing: flag,
+  box: optional(list(number, 4)),
+  keys: optional(list(label, 200)),
+  columns: optional(positive),
 })
-const rowState = optional(oneOf('lost', 'wrong', 'tombstone', 'deleted'))
+const rowState = optional(oneOf('lost', 'wrong', 'tombstone', 'deleted', 'stale', 'missing'))
 const tokens = optional(object({ left: number, total: number }))
 
 export const replicas: ViewKind = {
   parse: figure({
-    holders: list(holder, 3),
-    layout: optional(oneOf('aligned', 'separate')),
+    holders: list(holder, 6),
+    layout: optional(oneOf('aligned', 'separate', 'placed')),
+    links: optional(records({ from: label, to: label, text: label, tone, isFailure: flag })),
+    legend: optional(list(object({ text: label, tone, state: rowState }), 6)),
     store: optional(holder),
     router: optional(label),
     clients: list(label),
-    rows: records({ holder: label, key: label, text: label, tone, state: rowState }),
+    rows: records({
+      holder: label,
+      key: label,
+      text: label,
+      tone,
+      state: rowState,
+      from: optional(label),
+      rank: optional(number),
+      share: optional(number),
+    }),
     summaries: optional(records({ holder: label, text: label, tokens, isFailure: flag })),
     transfers: optional(
       records({ from: label, to: label, text: label, tone, endEvent, isFailure: flag }),

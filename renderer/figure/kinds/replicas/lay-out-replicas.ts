@@ -17,11 +17,23 @@ export interface ReplicasLayout {
 
 /** The height of the total and the outages above the clients' lanes. */
 export const historyHeaderPx = 38
+/** The height of the legend below the holders in the layout `placed`. */
+export const legendPx = 26
 /** The height of a tall card without its lines. */
 const cardFramePx = 54
 
 export const getCenterX = ({ x, width }: Box): number => x + width / 2
 export const getBottom = ({ y, height }: Box): number => y + height
+
+function scaleBox(percents: readonly number[], areaWidth: number, areaHeight: number): Box {
+  const [x = 0, y = 0, width = 1, height = 1] = percents.map((value) => clamp(value / 100, 0, 1))
+  return {
+    x: marginPx + x * areaWidth,
+    y: 4 + y * areaHeight,
+    width: width * areaWidth,
+    height: height * areaHeight,
+  }
+}
 
 export function layOutReplicas(data: ReplicasData, frame: Frame): ReplicasLayout {
   const extra = Math.max(0, frame.height - drawingSize.minHeight)
@@ -45,9 +57,11 @@ export function layOutReplicas(data: ReplicasData, frame: Frame): ReplicasLayout
   const linkSpace = count > 2 ? 48 + extra * 0.12 : 12 + extra * 0.14
   const bottom = isSeparate ? storeTop - 26 - extra * 0.1 : historyTop - linkSpace
   const boxes = new Map<string, Box>(
-    data.holders.map(({ name }, i) => [
+    data.holders.map(({ name, box }, i) => [
       name,
-      { x: marginPx + i * (width + gap), y: top, width, height: bottom - top },
+      data.layout === 'placed' && box !== undefined
+        ? scaleBox(box, innerWidth, historyTop - legendPx - 4)
+        : { x: marginPx + i * (width + gap), y: top, width, height: bottom - top },
     ]),
   )
   if (data.store !== undefined && isSeparate) {

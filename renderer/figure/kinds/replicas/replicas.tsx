@@ -5,6 +5,7 @@ import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
 import { layOutReplicas } from './lay-out-replicas.ts'
+import { ReplicaBoard } from './ReplicaBoard.tsx'
 import { ReplicaClients } from './ReplicaClients.tsx'
 import { ReplicaHistory } from './ReplicaHistory.tsx'
 import { ReplicaHolders } from './ReplicaHolders.tsx'
@@ -49,9 +50,15 @@ function ReplicasDrawing({ data, frame }: DrawingProps<ReplicasData>) {
   const parts = { replicas: data.holders[0], store: data.store }
   return (
     <>
-      <ReplicaHolders {...props} contents={contents} pinned={pinned} />
-      <ReplicaLinks {...props} />
-      <ReplicaClients {...props} />
+      {data.layout === 'placed' ? (
+        <ReplicaBoard {...props} contents={contents} pinned={pinned} />
+      ) : (
+        <>
+          <ReplicaHolders {...props} contents={contents} pinned={pinned} />
+          <ReplicaLinks {...props} />
+          <ReplicaClients {...props} />
+        </>
+      )}
       <ReplicaHistory {...props} />
       {Object.entries(parts).map(([part, holder]) => {
         const box = holder && layout.boxes.get(holder.name)
