@@ -65,11 +65,62 @@ function checkExportCalls(run: Run): Witness[] {
   return []
 }
 
+function findUnpublishedChanges(run: Run): Witness[] {
+  const events = run.published('customer.changed')
+  return run.table('customers', 'customers').flatMap(({ id, version, published_version }) => {
+    const isSent = events.some(({ payload }) => payload?.id === id && payload.version === version)
+    if (isSent || version === 0 || published_version !== version) return []
+    return {
+      event: listAcknowledgedChanges(run).findLast(({ payload }) => payload.id === id)?.endEvent,
+      because: `The relay recorded version ${version} of customer ${id} as published, although the broker never stored that event, so the copies stay stale.`,
+    }
+  })
+}
+
 export default [
   exercise({
+    id: 'publish-changes',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Publish each new number',
+    task: '`relay` marks each change as published but sends nothing, so every copy stays stale. Finish it.',
+    checklist: [
+      { text: 'Every copy ends with the current number.', trials: ['main'] },
+      { text: 'This holds if the broker is briefly down.', trials: ['broker-outage'] },
+    ],
+    hint: 'The relay never looks at a row again after it has updated `published_version`.',
+    success: 'Each change is now stored in the row or in the broker until it has been delivered.',
+    question:
+      'What happens if the relay crashes after it publishes and before it records the version?',
+    answer:
+      'The row is still pending, so the relay publishes the event again after its restart. Subscribers ignore a version that they already have, so the duplicate changes nothing.',
+    scenario: 'cards-away',
+    variant: 'pattern',
+    editable: ['customers.ts'],
+    trials: [{ name: 'broker-outage', ...outage('broker', 1_350, 300) }],
+    check: eventually(
+      'every change reaches the broker and every copy',
+      (run) => [...findUnpublishedChanges(run), ...findStaleCopies(run)].slice(0, 1),
+      { id: 'changes-are-published', role: 'invariant' },
+    ),
+  }),
+
+  exercise({
     id: 'newest',
+    alias: 'keep-the-newest-number',
+    level: 'rebuild',
+    section: 'events-that-arrive-out-of-order',
     title: 'Keep the newest number',
-    task: 'The subscribers store every event that they receive, so a late event overwrites a newer number. Change `lib/contacts.ts` so that every copy has the current number when the run ends at 3.2 s. Events can be duplicated or reordered, versions can be skipped, and a service can have two instances whose transactions overlap. No change may be lost if an instance restarts or its database is down for up to 1.5 s. Why would a timestamp taken on arrival not work?',
+    task: 'The subscribers store every event that they receive, so a late event overwrites a newer number. Change `lib/contacts.ts` so that every copy ends with the current number.',
+    checklist: [
+      { text: 'An event that arrives late does not replace a newer number.', trials: ['main'] },
+      {
+        text: 'This holds if events are duplicated, versions are skipped, or the transactions of two instances overlap. No change is lost if an instance restarts or its database is down for up to 1.5 s.',
+      },
+    ],
+    constraints: ['The copies are compared when the run ends at 3.2 s.'],
+    success: 'The version comparison makes the subscriber idempotent and independent of order.',
+    question: 'Why would a timestamp taken on arrival not work?',
     hint: 'Both the event and the stored row have a version. Decide where to compare them so that all instances reach the same result.',
     answer:
       'An arrival timestamp records the delivery order, which is the order that is wrong. Only the owner knows the order of the changes, so it assigns the version. The subscriber must compare and write atomically in its database, because instances do not share memory. At READ COMMITTED, a transaction that reads the version before it writes must lock the row.',
@@ -100,8 +151,29 @@ export default [
 
   exercise({
     id: 'compare',
+    alias: 'reconcile-copies',
+    level: 'extension',
+    section: 'trade-offs',
     title: 'Repair the copies without a broker',
-    task: 'The customers service calls each subscriber once, so a failed call leaves a stale copy. Change `customers.ts` so that every copy is correct within 1 s after all services and databases are available again, even if customers itself restarts. Keep responding with the version after the change is stored, and keep rejecting unknown customers. A healthy subscriber must still receive each change within 250 ms, even while another one is paused. Make at most 200 calls to `customerChanged` in a run. Why are retries in the request handler not enough?',
+    task: 'The customers service calls each subscriber once, so a failed call leaves a stale copy. Change `customers.ts` so that it repairs the copies without a broker.',
+    checklist: [
+      {
+        text: 'Every copy is correct within 1 s after all services and databases are available again, even if customers itself restarts.',
+      },
+      {
+        text: 'A healthy subscriber receives each change within 250 ms, even while another one is paused.',
+        checks: ['service-up-hears-change'],
+      },
+      { text: 'A run makes at most 200 calls to `customerChanged`.', told: ['the limit is 200'] },
+    ],
+    constraints: [
+      {
+        text: 'The handler still responds with the version after the change is stored, and it still rejects unknown customers.',
+        checks: ['acknowledged-changes-stored'],
+      },
+    ],
+    success: 'This is reconciliation, which repairs a copy regardless of why it became stale.',
+    question: 'Why are retries in the request handler not enough?',
     hint: 'A restart discards pending retries, but the customers table still has every current number. Subscribers ignore a version that they already have.',
     answer:
       'An outage can outlast any fixed number of retries or any window of recent changes, and a crash discards retries that exist only in memory. A write can also commit although the handler receives a connection error. Reconciliation derives the remaining work from durable rows, so it recovers from both. A pending flag is not enough if a repair clears it without comparing versions, because the row can change while the repair is in progress. The cost of reconciliation grows with the table, so large systems compare checksums or track confirmed versions.',
@@ -176,8 +248,30 @@ export default [
 
   exercise({
     id: 'backfill',
+    level: 'extension',
+    section: 'add-a-subscriber-later',
     title: 'Build a new copy while customers change',
-    task: "In this exercise, loans is a new service with an empty `contacts` table. Change `loans.ts` so that it loads every customer's number and keeps it current by applying `customer.changed` events, each of which it must receive within 250 ms. `call('customers', 'listCustomers')` reads all rows and returns them 700 ms later. Both the rows and the events have the form `{ id, mobile, version }`. Customers can change their numbers before loans first starts. Either service or the loans database can be down or paused for up to 1 s. Each instance may call `listCustomers` at most six times after it starts, and the copy must be correct when the run ends at 3.2 s. Why does the order of the subscription and the export matter?",
+    task: "Loans is a new service with an empty `contacts` table. Change `loans.ts` so that it loads every customer's number and keeps it current. `call('customers', 'listCustomers')` reads all rows and returns them 700 ms later. Both the rows and the `customer.changed` events have the form `{ id, mobile, version }`.",
+    checklist: [
+      {
+        text: 'The copy ends complete and current, although customers change their numbers before and after loans first starts.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if either service or the loans database is down or paused for up to 1 s.',
+      },
+      {
+        text: 'Loans receives each `customer.changed` event within 250 ms.',
+        checks: ['service-up-hears-change'],
+      },
+      {
+        text: 'Each instance calls `listCustomers` at most six times after it starts.',
+        told: ['a seventh time'],
+      },
+    ],
+    constraints: ['The copy is compared when the run ends at 3.2 s.'],
+    success: 'This backfill builds a copy without stopping the owner.',
+    question: 'Why does the order of the subscription and the export matter?',
     hint: 'Consider a customer who never changes, and one who changes while the export is in transit. Start the export in a background function, because customers may not be ready yet.',
     answer:
       'The topic does not retain events for a service that has not subscribed. If loans exports first, it misses the changes between the export and the subscription. If it subscribes first, the two sources overlap, and a version comparison keeps the newer row. In production, wait until the broker confirms the subscription. The SDK does not report that confirmation, so the solution waits briefly instead.',
