@@ -32,6 +32,15 @@ function findExcessAnnouncements(run: Run): Witness[] {
   ]
 }
 
+function findWrongClosings(run: Run): Witness[] {
+  const isEarly = findWrongSideOutput(run).some(({ because }) => because?.includes('is not a vote'))
+  const cause = isEarly ? 'closed too early' : 'did not close when the allowed lateness ended'
+  return findWrongTotals(run, 'stream').map((error) => ({
+    ...error,
+    because: `a round ${cause}, so ${error.because}`,
+  }))
+}
+
 const onTimeScenario = 'nobody-late'
 
 const coveredByVeryLate = {
@@ -41,9 +50,52 @@ const coveredByVeryLate = {
 
 export default [
   exercise({
+    id: 'keep-round-open',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep a round open for late votes',
+    task: '`closeRounds` closes a round as soon as the watermark reaches its end, so the live scoreboard misses the votes from the train. Apply the allowed lateness.',
+    checklist: [
+      { text: 'Votes within the allowed lateness count.', trials: ['main'] },
+      { text: 'Later votes do not count.', trials: ['short-lateness'] },
+    ],
+    hint: 'To keep a round open for longer, `oldestOpenMs` must be earlier than the watermark.',
+    success: 'Both scoreboards now name song B as the winner of round 1.',
+    question: 'Why should the processor not keep every round open forever?',
+    answer:
+      'It stores a tally and the vote IDs for each open round, so its state would grow without a limit. No result would ever be final either.',
+    scenario: 'train',
+    editable: ['stream.ts'],
+    check: eventually('each round stays open for the allowed lateness', findWrongClosings, {
+      id: 'round-stays-open',
+      role: 'invariant',
+    }),
+    trials: [{ name: 'short-lateness', knobs: { latenessMs: 500 }, seeds: 1 }],
+  }),
+
+  exercise({
     id: 'correct',
+    alias: 'count-late-votes',
+    level: 'rebuild',
+    section: 'votes-after-the-allowed-lateness',
     title: 'Count late votes in the stream',
-    task: 'The stream processor drops every vote that arrives after the watermark has reached the end of its round. Keep each round open until the watermark reaches its end plus the `latenessMs` parameter, without changing how the watermark advances. Publish the votes for closed rounds, and no others, unchanged to the topic `late-votes`, at least once. The board must include every other vote exactly once, within 250 ms if there is no fault. Apart from this time limit, all requirements also apply after a crash or an outage. Why does the allowed lateness not delay any result?',
+    task: 'The stream processor drops every vote that arrives after the watermark has reached the end of its round. Keep each round open until the watermark reaches its end plus the `latenessMs` parameter.',
+    checklist: [
+      {
+        text: 'The votes for closed rounds, and no others, are published unchanged to the topic `late-votes`, at least once. The board includes every other vote exactly once.',
+        trials: ['main'],
+      },
+      { text: 'This holds for any `latenessMs`, and after a crash or an outage.' },
+    ],
+    constraints: [
+      {
+        text: 'Without a fault, the board includes a vote within 250 ms.',
+        checks: ['stream-latency'],
+      },
+      'Do not change how the watermark advances.',
+    ],
+    success: 'The processor now has allowed lateness and a side output.',
+    question: 'Why does the allowed lateness not delay any result?',
     hint: 'Look at the time from which `closeRounds` computes the first open round. The broker redelivers a vote only if the handler throws or the process crashes.',
     answer:
       'The processor announces a new total after every vote, so no result waits for a round to close. The allowed lateness determines only how long the processor retains the tally and the vote IDs of a round. It costs storage, and the result stays provisional for longer.',
@@ -92,8 +144,29 @@ export default [
 
   exercise({
     id: 'revise-board',
+    level: 'rebuild',
+    section: 'revised-results',
     title: 'Accept revised results',
-    task: 'The board keeps the first result for each source and round and ignores all revisions. Make `getResults` return only the announced result with the most votes for each source and round, with the same fields. A newer result never has fewer votes for either song. Calls to `announce` can overlap, be repeated, or arrive out of order, and an acknowledged result must survive a crash or a database outage. `vote` must still store each vote in the log before it responds. Why do the producers send totals instead of increments, and what could go wrong if the board compared in one statement and wrote in another?',
+    task: 'The board keeps the first result for each source and round and ignores all revisions. Change `contest.ts` so that it shows the newest result.',
+    checklist: [
+      {
+        text: '`getResults` returns only the announced result with the most votes for each source and round, with the same fields.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if calls to `announce` overlap, are repeated, or arrive out of order. An acknowledged result survives a crash or a database outage.',
+      },
+    ],
+    constraints: [
+      'A newer result never has fewer votes for either song.',
+      {
+        text: '`vote` still stores each vote in the log before it responds.',
+        checks: ['accepted-votes-logged'],
+      },
+    ],
+    success: 'The board now accepts revisions and ignores outdated results.',
+    question:
+      'Why do the producers send totals instead of increments, and what could go wrong if the board compared in one statement and wrote in another?',
     hint: 'A call that timed out can still arrive after its retry and after later calls. The payload already shows which of two results is newer.',
     answer:
       'Storing a total twice has no further effect, whereas adding an increment twice counts a vote twice. The comparison and the write must be atomic. At READ COMMITTED, two overlapping transactions could both read the old row, and the smaller total could be written last.',
@@ -127,8 +200,26 @@ export default [
 
   exercise({
     id: 'reprocess-rounds',
+    level: 'extension',
+    section: 'reprocessing',
     title: 'Correct old rounds with few calls',
-    task: `The batch job counts only the two newest rounds, so it misses the votes from the ferry. Make the batch result include every vote exactly once, however late it arrives, even after a crash or an outage. If there is no fault, each vote must reach the board within \`batchMs\` plus 250 ms. In the scenario with the train and the ferry, the job may call \`announce\` at most ${maxAnnouncements} times if there is no fault and \`batchMs\` is at least 2,000. Why is a longer lookback not enough, and why would tracking the highest processed sequence number be unsafe if the archive had several writers?`,
+    task: 'The batch job counts only the two newest rounds, so it misses the votes from the ferry. Make it correct old rounds without announcing every round in every run.',
+    checklist: [
+      {
+        text: 'The batch result includes every vote exactly once, however late it arrives, even after a crash or an outage.',
+      },
+      {
+        text: `In the scenario with the train and the ferry, the job calls \`announce\` at most ${maxAnnouncements} times if there is no fault and \`batchMs\` is at least 2,000.`,
+        told: ['the job called announce'],
+      },
+      {
+        text: 'Without a fault, each vote reaches the board within `batchMs` plus 250 ms.',
+        checks: ['batch-latency'],
+      },
+    ],
+    success: 'The job now announces only the rounds that have changed.',
+    question:
+      'Why is a longer lookback not enough, and why would tracking the highest processed sequence number be unsafe if the archive had several writers?',
     hint: 'Most runs of the job announce totals that the board already has. Consider what the job could record, and whether it should do so before or after the call.',
     answer:
       'A vote can be later than any fixed lookback. Sequence numbers are assigned before the commit, so with several writers, a lower number can become visible after the job has passed it. Record the total or the votes that the job has read, and do so only after the board has acknowledged them. A crash between the two steps then only repeats a call. Marking a whole round as announced would also mark the votes that arrived during the call.',

@@ -23,6 +23,49 @@ export interface WindowsData extends ViewData {
   instances?: readonly string[]
   /** The number of failed events that the run may have. It is drawn as a draining error budget. */
   budget?: number
+  /** Draws the lane of the first event above one row for each result that was computed from it. */
+  results?: WindowResults
+  /** Draws two counts of the first window above the event time and the arrival of each event. */
+  scoreboards?: WindowScoreboards
+}
+/** The results that a service computed from one lane. */
+export interface WindowResults {
+  /** What the events are, such as `vibration spikes`. */
+  noun: string
+  /** The requirement that the service implements. */
+  rule: string
+  /** The results, from top to bottom. */
+  rows: readonly WindowResult[]
+  /** The large number. A later record replaces an earlier one. */
+  headlines: readonly (ViewRecord & { value: number; label: string; isFailure?: boolean })[]
+  /** If set, a line marks each multiple of this time as a window boundary. */
+  boundaryMs?: number
+}
+/** One result and the events that it includes. */
+export interface WindowResult extends ViewRecord {
+  /** The name of the row, such as `spike 6`. */
+  title: string
+  /** The window, if it is known. */
+  window?: { fromMs: number; toMs: number }
+  /** The times of the events that the result includes. */
+  times: readonly number[]
+  /** The result, such as `count 2`. */
+  text: string
+  /** The message that the result caused or should have caused. */
+  message?: { text: string; verdict?: 'missing' | 'wrong' }
+}
+/** Two services that count the events of two lanes. It requires `windowMs`. */
+export interface WindowScoreboards {
+  /** The two lanes, such as the candidates of a vote. */
+  lanes: readonly string[]
+  /** What a window is called, such as `Round`. */
+  windowName: string
+  /** The two services. An event's `isFailure` and `isRejected` refer to the first one. */
+  boards: readonly { instance: string; title: string; detail: string }[]
+  /** The counts of the first window, with one value for each lane. `board` is an instance. */
+  scores: readonly (ViewRecord & { board: string; values: readonly number[] })[]
+  /** What each service does on the time axis, such as closing a window. */
+  marks: readonly (ViewRecord & { board: string; text: string })[]
 }
 /** An event on the time axis. */
 export interface WindowEvent extends ViewRecord {

@@ -1,5 +1,11 @@
 import { expect, test } from 'vitest'
-import { findPeak, intersectPeriods, listWindows, stackMarks } from './windows-state.ts'
+import {
+  assignLevels,
+  findPeak,
+  intersectPeriods,
+  listWindows,
+  stackMarks,
+} from './windows-state.ts'
 
 const events = [1, 8, 9, 11, 12].map((atMs, i) => ({ event: i + 1, lane: 'a', atMs }))
 
@@ -20,4 +26,8 @@ test('all instances are down only where their outages overlap', () => {
   const period = (fromMs: number, toMs: number) => ({ fromMs, toMs })
   const outages = [[period(0, 5), period(8, 12)], [period(4, 10)], [period(0, 9)]]
   expect(intersectPeriods(outages)).toEqual([period(4, 5), period(8, 9)])
+})
+
+test('stacks only the marks that would overlap', () => {
+  expect(assignLevels([0, 20, 22, 21, 40, 5], 10)).toEqual([0, 0, 1, 2, 0, 1])
 })

@@ -90,3 +90,14 @@ export function intersectPeriods(lists: readonly (readonly Period[])[]): readonl
       lists[0] ?? [],
     )
 }
+
+/** Gives each position the lowest level on which no earlier position is closer than `gapPx`. */
+export function assignLevels(positions: readonly number[], gapPx: number): number[] {
+  const levels: number[][] = []
+  return positions.map((x) => {
+    const free = levels.findIndex((taken) => taken.every((other) => Math.abs(other - x) >= gapPx))
+    const level = free < 0 ? levels.push([]) - 1 : free
+    levels[level]!.push(x)
+    return level
+  })
+}

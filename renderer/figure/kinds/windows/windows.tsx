@@ -12,6 +12,8 @@ import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 import { Budget, Outages } from './BudgetTracks.tsx'
 import { EventLane, Mark } from './EventLane.tsx'
+import { ResultRows } from './ResultRows.tsx'
+import { describeScores, Scoreboards } from './Scoreboards.tsx'
 import { getMarkKind, type MarkKind, markKinds } from './windows-state.ts'
 
 const headerPx = 48
@@ -30,6 +32,7 @@ function countMarks({ events }: WindowsData, frame: Frame): Record<MarkKind | 't
 export const windows: FigureKind<WindowsData> = {
   Drawing: WindowsDrawing,
   describe(data, frame) {
+    if (data.scoreboards) return describeScores(data.scoreboards, frame)
     const { failed, total, rejected } = countMarks(data, frame)
     const late = data.events.filter(({ event, isLate }) => isLate && frame.has(event)).length
     return data.budget === undefined
@@ -50,6 +53,8 @@ function WindowsDrawing({ data, frame: played }: DrawingProps<WindowsData>) {
   // The axis can show event time, which need not be the period that is played.
   const { fromMs = played.period.fromMs, toMs = played.period.toMs } = data
   const frame = createFrame({ ...played, period: { fromMs, toMs: Math.max(toMs, fromMs + 1) } })
+  if (data.results) return <ResultRows {...{ data, frame }} results={data.results} />
+  if (data.scoreboards) return <Scoreboards {...{ data, frame }} contest={data.scoreboards} />
   const bottom = frame.height - axisHeightPx
   const room = bottom - headerPx
   const instances = data.instances?.length ?? 0

@@ -1,0 +1,200 @@
+import type { ViewRun, ViewSpec, WindowResult, WindowsData } from 'orrery'
+import { findSpikesOverLimit, type LoggedSpike, limit, readLog, sizeMs } from './lab.ts'
+
+type Range = { fromMs: number; toMs: number }
+
+/** A spike that the guard has read, and the count that the guard reported for it. */
+interface Reading {
+  spike: LoggedSpike
+  event: number
+  /** The event times of this spike and of those that the guard read before it. */
+  times: number[]
+  count: number | undefined
+}
+
+/** Returns the spikes of the press that has the most. */
+function listSpikes(run: ViewRun): LoggedSpike[] {
+  const presses = Map.groupBy(readLog(run).onTime, ({ machine }) => machine)
+  return [...presses.values()].sort((a, b) => b.length - a.length)[0] ?? []
+}
+
+/** The gauge has one value per interval, so only the last spike of an interval has a count. */
+function listReadings(run: ViewRun): Reading[] {
+  const deliveries = run
+    .deliveries('events')
+    .filter(({ to, payload }) => to.startsWith('guard') && payload.type === 'spike')
+  const { points } = run.metric('guard.count')
+  const spikes = listSpikes(run)
+  return spikes.flatMap((spike, i) => {
+    const index = deliveries.findIndex(({ payload }) => payload.id === spike.id)
+    const delivery = deliveries[index]
+    if (!delivery) return []
+    const point = points.find(({ atMs }) => atMs > delivery.atMs)
+    const isLast = point !== undefined && (deliveries[index + 1]?.atMs ?? Infinity) >= point.atMs
+    // The checks point to the record in the log, so a prompt result appears with its record.
+    const { event } = delivery.atMs - spike.record.atMs < 20 ? spike.record : delivery
+    const times = spikes.slice(0, i + 1).map(({ atMs }) => atMs)
+    return { spike, event, times, count: (isLast && point.value) || undefined }
+  })
+}
+
+const tumble = (ms: number): Range => {
+  const fromMs = Math.floor(ms / sizeMs) * sizeMs
+  return { fromMs, toMs: fromMs + sizeMs }
+}
+const slide = (ms: number): Range => ({ fromMs: ms - sizeMs + 1, toMs: ms + 1 })
+
+const selectTimes = (times: number[], { fromMs, toMs }: Range): number[] =>
+  times.filter((ms) => ms >= fromMs && ms < toMs)
+
+/** Lists the types of window that explain every count that the guard reported. */
+const listRules = (readings: Reading[]) =>
+  [tumble, slide].filter((rule) =>
+    readings.every(
+      ({ spike, times, count }) =>
+        count === undefined || selectTimes(times, rule(spike.atMs)).length === count,
+    ),
+  )
+
+function describeAxis(run: ViewRun, rows: WindowResult[]) {
+  const lastMs = run.timeOf(rows.at(-1)?.event ?? 0)
+  const toMs = Math.min(run.endMs, Math.max(20_000, 5_000 * Math.ceil((lastMs + 7_000) / 5_000)))
+  const events = listSpikes(run).map(({ record, machine, atMs }) => ({
+    event: record.event,
+    lane: machine,
+    atMs,
+  }))
+  return { events, windowMs: sizeMs, limit, fromMs: 0, toMs, period: { fromMs: 0, toMs } }
+}
+
+function describeAlerts(run: ViewRun): WindowsData {
+  const readings = listReadings(run)
+  const rules = listRules(readings)
+  const rule = rules.length === 1 ? rules[0] : undefined
+  const expected = new Set(findSpikesOverLimit(readLog(run)).map(({ id }) => id))
+  const alerted = new Set(run.published('alerts').map(({ payload }) => payload?.spikeId))
+  const rows = readings.map(({ spike, event, times, count }, i): WindowResult => {
+    const window = rule?.(spike.atMs)
+    const hasAlerted = readings.slice(0, i).some((earlier) => alerted.has(earlier.spike.id))
+    const readMs = run.timeOf(event)
+    const delay = readMs - spike.atMs > 1_000 ? `read at ${Math.round(readMs / 1_000)} s` : ''
+    // A rule that explains all sampled counts also supplies those between the samples.
+    const implied = rules[0] && !delay ? selectTimes(times, rules[0](spike.atMs)).length : undefined
+    const shown = count ?? implied
+    const row = {
+      event,
+      title: `spike ${i + 1}`,
+      ...(window && { window }),
+      times: window ? selectTimes(times, window) : times.slice(-(shown ?? 1)),
+      text: shown === undefined ? delay : `count ${shown}`,
+    }
+    if (alerted.has(spike.id) && expected.has(spike.id))
+      return { ...row, message: { text: 'alert' } }
+    if (alerted.has(spike.id)) return { ...row, message: { text: 'false alert', verdict: 'wrong' } }
+    if (!expected.has(spike.id) || hasAlerted) return row
+    return { ...row, message: { text: 'no alert', verdict: 'missing' } }
+  })
+  const headlines = rows.map(({ event }, i) => {
+    const messages = rows.slice(0, i + 1).flatMap(({ message }) => message ?? [])
+    const value = messages.filter(({ verdict }) => verdict !== 'missing').length
+    const isFailure = messages.some(({ verdict }) => verdict !== undefined)
+    return { event, value, label: value === 1 ? 'alert' : 'alerts', isFailure }
+  })
+  const machine = readings[0]?.spike.machine
+  const texts = {
+    correct: `The guard raised an alert for ${machine}.`,
+    missing: `No alert was raised for ${machine}.`,
+    wrong: `The guard raised a false alert for ${machine}.`,
+  }
+  return {
+    ...describeAxis(run, rows),
+    results: {
+      noun: 'vibration spikes',
+      rule: `Rule: alert if more than ${limit} spikes occur within 10 s`,
+      rows,
+      headlines: [{ event: 0, value: 0, label: 'alerts' }, ...headlines],
+      ...(rules.includes(tumble) && { boundaryMs: sizeMs }),
+    },
+    annotations: rows.flatMap(({ event, message }) =>
+      message
+        ? { event, text: texts[message.verdict ?? 'correct'], isFailure: !!message.verdict }
+        : [],
+    ),
+    omissions: rule
+      ? []
+      : ["The guard's counts do not reveal its windows, so each row shows only the spikes."],
+  }
+}
+
+function describeReports(run: ViewRun): WindowsData {
+  const spikes = listSpikes(run)
+  const times = spikes.map(({ atMs }) => atMs)
+  const rows = run
+    .published('reports')
+    .filter(({ payload }) => payload?.machine === spikes[0]?.machine)
+    .filter(({ id }, i, all) => all.findIndex((first) => first.id === id) === i)
+    .map(({ event, payload: { fromMs, toMs, count } }, i) => ({
+      event,
+      title: `report ${i + 1}`,
+      window: { fromMs, toMs },
+      times: selectTimes(times, { fromMs, toMs }),
+      text: `count ${count}`,
+    }))
+  const headlines = [0, ...rows.map(({ event }) => event)].map((event, value) => ({
+    event,
+    value,
+    label: value === 1 ? 'report' : 'reports',
+  }))
+  const annotations = [
+    { event: 0, text: 'A report appears when the watermark reaches the end of its window.' },
+  ]
+  const rule = `A window of 10 s should start every ${run.knobs.hop}`
+  return {
+    ...describeAxis(run, rows),
+    results: { noun: 'vibration spikes', rule, rows, headlines },
+    annotations,
+  }
+}
+
+const caption = (run: ViewRun, spike: number, text: string, isFailure = false) => ({
+  event: listReadings(run)[spike - 1]!.event,
+  text,
+  isFailure,
+})
+const introduction = {
+  event: 0,
+  text: 'Each row shows the window in which the guard counts a spike.',
+}
+
+export default [
+  {
+    kind: 'windows',
+    title: 'Spikes by event time',
+    scenarios: ['burst', 'backlog'],
+    knob: 'burstMs',
+    knobLabel: 'First spike',
+    variants: { naive: 'Tumbling', pattern: 'Sliding', 'by-arrival': 'Processing time' },
+    data: describeAlerts,
+    captions: {
+      'burst/naive': (run) => [
+        introduction,
+        caption(run, 4, 'The window from 0 to 10 s contains four spikes.'),
+        caption(run, 5, 'A new window starts at 10 s, and its count starts again at 1.'),
+        caption(run, 6, 'The boundary divides the burst, so no count exceeds five.', true),
+      ],
+      'burst/pattern': (run) => [
+        introduction,
+        caption(run, 5, 'The window moves with each spike, so the count continues past 10 s.'),
+        caption(run, 6, 'From the sixth spike on, the count exceeds five and raises an alert.'),
+      ],
+    },
+  },
+  {
+    kind: 'windows',
+    title: 'Hopping windows',
+    scenarios: ['burst'],
+    knob: 'hop',
+    knobLabel: 'Hop',
+    data: describeReports,
+  },
+] satisfies ViewSpec[]
