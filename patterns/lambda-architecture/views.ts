@@ -15,7 +15,7 @@ function listClicks(run: ViewRun): TapeLayers['records'] {
     .map(({ event, row }) => ({ event, isValid: uncounted.delete(String(row.viewer)) }))
 }
 
-/** A job begins when it has its cutoff, and it ends with a publication, a crash, or the next job. */
+/** A job begins when it has its cutoff, and ends with a publication, a crash, or the next job. */
 function listJobs(run: ViewRun): TapeLayers['jobs'] {
   const starts = run.calls('dataset', 'head').filter(({ result }) => result?.position > 0)
   return starts.flatMap(({ endEvent: event, result: { position: cutoff } }, index) => {

@@ -47,14 +47,11 @@ const messageFiles = listRepositoryFiles('.json').filter((file) =>
 /** Reads the message files with a name into a map from `part.key` to the message. */
 function readMessages(name: string): ReadonlyMap<string, string> {
   const files = messageFiles.filter((file) => file.endsWith(`/${name}`))
-  const parts: Record<string, Record<string, string>> = Object.assign(
-    {},
-    ...files.map((file) => JSON.parse(readRepositoryFile(file))),
-  )
-  const texts = Object.entries(parts).map(([part, own]) =>
-    Object.entries(own).map(([key, text]) => [`${part}.${key}`, text] as const),
-  )
-  return new Map(texts.flat())
+  const flatten = (node: object, prefix: string): [string, string][] =>
+    Object.entries(node).flatMap(([key, value]) =>
+      typeof value === 'string' ? [[prefix + key, value]] : flatten(value, `${prefix}${key}.`),
+    )
+  return new Map(files.flatMap((file) => flatten(JSON.parse(readRepositoryFile(file)), '')))
 }
 
 const english = readMessages('en.json')
