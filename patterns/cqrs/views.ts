@@ -174,6 +174,7 @@ function listRequests(run: ViewRun, query: string): ReplicaRequest[] {
 }
 
 const describeModels = (run: ViewRun, query: string): ReplicasData => ({
+  oneWayLabel: 'events',
   holders: [
     { name: 'reviews', title: 'Write model', emptyText: 'no new review' },
     {

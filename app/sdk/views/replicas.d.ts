@@ -4,6 +4,8 @@ import type { ViewData, ViewRecord } from '../orrery.d.ts'
 export interface ReplicasData extends ViewData {
   /** Two or three instances, from left to right, or up to six in the layout `placed`. */
   readonly holders: readonly ReplicaHolder[]
+  /** Makes the links lead only from left to right, with this label, such as `events`. */
+  readonly oneWayLabel?: string
   /**
    * `aligned` gives a key the same position in every holder and links the holders to each other.
    * `separate` suits holders that each have their own keys. `placed` puts each holder in its `box`

@@ -36,6 +36,7 @@ export const replicas: ViewKind = {
     legend: optional(list(object({ text: label, tone, state: rowState }), 6)),
     store: optional(holder),
     router: optional(label),
+    oneWayLabel: optional(label),
     clients: list(label),
     rows: records({
       holder: label,

@@ -74,7 +74,12 @@ export function ReplicaLinks(props: LinksProps) {
   return (
     <>
       {links.map((link) => (
-        <LinkLine key={link.names.join()} link={link} frame={props.frame} />
+        <LinkLine
+          key={link.names.join()}
+          link={link}
+          frame={props.frame}
+          oneWayLabel={props.data.oneWayLabel}
+        />
       ))}
       {links.length === 3 && (
         <Label x={links[2]!.left - 8} y={links[2]!.y - 12} anchor="end" ink="faint">
@@ -96,7 +101,8 @@ const isCut = ({ names }: Link, frame: Frame) =>
         kind === 'partition' && peer === names[1] && frame.has(from) && !frame.has(to),
     )
 
-function LinkLine({ link, frame }: { link: Link; frame: Frame }) {
+function LinkLine(props: { link: Link; frame: Frame; oneWayLabel: string | undefined }) {
+  const { link, frame, oneWayLabel } = props
   const { left, right, y, riseY } = link
   const middle = (left + right) / 2
   const cut = isCut(link, frame)
@@ -115,7 +121,7 @@ function LinkLine({ link, frame }: { link: Link; frame: Frame }) {
       />
       {riseY === undefined && !cut && (
         <>
-          <ArrowHead x={left} y={y} angle={180} />
+          {oneWayLabel === undefined && <ArrowHead x={left} y={y} angle={180} />}
           <ArrowHead x={right} y={y} />
         </>
       )}
@@ -127,7 +133,7 @@ function LinkLine({ link, frame }: { link: Link; frame: Frame }) {
       )}
       {!cut && riseY === undefined && (
         <Label x={middle} y={y + 4.5} anchor="middle" ink="faint">
-          {t('replicasFigure.replication')}
+          {oneWayLabel ?? t('replicasFigure.replication')}
         </Label>
       )}
     </>
