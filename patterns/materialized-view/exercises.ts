@@ -105,11 +105,104 @@ const stopInstance = (instance: string): Trial => ({
   seeds: 1,
 })
 
+function findMissingRefresh(run: Run): Witness | undefined {
+  const drift = run.knobs.refresh === 'manual' ? undefined : findDrift(run)
+  return drift && { ...drift, because: `no refresh followed the last write: ${drift.because}` }
+}
+
 export default [
   exercise({
+    id: 'schedule-the-refresh',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep the rankings up to date',
+    task: 'Reads are fast, but new reviews never appear in the rankings. Change `setUp` so that they do.',
+    checklist: [
+      { text: 'The rankings include every review after writes stop.' },
+      { text: 'A review appears within about `everyMs`.', checks: ['no-answer-older-interval'] },
+    ],
+    hint: 'A materialized view changes only when it is refreshed.',
+    success: 'The view now follows its base tables with a bounded delay.',
+    question: 'What do readers notice if the refreshes start to fail?',
+    answer:
+      'They receive no error. Reads stay fast and return increasingly old rankings, so you must monitor the time of the last successful refresh.',
+    scenario: 'scheduled',
+    variant: 'pattern',
+    editable: ['lib/ratings.ts'],
+    check: always('the final rankings include every review', findMissingRefresh, {
+      id: 'view-is-refreshed',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'materialize-the-ranking',
+    level: 'rebuild',
+    section: 'choosing-when-to-refresh',
+    title: 'Store the result of the ranking query',
+    task: 'In this version of `lib/ratings.ts`, `course_ratings` is an ordinary view, so every read scans the reviews. Store its result, and keep it current under all three refresh policies.',
+    checklist: [
+      { text: 'A read accesses at most 10 pages.', checks: ['usual-question-touches-least'] },
+      {
+        text: 'With the policy `scheduled`, a review appears within `everyMs` plus the duration of two refreshes.',
+        checks: ['view-is-refreshed', 'no-answer-older-interval'],
+      },
+      { text: 'With the policy `on write`, no read is stale.', checks: ['kept-up-each-write'] },
+      {
+        text: 'A manual `refresh` or `recreate` includes every earlier write.',
+        checks: ['dropped-made-again-base'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The responses stay the same, and no request fails without a fault.',
+        checks: ['rankings-are-valid', 'requests-succeed'],
+      },
+    ],
+    hint: '`refresh materialized view concurrently` needs a unique index on the view. `afterWrite` runs in the transaction of each write.',
+    success: 'Reads now share one stored result, and the policy decides who pays for it.',
+    question: 'Which policy would you choose if reviews arrived 100 times per second?',
+    answer:
+      'Choose a schedule. A refresh on write scans all reviews for each write, and only one refresh can run at a time, so writes would queue. If reads must be current, maintain a summary table incrementally instead.',
+    scenario: 'scheduled',
+    variant: 'pattern',
+    editable: ['lib/ratings.ts'],
+    trials: [{ knobs: { everyMs: 300 }, seeds: 1 }],
+    check: always('the final rankings include every review', findMissingRefresh, {
+      id: 'view-is-refreshed',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'skip-idle-refreshes',
+    level: 'extension',
+    section: 'choosing-when-to-refresh',
     title: 'Refresh only after a change',
-    task: 'The scheduled refresh scans all reviews even if nothing has changed. Change `lib/ratings.ts` so that these scans stop once the view includes the last write. Any statement that accesses more than 50 pages counts as a scan. An instance may scan at most once per `everyMs`. Without faults, new, edited, and deleted reviews must still appear within `everyMs` plus the duration of two refreshes. Keep the other policies working. The view must catch up with every committed write, acknowledged or not, without a further write. It must do so even if the service restarts, the database crashes during a refresh, or one of two instances stops permanently, and the scans must then stop again. A write can commit during a refresh. Why is a flag in memory not enough?',
+    task: 'The scheduled refresh scans all reviews even if nothing has changed. Change `lib/ratings.ts` so that these scans stop once the view includes the last write.',
+    checklist: [
+      {
+        text: 'The scans stop after the last write, and an instance scans at most once per `everyMs`.',
+        told: ['were scanned', 'two scans'],
+      },
+      {
+        text: 'Without faults, new, edited, and deleted reviews still appear within `everyMs` plus the duration of two refreshes.',
+        checks: ['no-answer-older-interval'],
+      },
+      {
+        text: 'The view catches up with every committed write, acknowledged or not, without a further write. It does so even if the service restarts, the database crashes during a refresh, or one of two instances stops permanently, and the scans then stop again.',
+      },
+    ],
+    constraints: [
+      'Any statement that accesses more than 50 pages counts as a scan.',
+      'A write can commit during a refresh.',
+      {
+        text: 'The other policies keep working.',
+        checks: ['kept-up-each-write', 'dropped-made-again-base'],
+      },
+    ],
+    success: 'An idle view now costs no scans, and no write is forgotten.',
+    question: 'Why is a flag in memory not enough?',
     hint: '`afterWrite` runs in the transaction of every write. Consider where the fact that a refresh is due must be stored, and when it is safe to remove it.',
     answer:
       'A flag in memory is lost with its instance, and other instances cannot see it. Store a marker in the transaction of the write, and delete the markers in the transaction of the refresh, so that a failure restores them. Delete them before you refresh. If you delete them afterward, a write that commits during the refresh loses its marker although the view does not include it.',
@@ -144,8 +237,30 @@ export default [
 
   exercise({
     id: 'how-old-is-it',
+    level: 'extension',
+    section: 'choosing-when-to-refresh',
     title: 'Report the age of a ranking',
-    task: 'Clients cannot tell how stale a ranking is. Change `lib/ratings.ts` so that `top` returns `{ asOf, courses }`, where `courses` is the current response and `asOf` is a timestamp in the format of `Date.now()`. The ranking must include every write that was acknowledged before `asOf`. The timestamp must not be in the future or earlier than the start of the last completed refresh or rebuild, including one that completes before the request reads the ranking. The initial creation of the view counts as a rebuild. These rules apply to all three policies, after a restart or a failed refresh, and with two instances. A read may still access at most 10 pages. A write can commit during a refresh. Should `asOf` be the start or the end of the refresh?',
+    task: 'Clients cannot tell how stale a ranking is. Change `lib/ratings.ts` so that `top` returns `{ asOf, courses }`, where `courses` is the current response and `asOf` is a timestamp in the format of `Date.now()`.',
+    checklist: [
+      {
+        text: 'The ranking includes every write that was acknowledged before `asOf`.',
+        told: ['an earlier write is missing'],
+      },
+      {
+        text: 'The timestamp is not in the future or earlier than the start of the last completed refresh or rebuild, including one that completes before the request reads the ranking.',
+        told: ['expected at least', 'expected at most', 'a later refresh'],
+      },
+      {
+        text: 'These rules apply to all three policies, after a restart or a failed refresh, and with two instances.',
+      },
+    ],
+    constraints: [
+      'The initial creation of the view counts as a rebuild.',
+      'A write can commit during a refresh.',
+      { text: 'A read still accesses at most 10 pages.', checks: ['usual-question-touches-least'] },
+    ],
+    success: 'Every ranking now states the time of its data.',
+    question: 'Should `asOf` be the start or the end of the refresh?',
     hint: 'The timestamp describes the stored rows, so it must commit together with them. In PostgreSQL, `now()` returns the start time of the transaction, and the driver returns it as a `Date`.',
     answer:
       'Use the start. A refresh reads a snapshot, so on a server with overlapping transactions it misses writes that commit while it runs. Store the time in the transaction of the refresh, and read it in the same statement as the ranking. If a second statement reads it afterward, a refresh can commit in between, and the old ranking gets the new time. A `now()` column in the view also works, but it changes every row, so each concurrent refresh has to rewrite the whole view.',
@@ -181,8 +296,29 @@ export default [
 
   exercise({
     id: 'repair-summary-table',
+    level: 'extension',
+    section: 'incremental-maintenance',
     title: 'Keep a summary table correct',
-    task: 'In the `kept-table` variant, the ratings drift from the base tables when moderators edit or delete reviews. Change `lib/ratings.ts` so that every read includes all acknowledged writes, even if a request is repeated, the service crashes, or two instances run. A write or a background statement may access at most 50 pages and a read at most 10, at every value of the `reviews` parameter. `refresh` and `recreate` must still succeed and have no page limit. Two writes to one course can overlap. Why could you not maintain the lowest number of stars of each course in the same way?',
+    task: 'In the `kept-table` variant, the ratings drift from the base tables when moderators edit or delete reviews. Change `lib/ratings.ts` so that they stay correct.',
+    checklist: [
+      {
+        text: 'Every read includes all acknowledged writes, even if a request is repeated, the service crashes, or two instances run. Two writes to one course can overlap.',
+      },
+      {
+        text: 'A write or a background statement accesses at most 50 pages, at every value of the `reviews` parameter.',
+        told: ['maintaining the table'],
+      },
+    ],
+    constraints: [
+      { text: 'A read accesses at most 10 pages.', checks: ['usual-question-touches-least'] },
+      {
+        text: '`refresh` and `recreate` still succeed. They have no page limit.',
+        checks: ['requests-succeed'],
+      },
+    ],
+    success: 'The summary table now follows every kind of write incrementally.',
+    question:
+      'Why could you not maintain the lowest number of stars of each course in the same way?',
     hint: 'A row-level trigger can also fire on `update` and `delete`. It receives the previous row as `old` and the operation as `tg_op`.',
     answer:
       'A count and a sum can be adjusted by subtracting the old row and adding the new one. A minimum cannot: after its row is deleted, the stored value does not reveal the next lowest. You must query the reviews again or keep a count for each number of stars. Write each adjustment as `stars = stars + …`, because reading the total and writing it back loses updates when transactions overlap. Recounting the reviews of the course has the same race unless you first lock its summary row, and its cost grows with the number of reviews.',

@@ -131,11 +131,100 @@ function findUnbatchedLoads(run: Run): Witness[] {
   ]
 }
 
+/** Compares `isStale` with the time since the last load. Near the limit, both values are valid. */
+function findWrongStaleFlags(run: Run): Witness[] {
+  const limitMs = run.knobs.loadMs + 300
+  const loads = run
+    .calls('till', 'changes')
+    .filter(
+      ({ outcome, result, payload }) =>
+        outcome === 'ok' && result.length < (payload.limit ?? 5_000),
+    )
+  const hasOfficeCrashed = run.events('crash').some(({ instance }) => instance.includes('office'))
+  return run.calls('office', 'averageAge').flatMap(({ outcome, result, endEvent, endMs = 0 }) => {
+    if (outcome !== 'ok' || result?.loading) return []
+    const lastMs = loads.findLast((load) => load.endMs! <= endMs)?.endMs ?? 0
+    const ageMs = Math.round(endMs - lastMs)
+    const isOld = ageMs > limitMs + 100
+    // The latest batch might not have committed yet, and a restart can forget a recent load.
+    const isRecent = ageMs > 100 && ageMs < limitMs - 100 && !hasOfficeCrashed
+    if ((!isOld && !isRecent) || result?.isStale === isOld) return []
+    const actual = `\`isStale\` is ${result?.isStale}, and the pipeline last caught up ${ageMs} ms ago`
+    return { event: endEvent, because: `${actual}; expected ${isOld}` }
+  })
+}
+
+const tillOutage = crash('till').at(600, { restartAfterMs: 2_500 })
+
 export default [
   exercise({
+    id: 'query-the-warehouse',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Answer the analyst from the warehouse',
+    task: 'The office loads its column store but still sends `averageAge` to the till, so purchases wait. Change that handler.',
+    checklist: [
+      { text: 'The till performs no table scan.' },
+      { text: 'The average is correct.', checks: ['correct-results'] },
+    ],
+    hint: 'Compare the handler with that of `profile`.',
+    success: 'The analyst and the buyers no longer share a database.',
+    question: 'What did the analyst give up?',
+    answer:
+      'The average is no longer current. It lacks the changes that the till has committed since the last load.',
+    scenario: 'sale',
+    variant: 'pattern',
+    editable: ['office.ts'],
+    check: always(
+      'the till does not compute the average',
+      (run) =>
+        run
+          .calls('till', 'averageAge')
+          .map(({ event }) => ({
+            event,
+            because:
+              'the office sent averageAge to the till, which scans its table; expected a query on the copy',
+          })),
+      { id: 'average-uses-warehouse', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'ask-a-copy',
+    level: 'rebuild',
+    section: 'loading-and-rebuilding-the-warehouse',
     title: 'Move the analytical query off the till',
-    task: 'The office forwards `averageAge` to the till, so purchases wait for table scans. Answer it from a copy in the office’s database, which starts empty. Extract every customer with the till’s `changes` method before the analyst starts at 700 ms. From then on, **P95 purchase latency must be at most 25 ms, and no statement at the till may access more than 150 pages.** Each response must be `{ age, customers }`, the true average and count of all customers, and must include every registration and correction that is more than 800 ms old. If the office’s database is down, the request may fail. The office can crash at any time, also during the initial load. If a crash delays that load, never answer from a partial copy. Either wait for the load, or return `{ loading: true }` for up to 600 ms after the restart. A crash must not lose rows, and at most 100 unchanged rows may be extracted a second time. While nothing changes, poll the till at most ten times per second, even if it is down. If a load fails because the till or the office’s database is down, poll again within 2 s of its restart. Why is a stale result acceptable here but not for a purchase?',
+    task: 'The office forwards `averageAge` to the till, so purchases wait for table scans. Answer it from a copy in the office’s database, which starts empty. Extract every customer with the till’s `changes` method before the analyst starts at 700 ms.',
+    checklist: [
+      {
+        text: 'From 700 ms, P95 purchase latency is at most 25 ms, and no statement at the till accesses more than 150 pages.',
+        checks: ['nineteen-twenty-buyers-served', 'no-table-scan'],
+      },
+      {
+        text: 'Each response is `{ age, customers }`, the true average and count of all customers. It includes every registration and correction that is more than 800 ms old.',
+        checks: ['correct-results', 'answer-300-ms-older'],
+      },
+      {
+        text: 'The office can crash at any time. A crash loses no rows, and at most 100 unchanged rows are extracted a second time.',
+      },
+      {
+        text: 'If a crash delays the initial load, the office never answers from a partial copy. It waits for the load or returns `{ loading: true }` for up to 600 ms after the restart.',
+        told: ['still loading'],
+      },
+    ],
+    constraints: [
+      'If the office’s database is down, the request may fail.',
+      {
+        text: 'While nothing changes, the office polls the till at most ten times per second, even if the till is down.',
+        told: ['polled the till'],
+      },
+      {
+        text: 'If a load fails because the till or the office’s database is down, the office polls again within 2 s of its restart.',
+        told: ['stopped polling'],
+      },
+    ],
+    success: 'The analytical query now runs on a copy that survives crashes.',
+    question: 'Why is a stale result acceptable here but not for a purchase?',
     hint: "`call('till', 'changes', { after, limit })` returns up to `limit` rows with `id`, `age`, and `version`, in version order. Start with `after: 0`, and continue from the last version that you stored. A customer appears again after each update.",
     answer:
       'A fraction of a second of changes barely moves an average over all customers, and no write depends on the result. A purchase updates one customer’s balance, so it needs the current value. The copy costs one full read of the table. After that, the cost at the till depends on the number of changes and not on the number of analytical queries.',
@@ -199,8 +288,29 @@ export default [
 
   exercise({
     id: 'changed-rows',
+    level: 'rebuild',
+    section: 'capturing-changes',
     title: 'Capture updates to existing rows',
-    task: 'The change feed uses the customer ID as the version, so updates never reach the warehouse. Change `lib/changes.ts` so that **every registration, correction, and purchase reaches the warehouse** within the load interval plus 300 ms. A crash of either service must not lose a change. The warehouse must still be able to load all customers from version 0, in 600 ms. From 700 ms, and also during a rebuild of the warehouse, no statement at the till may access more than 150 pages, and P95 purchase latency must be at most 25 ms. What goes wrong if each write takes its version directly from a sequence?',
+    task: 'The change feed uses the customer ID as the version, so updates never reach the warehouse. Change `lib/changes.ts` so that they do.',
+    checklist: [
+      {
+        text: 'Every registration, correction, and purchase reaches the warehouse within the load interval plus 300 ms.',
+        trials: ['main'],
+      },
+      { text: 'A crash of either service does not lose a change.' },
+      {
+        text: 'From 700 ms, and also during a rebuild of the warehouse, no statement at the till accesses more than 150 pages, and P95 purchase latency is at most 25 ms.',
+        checks: ['no-table-scan', 'nineteen-twenty-buyers-served'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The warehouse can still load all customers from version 0, in 600 ms.',
+        checks: ['load-finishes'],
+      },
+    ],
+    success: 'The feed now captures updates as well as new rows.',
+    question: 'What goes wrong if each write takes its version directly from a sequence?',
     hint: '`changeTrackingSql` can add a column, an index, and a trigger to `customers`. Each change needs a version that is higher than every version that the office has already read. If you keep the versions in a separate table, copy the four values there too, because a join with `customers` can exceed the page limit even if it uses an index.',
     answer:
       'One transaction can take version 7 and commit after another has committed version 8. A load between the two commits moves the checkpoint to 8 and never reads version 7. To prevent this, assign versions to committed changes under a lock, or take them from a counter row that stays locked until the commit. The counter is simpler, but it serializes all writes.',
@@ -227,8 +337,44 @@ export default [
 
   exercise({
     id: 'batch-initial-load',
+    level: 'rebuild',
+    section: 'loading-and-rebuilding-the-warehouse',
     title: 'Rebuild the warehouse without blocking purchases',
-    task: 'The office extracts all customers in one call, so an initial load or a rebuild blocks purchases. Change it so that **no statement at the till accesses more than 150 pages.** Until all customers are loaded, both `averageAge` and `profile` must return `{ loading: true }`, even if the disk is lost during a query or a batch. While the office’s database is down, a query may fail, but it must not report `loading` for a complete copy. A complete copy must also keep returning results while it catches up with a backlog of changes. The page limit also applies then, and a batch of changed rows can access about four times as many pages as a batch of the initial load. The load must start when the office starts, or within one load interval (`loadMs`) of a disk loss, and take at most 600 ms per 1,000 customers. From 700 ms, P95 purchase latency must be at most 25 ms. A crash of either service must not stop the pipeline, lose rows, or repeat more than one batch. After the load, poll once per load interval, so that an average includes every change that is older than the interval plus 300 ms. Keep the column tables and the query results as they are. The average must still access at least 50 times fewer pages than it does at the till. Why must a batch and its checkpoint commit together?',
+    task: 'The office extracts all customers in one call, so an initial load or a rebuild blocks purchases. Change it so that it loads in small, resumable batches.',
+    checklist: [
+      {
+        text: 'No statement at the till accesses more than 150 pages. This includes a backlog, whose batches can access about four times as many pages as those of the initial load.',
+        told: ['a statement at the till'],
+      },
+      {
+        text: 'Until all customers are loaded, `averageAge` and `profile` return `{ loading: true }`, even if the disk is lost during a query or a batch.',
+        checks: ['correct-results'],
+      },
+      {
+        text: 'A complete copy keeps returning results while it catches up with a backlog. While the office’s database is down, a query may fail, but it does not report `loading` for a complete copy.',
+        checks: ['load-finishes'],
+      },
+      {
+        text: 'A crash of either service does not stop the pipeline, lose rows, or repeat more than one batch.',
+      },
+    ],
+    constraints: [
+      'The load starts when the office starts, or within one load interval (`loadMs`) of a disk loss, and takes at most 600 ms per 1,000 customers.',
+      {
+        text: 'From 700 ms, P95 purchase latency is at most 25 ms.',
+        checks: ['nineteen-twenty-buyers-served'],
+      },
+      {
+        text: 'After the load, the office polls once per load interval, so an average includes every change that is older than the interval plus 300 ms.',
+        checks: ['answer-300-ms-older'],
+      },
+      {
+        text: 'The column tables and the query results stay as they are. The average still accesses at least 50 times fewer pages than it does at the till.',
+        checks: ['average-column-reads-fiftieth'],
+      },
+    ],
+    success: 'The warehouse can now be rebuilt while the till serves purchases.',
+    question: 'Why must a batch and its checkpoint commit together?',
     hint: '`changes` accepts a `limit`. A batch with fewer rows than the limit is the last one. A purchase can wait for a whole batch, so stay well below the page limit. Decide when `is_loaded` may become true and how long to wait between batches.',
     answer:
       'If the checkpoint commits first, a crash skips the batch permanently. If the batch commits first, a crash repeats it, which is safe only if the write is idempotent. One transaction avoids both cases. It also lets the loader verify or lock the checkpoint, so that a second loader cannot overwrite newer values with an older batch, and a batch that was requested before a disk loss cannot move the new checkpoint past missing rows.',
@@ -280,6 +426,54 @@ export default [
     equivalentMutants: {
       'office.ts remove-sleep sleep(batchPauseMs)':
         'Purchases can still run between batches. The pause only lowers the peak load.',
+    },
+  }),
+
+  exercise({
+    id: 'report-stalled-pipeline',
+    level: 'extension',
+    section: 'capturing-changes',
+    title: 'Tell the analyst when the copy is out of date',
+    task: 'If the till is down, the office keeps returning an old average without any warning. Add a boolean `isStale` to the result of `averageAge`.',
+    checklist: [
+      { text: '`isStale` is false while the pipeline keeps up.', told: ['expected false'] },
+      {
+        text: 'It is true if the pipeline has not caught up for `loadMs` plus 300 ms, even if the office has restarted since then.',
+      },
+    ],
+    constraints: [
+      'The pipeline has caught up when it has loaded a batch that is not full.',
+      'After a restart, `isStale` may be true until the pipeline has caught up again.',
+      {
+        text: 'The average, the count, and the `loading` response stay the same.',
+        checks: ['correct-results'],
+      },
+    ],
+    hint: 'A failed load also reaches the end of a cycle. Consider what a new process knows about earlier loads.',
+    success: 'A stalled pipeline is now visible to the readers of the warehouse.',
+    question: 'Why is the time of the newest loaded row a poor measure of staleness?',
+    answer:
+      'It also grows old when nothing changes at the source, although the copy is then current. The time at which the pipeline last caught up distinguishes an idle source from a stalled pipeline.',
+    scenario: 'sale',
+    editable: ['office.ts'],
+    // The copy cannot stay fresh while the till is down.
+    suspends: ['answer-300-ms-older'],
+    check: always('the average reports whether the pipeline has stalled', findWrongStaleFlags, {
+      id: 'reports-staleness',
+      role: 'performance',
+    }),
+    trials: [
+      { faults: [tillOutage], seeds: 1 },
+      { faults: [tillOutage, crash('office').at(1_300, { restartAfterMs: 30 })], seeds: 1 },
+      { faults: [tillOutage], knobs: { loadMs: 200 }, seeds: 1 },
+    ],
+    skip: {
+      scenarios: {
+        questions: 'The task does not concern the layouts.',
+        correction: 'The task does not change the feed.',
+        rebuild: 'Another exercise covers rebuilds.',
+        backlog: 'Another exercise covers backlogs.',
+      },
     },
   }),
 ]

@@ -8,6 +8,57 @@ export interface PagesData extends ViewData {
   requests?: readonly (ViewRecord & { endEvent?: number; isFailure?: boolean })[]
   /** The timeout, which is the top of the latency chart. */
   timeoutMs?: number
+  /** If set, the figure compares two stores, and it needs no statements. */
+  stores?: PageStores
+}
+/** A source of data and a copy that is derived from it. */
+export interface PageStores {
+  /** The store on the left. */
+  source: PageStore
+  /** The store on the right. */
+  copy: PageStore
+  /** The operation that updates the copy, and the events at which it has finished. */
+  transfer?: { title: string; events: readonly number[] }
+  /** The name of the track that shows the scans of the source. */
+  scanTitle: string
+  /** The name of the chart of the `requests`, and the least latency at its top. */
+  latency: { title: string; maxMs: number }
+}
+/** Tables that are drawn together. The number of accessed pages is measured, but not which ones. */
+export interface PageStore {
+  /** The heading. */
+  title: string
+  /** Up to four tables, with their sizes in pages. */
+  tables: readonly { name: string; pages: number }[]
+  /** The queries, each at the event at which it began to execute. */
+  reads: readonly (ViewRecord & {
+    endEvent: number
+    /** The query in about 40 characters. */
+    label: string
+    /** All of its page accesses, including those of indexes. */
+    accesses: number
+    /** Its accesses to each table. */
+    tables: readonly { name: string; accesses: number }[]
+    /** Whether it appears in the track of scans. */
+    isScan?: boolean
+    /** Whether it updates the copy. */
+    isTransfer?: boolean
+    /** Whether its cost is harmful. */
+    isFailure?: boolean
+  })[]
+  /** Examples of the data. A later sample replaces an earlier one. */
+  samples: readonly PageSample[]
+}
+/** Up to five rows of a store. */
+export interface PageSample extends ViewRecord {
+  /** The heading. */
+  title: string
+  /** The columns. `weight` is the relative width, which defaults to 1. */
+  columns: readonly { name: string; weight?: number }[]
+  /** The values. `read` marks a value that the query read without needing it. */
+  rows: readonly (readonly { text: string; use?: 'needed' | 'read' | 'stale' }[])[]
+  /** Whether the values of a column, instead of a row, are stored together. */
+  isColumnar?: boolean
 }
 /** A statement with its page accesses. The figure draws the table that it accessed most. */
 export interface PagesStatement extends ViewRecord {

@@ -6,6 +6,7 @@ import {
   list,
   nonNegative,
   object,
+  oneOf,
   optional,
   positive,
   records,
@@ -24,6 +25,37 @@ const relation = object({
   ),
 })
 
+const store = object({
+  title: label,
+  tables: list(object({ name: label, pages: nonNegative }), 4),
+  reads: records({
+    endEvent: eventNumber,
+    label,
+    accesses: nonNegative,
+    tables: list(object({ name: label, accesses: nonNegative })),
+    isScan: flag,
+    isTransfer: flag,
+    isFailure: flag,
+  }),
+  samples: records({
+    title: label,
+    columns: list(object({ name: label, weight: optional(positive) }), 8),
+    rows: list(
+      list(object({ text: label, use: optional(oneOf('needed', 'read', 'stale')) }), 8),
+      5,
+    ),
+    isColumnar: flag,
+  }),
+})
+
+const stores = object({
+  source: store,
+  copy: store,
+  transfer: optional(object({ title: label, events: list(eventNumber, 2_000) })),
+  scanTitle: label,
+  latency: object({ title: label, maxMs: positive }),
+})
+
 export const pages: ViewKind = {
   parse: figure({
     statements: records({
@@ -39,6 +71,7 @@ export const pages: ViewKind = {
     }),
     requests: optional(records({ endEvent: optional(eventNumber), isFailure: flag })),
     timeoutMs: optional(positive),
+    stores: optional(stores),
   }),
   parts: ['index', 'table', 'history'],
 }

@@ -11,10 +11,17 @@ import { PagesIndex, PagesIndexList, PagesScan } from './PagesIndex.tsx'
 import { PagesTable } from './PagesTable.tsx'
 import { createPageGrid, layOut } from './pages-layout.ts'
 import { chooseStatement, classifyAccess, countAccesses } from './pages-state.ts'
+import { describeStores, StoresLayout } from './StoresLayout.tsx'
 
 export const pages: FigureKind<PagesData> = {
-  Drawing: PagesDrawing,
+  Drawing: (props) =>
+    props.data.stores ? (
+      <StoresLayout {...props} stores={props.data.stores} />
+    ) : (
+      <PagesDrawing {...props} />
+    ),
   describe(data, frame) {
+    if (data.stores) return describeStores(data.stores, frame)
     const shown = chooseStatement(data, frame)
     if (shown === undefined) return t('pagesFigure.idle')
     const { label, relations } = shown.statement
