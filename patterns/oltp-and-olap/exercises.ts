@@ -178,13 +178,11 @@ export default [
     check: always(
       'the till does not compute the average',
       (run) =>
-        run
-          .calls('till', 'averageAge')
-          .map(({ event }) => ({
-            event,
-            because:
-              'the office sent averageAge to the till, which scans its table; expected a query on the copy',
-          })),
+        run.calls('till', 'averageAge').map(({ event }) => ({
+          event,
+          because:
+            'the office sent averageAge to the till, which scans its table; expected a query on the copy',
+        })),
       { id: 'average-uses-warehouse', role: 'performance' },
     ),
   }),
