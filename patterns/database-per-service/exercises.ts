@@ -101,11 +101,80 @@ function findContractViolations(run: Run): Witness[] {
   return [{ because: `${events.length} events were published; expected ${expected}` }]
 }
 
+const publicFields = ['id', 'item', 'amount']
+
+function findLeakedColumn(run: Run): Witness[] {
+  return run.published('sold').flatMap(({ event, payload }) => {
+    const fields = Object.keys(payload ?? {})
+    const missing = publicFields.find((field) => !fields.includes(field))
+    if (missing)
+      return { event, because: `the event lacks \`${missing}\`, which the reports service reads` }
+    const extra = fields.find((field) => !publicFields.includes(field))
+    if (extra === undefined) return []
+    return {
+      event,
+      because: `the event has the private field \`${extra}\`; expected only id, item, and amount`,
+    }
+  })
+}
+
 export default [
   exercise({
+    id: 'keep-the-contract',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep the table out of the event',
+    task: "Checkout's event copies the renamed row, so the reports service cannot count new orders. Change `event` in `checkout.ts`.",
+    checklist: [
+      {
+        text: 'The event has the fields that the reports service reads.',
+        told: ['the event lacks'],
+      },
+      { text: 'It has no other fields.', told: ['the private field'] },
+    ],
+    hint: 'The names in the event do not have to match the columns of the table.',
+    success: 'The event is now a small contract that does not depend on the table.',
+    question: 'Why should an event not simply contain the whole row?',
+    answer:
+      'Consumers could then depend on every column, as they would with a shared table. Each schema change would change the event, and private data would reach every subscriber.',
+    scenario: 'own',
+    editable: ['checkout.ts'],
+    check: always('each event has exactly the public fields', findLeakedColumn, {
+      id: 'event-is-public',
+    }),
+  }),
+
+  exercise({
     id: 'survive-the-rename',
+    level: 'rebuild',
+    section: 'keep-the-copy-correct',
     title: "Stop reading checkout's table",
-    task: "Reports fail when checkout renames a column. Change `reports.ts` so that it uses only its own tables, whether or not the services share a server. `followOrders` in `lib/order-feed.ts` supplies every order at least once. Keep the response `{ loaded, totals }`, with one row `{ item, orders, amount }` per item, and set `loaded` only if the totals include all orders from before the run. No order may be lost or counted twice, even if the service or its database crashes. A second instance can run, and the load can finish between two queries of one report. Without faults, checkout's P95 latency must be at most 25 ms, and from 600 ms on, each report must be loaded and at most 300 ms out of date. What keeps your code correct if two transactions store the same order concurrently?",
+    task: 'Reports fail when checkout renames a column. Change `reports.ts` so that it uses only its own tables, whether or not the services share a server. `followOrders` in `lib/order-feed.ts` supplies every order at least once.',
+    checklist: [
+      {
+        text: 'The response remains `{ loaded, totals }`, with one row `{ item, orders, amount }` per item.',
+      },
+      {
+        text: 'No order is lost or counted twice, even if the service or its database crashes or a second instance runs.',
+        checks: ['last-report-counts-every'],
+      },
+      {
+        text: '`loaded` is true only if the totals include all orders from before the run, even if the load finishes between two queries of one report.',
+        checks: ['reports-within-bounds'],
+      },
+    ],
+    constraints: [
+      {
+        text: "Without faults, checkout's P95 latency is at most 25 ms.",
+        checks: ['checkout-p95-latency'],
+      },
+      {
+        text: 'Without faults, each report from 600 ms on is loaded and at most 300 ms out of date.',
+        checks: ['report-300-ms-old'],
+      },
+    ],
+    success: "The reports service no longer depends on checkout's schema.",
+    question: 'What keeps your code correct if two transactions store the same order concurrently?',
     hint: 'An order can arrive both in a page of the initial load and as an event, so store its ID. `isLoaded` tells you whether the load has finished.',
     answer:
       'A primary key on the order ID does. With `INSERT … ON CONFLICT DO NOTHING`, the second transaction waits for the first and inserts nothing if the first commits. Any total must change in the same transaction and only for the inserted rows. A `SELECT` followed by an unconditional update is unsafe at READ COMMITTED, because both transactions can see the order as new. A report must also call `isLoaded` before it reads the totals. Otherwise, the load can finish between the two queries, and incomplete totals are marked as loaded.',
@@ -142,8 +211,32 @@ export default [
 
   exercise({
     id: 'load-existing-orders',
+    level: 'rebuild',
+    section: 'load-the-existing-data',
     title: 'Load the existing orders',
-    task: "The reports omit every order that was placed before the service subscribed. Change `lib/order-feed.ts` so that `store` also receives those orders from checkout's `listOrders` API, and make `isLoaded` return true only after they are stored. Without faults, the load must finish within 600 ms and keep checkout's P95 latency at 25 ms or less. The last report, at 2.9 s, must be exact even if orders arrive during the load, a response is lost, or the broker, a service, or a database is unavailable for up to 1 s. Fetch at most one page again per crash, and let at most 20 calls to `listOrders` fail. Why is a cursor over the order IDs not enough without the events?",
+    task: "The reports omit every order that was placed before the service subscribed. Change `lib/order-feed.ts` so that `store` also receives those orders from checkout's `listOrders` API.",
+    checklist: [
+      {
+        text: '`isLoaded` returns true only after the existing orders are stored.',
+        checks: ['reports-within-bounds'],
+      },
+      {
+        text: 'The last report, at 2.9 s, is exact even if orders arrive during the load, a response is lost, or the broker, a service, or a database is unavailable for up to 1 s.',
+        checks: ['last-report-counts-every'],
+      },
+      {
+        text: 'At most one page is fetched again per crash, and at most 20 calls to `listOrders` fail.',
+      },
+    ],
+    constraints: [
+      { text: 'Without faults, the load finishes within 600 ms.', checks: ['report-300-ms-old'] },
+      {
+        text: "Without faults, checkout's P95 latency is at most 25 ms.",
+        checks: ['checkout-p95-latency'],
+      },
+    ],
+    success: 'The service now performs a resumable initial load while orders keep arriving.',
+    question: 'Why is a cursor over the order IDs not enough without the events?',
     hint: 'Decide whether the subscription or the load must come first. Store the cursor in a table, and give each call a timeout of at most 500 ms.',
     answer:
       'An order can commit behind the cursor. Here, the IDs are random. Sequence numbers have the same problem, because overlapping transactions can commit out of order. If the broker confirms the subscription first, each order that the load misses commits after that confirmation, so its event reaches the queue. Orders that arrive both ways are deduplicated by ID.',
@@ -184,8 +277,28 @@ export default [
 
   exercise({
     id: 'a-new-name-for-all',
+    alias: 'rename-public-field',
+    level: 'extension',
+    section: 'how-it-works',
     title: 'Rename a public field',
-    task: 'The checkout team wants its public contract to use the name `price` too, but you cannot deploy the consumers. Change `checkout.ts` so that every order in a `sold` event or a `listOrders` response has a `price` that equals its amount. Existing consumers must keep working, and no other field may be added. The code must work before and after the column is renamed. Every stored order must still be published after an outage of checkout, its database, or the broker, and only once if there is no fault. When can you remove `amount`?',
+    task: 'The checkout team wants its public contract to use the name `price` too, but you cannot deploy the consumers. Change `checkout.ts`.',
+    checklist: [
+      {
+        text: 'Every order in a `sold` event or a `listOrders` response has a `price` that equals its amount, before and after the column is renamed. No other field is added.',
+      },
+      {
+        text: 'Existing consumers keep working, and every stored order is still published after an outage of checkout, its database, or the broker.',
+        checks: ['last-report-counts-every'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Without a fault, each order is published only once.',
+        told: ['events were published'],
+      },
+    ],
+    success: 'The contract now has both names, so each consumer can migrate when it is ready.',
+    question: 'When can you remove `amount`?',
     hint: 'Orders leave checkout in two places. Check which field `reports.ts` reads.',
     answer:
       'You can remove it when no deployed consumer reads it, including versions to which a team might roll back. Consumers can switch to `price` only after all older events have left the outbox and the queues, unless they accept both fields. This sequence is called expand and contract. A public contract is more expensive to change than a private table, so keep it small.',

@@ -10,6 +10,48 @@ export interface BoundariesData extends ViewData {
   work?: readonly (ViewRecord & { node: string; endEvent?: number })[]
   /** The large number. It counts the requests with this verdict, or all if there is none. */
   tally: { label: string; verdict?: BoundaryVerdict }
+  /** Replaces the grid with a map of who owns which data. The nodes then only name the lanes. */
+  map?: BoundaryMap
+}
+
+/** Services, their tables, and the accesses that cross from one to another. */
+export interface BoundaryMap {
+  /** The cards. A later record with the same ID replaces an earlier one. */
+  cards: readonly BoundaryCard[]
+  /** The accesses. Those between the same two cards share one arrow, which shows the latest. */
+  crossings: readonly BoundaryCrossing[]
+  /** Labeled moments above the lanes, such as a schema change. */
+  marks?: readonly (ViewRecord & { text: string })[]
+  /** If true, the large number counts the crossings instead of the requests. */
+  countsCrossings?: boolean
+}
+
+/** A box on the map. */
+export interface BoundaryCard extends ViewRecord {
+  /** The name by which crossings refer to it. For a service, it is the name of the instance. */
+  id: string
+  /** A `frame` lies behind other cards, and a `value` shows its first line in large type. */
+  shape: 'service' | 'table' | 'frame' | 'value'
+  /** Its heading. */
+  title: string
+  /** Its left edge, top edge, width, and height, as percentages of the map. */
+  box: readonly number[]
+  /** Its contents, such as columns or rows. */
+  lines?: readonly { key: string; value?: string; state?: 'changed' | 'wrong' }[]
+}
+
+/** A query, a call, or a message that travels from one card to another. */
+export interface BoundaryCrossing extends ViewRecord {
+  /** The ID of the card at which it starts. */
+  from: string
+  /** The ID of the card that it reaches. */
+  to: string
+  /** What it carries. By default, the arrow shows the number of its crossings. */
+  label?: string
+  /** A few words next to the label, such as an error message. */
+  note?: string
+  /** Whether it failed or caused a wrong result. */
+  isFailure?: boolean
 }
 
 /** `blocked` is a deliberate rejection, and a `violation` should not have succeeded. */

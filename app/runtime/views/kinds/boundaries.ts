@@ -15,6 +15,34 @@ import {
 
 const verdict = optional(oneOf('blocked', 'failed', 'violation'))
 
+const line = object({
+  key: label,
+  value: optional(label),
+  state: optional(oneOf('changed', 'wrong')),
+})
+
+const map = object({
+  cards: records(
+    {
+      id: label,
+      shape: oneOf('service', 'table', 'frame', 'value'),
+      title: label,
+      box: list(nonNegative, 4),
+      lines: optional(list(line)),
+    },
+    'id',
+  ),
+  crossings: records({
+    from: label,
+    to: label,
+    label: optional(label),
+    note: optional(label),
+    isFailure: flag,
+  }),
+  marks: optional(records({ text: label })),
+  countsCrossings: flag,
+})
+
 export const boundaries: ViewKind = {
   parse: figure({
     nodes: list(
@@ -41,6 +69,7 @@ export const boundaries: ViewKind = {
     }),
     work: optional(records({ node: label, endEvent: optional(eventNumber) })),
     tally: object({ label, verdict }),
+    map: optional(map),
   }),
   parts: [],
 }

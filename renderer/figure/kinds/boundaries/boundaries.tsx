@@ -17,6 +17,7 @@ import {
   placeNodes,
   routeWire,
 } from './lay-out-boundaries.ts'
+import { OwnershipMap } from './OwnershipMap.tsx'
 
 const lanePx = 24
 /** With more requests, only the one in focus has a label while it travels. */
@@ -49,12 +50,17 @@ function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
         .slice(0, 4),
     [data],
   )
-  const lanesTop = frame.height - axisHeightPx - Math.max(3, senders.length) * lanePx
-  const places = placeNodes(data.nodes, frame.width, { top: 48, bottom: lanesTop - 22 })
+  const lanesTop = frame.height - axisHeightPx - Math.max(data.map ? 2 : 3, senders.length) * lanePx
+  const places = placeNodes(data.map ? [] : data.nodes, frame.width, {
+    top: 48,
+    bottom: lanesTop - 22,
+  })
   const ended = listEnded(data, frame)
   const props = { data, frame, places, ended }
   const { verdict, label } = data.tally
-  const tally = ended.filter((request) => verdict === undefined || request.verdict === verdict)
+  const tally = data.map?.countsCrossings
+    ? data.map.crossings.filter(({ event }) => frame.has(event))
+    : ended.filter((request) => verdict === undefined || request.verdict === verdict)
   return (
     <>
       <BigNumber
@@ -72,7 +78,11 @@ function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
           </Label>
         </g>
       ))}
-      <Wires {...props} />
+      {data.map ? (
+        <OwnershipMap map={data.map} frame={frame} lanesTop={lanesTop} />
+      ) : (
+        <Wires {...props} />
+      )}
       {[...places.values()].map((node) =>
         node.isClient ? (
           <Client key={node.name} {...props} node={node} />

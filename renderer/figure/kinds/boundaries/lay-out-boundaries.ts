@@ -71,3 +71,15 @@ export function listFrames(places: Places): (Box & { title: string })[] {
     return { title, x, y, width: right - x, height: bottom - y }
   })
 }
+
+/** Returns the part of the line between two centers that lies between the boxes. */
+export function connectBoxes(from: Box, to: Box): [Point, Point] {
+  const getCenter = ({ x, y, width, height }: Box) => ({ x: x + width / 2, y: y + height / 2 })
+  const leave = (box: Box, target: Point): Point => {
+    const center = getCenter(box)
+    const [dx, dy] = [target.x - center.x, target.y - center.y]
+    const share = Math.min(1, box.width / 2 / Math.abs(dx), box.height / 2 / Math.abs(dy))
+    return { x: center.x + dx * share, y: center.y + dy * share }
+  }
+  return [leave(from, getCenter(to)), leave(to, getCenter(from))]
+}

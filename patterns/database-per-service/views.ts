@@ -1,0 +1,211 @@
+import type {
+  BoundariesData,
+  BoundaryCard,
+  BoundaryCrossing,
+  BoundaryRequest,
+  CallView,
+  ViewRun,
+  ViewSpec,
+} from 'orrery'
+import { limits, listReports } from './checks.ts'
+
+const findRename = (run: ViewRun) =>
+  run.calls('checkout', 'release').find(({ outcome }) => outcome === 'ok')
+
+/** Returns the query that a report sent, with the name of the table that it read. */
+function findQuery(run: ViewRun, report: CallView) {
+  const query = run
+    .events('query')
+    .findLast(({ request, name }) => request === report.request && !name.includes('initial_load'))
+  const table = /\bfrom\s+([\w.]+)/i.exec(query?.name ?? '')?.[1]
+  return query && table ? { sql: query.name, table } : undefined
+}
+
+function listServers(run: ViewRun): BoundaryCard[] {
+  const frame = { event: 0, shape: 'frame' } as const
+  if (run.knobs.databases === 'one')
+    return [{ ...frame, id: 'server', title: 'One database server', box: [0, 39, 100, 61] }]
+  return [
+    { ...frame, id: 'left', title: "Checkout's database server", box: [0, 39, 34, 61] },
+    { ...frame, id: 'right', title: "Reports' database server", box: [66, 39, 34, 61] },
+  ]
+}
+
+function listCheckoutCards(run: ViewRun): BoundaryCard[] {
+  const table = (event: number, isRenamed: boolean): BoundaryCard => ({
+    event,
+    id: 'checkout.orders',
+    shape: 'table',
+    title: 'Table checkout.orders',
+    box: [3, 45, 28, 44],
+    lines: [
+      { key: 'id' },
+      { key: 'item' },
+      isRenamed ? { key: 'price', value: 'was amount', state: 'changed' } : { key: 'amount' },
+      { key: 'invoice' },
+    ],
+  })
+  const rename = findRename(run)
+  const stored = run.calls('checkout', 'buy').filter(({ outcome }) => outcome === 'ok')
+  const services = [0, ...stored.map(({ endEvent }) => endEvent).sort((a, b) => a - b)].map(
+    (event, count): BoundaryCard => ({
+      event,
+      id: 'checkout',
+      shape: 'service',
+      title: 'checkout',
+      box: [3, 0, 28, 19],
+      lines: [{ key: 'orders stored', value: String(run.knobs.orders + count) }],
+    }),
+  )
+  return [table(0, false), ...(rename ? [table(rename.endEvent, true)] : []), ...services]
+}
+
+function listReportCards(run: ViewRun, reports: readonly CallView[]): BoundaryCard[] {
+  const service = {
+    id: 'reports',
+    shape: 'service',
+    title: 'reports',
+    box: [69, 0, 28, 19],
+  } as const
+  const results = reports.map(({ endEvent, failed, result }): BoundaryCard => {
+    const totals: { orders: unknown }[] = Array.isArray(result?.totals) ? result.totals : []
+    const value = String(totals.reduce((sum, row) => sum + Number(row?.orders), 0))
+    return {
+      ...service,
+      event: endEvent,
+      lines: [
+        failed ? { key: 'report failed', state: 'wrong' } : { key: 'orders reported', value },
+      ],
+    }
+  })
+  const name = reports
+    .map((report) => findQuery(run, report)?.table)
+    .find((table) => table !== undefined && run.hasTable('reports', table))
+  const tables = (name === undefined ? [] : [name]).map(
+    (id): BoundaryCard => ({
+      event: 0,
+      id,
+      shape: 'table',
+      title: `Table reports.${id}`,
+      box: [69, 45, 28, 44],
+      lines: Object.keys(run.table('reports', id)[0] ?? {}).map((key) => ({ key })),
+    }),
+  )
+  return [{ ...service, event: 0 }, ...results, ...tables]
+}
+
+function listCrossings(run: ViewRun, reports: readonly CallView[]): BoundaryCrossing[] {
+  const writes = run
+    .calls('checkout', 'buy')
+    .filter(({ outcome }) => outcome === 'ok')
+    .map(({ endEvent }) => ({
+      event: endEvent,
+      from: 'checkout',
+      to: 'checkout.orders',
+      label: 'insert',
+    }))
+  const reads = reports.flatMap((report) => {
+    const query = findQuery(run, report)
+    if (!query) return []
+    const label = /sum\(\w+\)/i.exec(query.sql)?.[0] ?? 'select'
+    const note = /column .* does not exist/.exec(report.error ?? '')?.[0]
+    const { endEvent: event, failed: isFailure } = report
+    return { event, from: 'reports', to: query.table, label, isFailure, ...(note && { note }) }
+  })
+  const rejected = new Set(run.events('nack').map(({ value }) => value))
+  const events = run.deliveries('reports.sold').map(({ event, payload }) => ({
+    event,
+    from: 'checkout',
+    to: 'reports',
+    label: Object.keys(payload ?? {}).join(', '),
+    note: 'event for each order',
+    isFailure: rejected.has(event),
+  }))
+  const pages = (run.scenario === 'initial-load' ? run.calls('checkout', 'listOrders') : []).map(
+    ({ event }) => ({
+      event,
+      from: 'reports',
+      to: 'checkout',
+      label: 'listOrders',
+      note: 'initial load',
+    }),
+  )
+  return [...writes, ...reads, ...events, ...pages]
+}
+
+function describeOwnership(run: ViewRun): BoundariesData {
+  const reports = listReports(run).filter(({ endEvent }) => endEvent > 0)
+  const isAboutLatency = run.scenario === 'server'
+  const describe = (lane: string, call: CallView): BoundaryRequest => {
+    const isSlow = isAboutLatency && lane === 'Orders' && call.waitedMs > limits.p95Ms
+    const request = {
+      event: call.event,
+      endEvent: call.lastEvent,
+      path: [lane, call.service],
+      label: call.method,
+    }
+    if (call.failed) return { ...request, verdict: 'failed' }
+    return isSlow ? { ...request, verdict: 'violation' } : request
+  }
+  const rename = findRename(run)
+  return {
+    nodes: ['Orders', 'Reports'].map((name, row) => ({ name, row, column: 0, isClient: true })),
+    requests: [
+      ...run.calls('checkout', 'buy').map((call) => describe('Orders', call)),
+      ...reports.map((call) => describe('Reports', call)),
+    ],
+    tally: isAboutLatency
+      ? { label: `orders slower than ${limits.p95Ms} ms`, verdict: 'violation' }
+      : { label: 'failed requests', verdict: 'failed' },
+    ...(isAboutLatency && {
+      annotations: [{ event: 0, text: `A red dot is an order that took over ${limits.p95Ms} ms.` }],
+    }),
+    map: {
+      cards: [...listServers(run), ...listCheckoutCards(run), ...listReportCards(run, reports)],
+      crossings: listCrossings(run, reports),
+      marks: rename ? [{ event: rename.endEvent, text: 'column renamed' }] : [],
+    },
+  }
+}
+
+function findReportAfterRename(run: ViewRun): number {
+  const { endEvent } = findRename(run)!
+  return listReports(run).find(({ event }) => event > endEvent)!.endEvent
+}
+
+export default [
+  {
+    kind: 'boundaries',
+    title: 'Tables and owners',
+    knob: 'everyMs',
+    knobLabel: 'Report interval',
+    variants: {
+      naive: 'Shared table',
+      pattern: 'Private tables',
+      copy: 'Private copy',
+      'load-first': 'Load first',
+    },
+    data: describeOwnership,
+    captions: {
+      'rename/naive': (run) => [
+        { event: 0, text: "Each report reads checkout's table directly." },
+        {
+          event: findRename(run)!.endEvent,
+          text: 'The checkout team has renamed amount to price.',
+        },
+        {
+          event: findReportAfterRename(run),
+          text: 'Orders still succeed, but every report asks for a column that no longer exists.',
+          isFailure: true,
+        },
+      ],
+      'rename/pattern': (run) => [
+        { event: 0, text: 'Checkout publishes events, and each report reads a private table.' },
+        {
+          event: findRename(run)!.endEvent,
+          text: 'The column has a new name, but the events keep the field amount, so reports still work.',
+        },
+      ],
+    },
+  },
+] satisfies ViewSpec[]
