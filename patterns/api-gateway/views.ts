@@ -167,6 +167,7 @@ export default [
     scenarios: ['expired'],
     variants: { naive: 'No gateway', pattern: 'Gateway' },
     knob: 'scripts',
+    knobLabel: 'Bypasses',
   },
   {
     ...counting('responses'),
@@ -174,6 +175,7 @@ export default [
     scenarios: ['page'],
     variants: { naive: 'No gateway', pattern: 'Gateway' },
     knob: 'keepMs',
+    knobLabel: 'Cache TTL',
   },
   {
     ...counting('responses'),
@@ -181,6 +183,7 @@ export default [
     scenarios: ['ranking'],
     variants: { 'logic-inside': 'Ranking in the gateway', pattern: 'Ranking in a service' },
     knob: 'rankMs',
+    knobLabel: 'Ranking time',
     captions: {
       'ranking/logic-inside': () => [
         {

@@ -202,6 +202,7 @@ export default [
     kind: 'spans',
     title: 'Report',
     knob: 'askMs',
+    knobLabel: 'Polling interval',
     variants: { naive: 'One long request', pattern: '202 and polling' },
     data: describeReports,
     captions: {

@@ -286,6 +286,7 @@ export default [
     scenarios: ['hot-key'],
     variants: { 'no-coalescing': 'A query per miss', pattern: 'Coalescing' },
     knob: 'queryMs',
+    knobLabel: 'Query time',
     data: (run) => {
       const data = describeEntries(run)
       return { ...data, period: { fromMs: 50, toMs: data.period!.toMs } }
@@ -321,6 +322,7 @@ export default [
     scenarios: ['cold-cache'],
     variants: { pattern: 'Cache' },
     knob: 'queryMs',
+    knobLabel: 'Query time',
     captions: {
       'cold-cache/pattern': (run) => [
         atMs(run, 950, 'The warm cache serves most reads, so the catalog keeps up.'),

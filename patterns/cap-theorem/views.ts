@@ -232,6 +232,7 @@ export default [
     title: 'Stock',
     scenarios: ['last-lamp', 'lamps', 'whole'],
     knob: 'patienceMs',
+    knobLabel: 'Timeout',
     variants: { naive: 'Answer locally (AP)', pattern: 'Ask the leader (CP)' },
     data: describeStock,
     captions: {
@@ -256,6 +257,7 @@ export default [
     title: 'Likes',
     scenarios: ['likes', 'whole'],
     knob: 'cutMs',
+    knobLabel: 'Partition',
     variants: { strict: 'Ask the leader (CP)', pattern: 'Answer locally (AP)' },
     data: describeLikes,
   },

@@ -83,6 +83,7 @@ export default [
     scenarios: ['outage', 'crash'],
     variants,
     knob: 'openMs',
+    knobLabel: 'Open duration',
     data: (run) => describeBreaker(run, 'gate'),
     captions: {
       'outage/naive': (run) => [

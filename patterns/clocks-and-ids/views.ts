@@ -149,6 +149,7 @@ export default [
     title: 'IDs by timestamp',
     scenarios: ['clock-step'],
     knob: 'stepMs',
+    knobLabel: 'Clock step',
     variants: { naive: 'Follow the clock', pattern: 'Never go back' },
     data: (run) => describeClocks(run, 'duplicates', 0, 1_200),
     captions: {

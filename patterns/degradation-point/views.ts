@@ -97,6 +97,7 @@ export default [
     title: 'Load curve',
     scenarios: ['evening', 'light-traffic'],
     knob: 'climbS',
+    knobLabel: 'Ramp',
     variants: { naive: 'Latency alarm', pattern: 'Saturated throughput' },
     data: describeCurve,
     captions: {

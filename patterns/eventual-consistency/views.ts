@@ -169,6 +169,7 @@ export default [
     kind: 'replicas',
     title: 'Comments',
     knob: 'syncMs',
+    knobLabel: 'Sync interval',
     variants: { naive: 'No token', pattern: 'Session token' },
     data: describeComments,
     captions: {

@@ -127,6 +127,7 @@ export default [
       'invalid-requests',
     ],
     knob: 'checkEveryMs',
+    knobLabel: 'Check interval',
     variants: { naive: 'No health checks', pattern: 'Health checks' },
     data: describeQueues,
     captions: {

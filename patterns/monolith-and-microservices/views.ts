@@ -103,6 +103,7 @@ export default [
     title: 'Service bus',
     scenarios: ['many-orders'],
     knob: 'busMs',
+    knobLabel: 'Bus time',
     variants: { bus: 'Service bus', pattern: 'Direct calls' },
     data: describeShop,
     captions: {

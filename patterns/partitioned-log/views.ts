@@ -174,6 +174,7 @@ export default [
     title: 'Partitions',
     scenarios: ['three-accounts', 'pause', 'slow', 'hot-key', 'reader-dies', 'audit'],
     knob: 'readers',
+    knobLabel: 'Consumers',
     variants: { naive: 'No key', pattern: 'Account as key' },
     data: describeLog,
     captions: {

@@ -114,6 +114,7 @@ export default [
     scenarios: ['store-outage'],
     variants: { naive: 'Dual write', pattern: 'Outbox' },
     knob: 'pollMs',
+    knobLabel: 'Polling interval',
     captions: {
       'store-outage/naive': (run) => [
         inSync,
@@ -137,6 +138,7 @@ export default [
     scenarios: ['late-write'],
     variants: { naive: 'Dual write', unversioned: 'Last write wins', pattern: 'Compare versions' },
     knob: 'pollMs',
+    knobLabel: 'Polling interval',
     captions: {
       'late-write/naive': () => [inSync],
       'late-write/unversioned': (run) => [

@@ -222,6 +222,7 @@ export default [
     kind: 'history',
     title: 'Leaders',
     knob: 'misses',
+    knobLabel: 'Missed heartbeats',
     variants: { naive: 'No fencing', pattern: 'Fencing' },
     data: describeLeaders,
     captions: {
@@ -240,5 +241,11 @@ export default [
         describePause(run, 'The ledger is in term 2, so it rejects the tickets from term 1.'),
     },
   },
-  { kind: 'queues', title: 'Price requests', knob: 'prices', data: describePrices },
+  {
+    kind: 'queues',
+    title: 'Price requests',
+    knob: 'prices',
+    knobLabel: 'Price requests',
+    data: describePrices,
+  },
 ] satisfies ViewSpec[]

@@ -107,6 +107,7 @@ export default [
     kind: 'queues',
     title: 'Calls and retries',
     knob: 'firstWaitMs',
+    knobLabel: 'First delay',
     variants: {
       once: 'No retries',
       naive: 'Immediate',

@@ -190,6 +190,7 @@ export default [
     title: 'Shards',
     scenarios: ['twelve', 'one-more'],
     knob: 'places',
+    knobLabel: 'Virtual nodes',
     variants: { naive: 'Modulo', 'one-position': 'Ring', pattern: 'Virtual nodes' },
     data: describeShards,
     captions: {

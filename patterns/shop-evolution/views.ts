@@ -59,6 +59,7 @@ export default [
     title: 'Tiers',
     scenarios: ['small', '12k', '80k', '200k'],
     knob: 'tier',
+    knobLabel: 'Load',
     variants: { monolith: 'One server', copies: 'More servers', cached: 'Cache' },
     data: describeShop,
     captions: {

@@ -181,6 +181,7 @@ export default [
     title: 'Carts',
     scenarios: ['deployment', 'update', 'quiet'],
     knob: 'clickMs',
+    knobLabel: 'CPU time',
     variants: { naive: 'Carts in memory', pattern: 'Session store' },
     data: describeSessions,
     captions: {
@@ -205,6 +206,7 @@ export default [
     title: 'Store outage',
     scenarios: ['store-dies'],
     knob: 'storeDownMs',
+    knobLabel: 'Store outage',
     variants: { 'volatile-store': 'Store in memory', pattern: 'Durable store' },
     data: describeSessions,
     captions: {
@@ -225,6 +227,7 @@ export default [
     title: 'Cookies',
     scenarios: ['cheats', 'sign-out'],
     knob: 'ttlSeconds',
+    knobLabel: 'Session TTL',
     variants: { unsigned: 'Plain cookie', signed: 'Signed cookie', pattern: 'Session store' },
     data: describeSessions,
   },

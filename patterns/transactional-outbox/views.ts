@@ -156,6 +156,7 @@ export default [
     kind: 'messages',
     title: 'Orders and events',
     knob: 'pollMs',
+    knobLabel: 'Polling interval',
     variants: { naive: 'Store, then publish', 'publish-first': 'Publish first', pattern: 'Outbox' },
     data: describeOrders,
     captions: {

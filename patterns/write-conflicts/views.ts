@@ -237,6 +237,7 @@ export default [
     title: 'Copies',
     scenarios: ['concurrent-adds', 'clock-skew', 'missed-updates', 'random-writes'],
     knob: 'skewMs',
+    knobLabel: 'Clock skew',
     variants: { naive: 'Last write wins', pattern: 'Merge' },
     data: describeCopies,
     captions: {

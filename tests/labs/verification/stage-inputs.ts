@@ -42,10 +42,12 @@ function hash(parts: readonly string[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 32)
 }
 
-/** Hashes a program without its comments, its layout, and the prose of its exercises. */
+/** Hashes a program without its comments, its layout, its labels, and its exercises' prose. */
 function hashProgram(program: SourceSyntaxNode): string {
   const prose = new Set<unknown>()
-  for (const { type, callee, arguments: args } of walkSyntaxTree(program)) {
+  for (const node of walkSyntaxTree(program)) {
+    const { type, callee, arguments: args } = node
+    if (type === 'Property' && (node.key as SourceSyntaxNode).name === 'knobLabel') prose.add(node)
     if (type !== 'CallExpression' || (callee as SourceSyntaxNode).name !== 'exercise') continue
     const [definition] = args as { properties?: { key?: { name: string } }[] }[]
     for (const property of definition?.properties ?? [])
