@@ -122,6 +122,8 @@ function describePrices(run: ViewRun): BoundariesData {
     key: `${quantity} × ${productId}`,
     value: priceCents === undefined ? 'no price' : formatCents(priceCents),
   }))
+  if (details?.discountPercent > 0)
+    lines.push({ key: 'discount', value: `${details.discountPercent}%` })
   const total = (id: string, title: string, x: number, call: CallView): BoundaryCard => ({
     event: call.endEvent,
     id,
