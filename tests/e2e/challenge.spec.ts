@@ -24,7 +24,7 @@ handle('resolve', async ({ code }) => ({ url: (await find('select url from links
 handle('disable', async ({ code }) => (await find('update links set url = null where id = $1', [toId(code)])) ?? {})
 // Done.`
 // On line 4, the requests need 120% of the only core.
-const workMs = Math.ceil(1_200 / challenge.trials[challenge.stages[0]!.trials[0]!]!.rate)
+const workMs = Math.ceil(1_200 / challenge.trials.basic.rate)
 const overloaded = solution
   .replace('db, handle', 'db, handle, work')
   .replace('=> (await db.query(sql', `=> (await work(${workMs}), await db.query(sql`)

@@ -30,7 +30,7 @@ async function transaction<T>(body: (tx: Queryable) => Promise<T>): Promise<T> {
   }
 }
 
-export const db: typeof sdk = {
+export const db: Pick<typeof sdk, 'migrate' | 'query' | 'transaction'> = {
   migrate: sdk.migrate,
   query: (sql, params) => (pool as Queryable).query(sql, params),
   transaction,
