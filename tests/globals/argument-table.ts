@@ -212,6 +212,10 @@ export const sdkArgumentCases: readonly SdkArgumentCase[] = [
     ['sql', 'string', 'db.query(value)'],
     ['params', 'params', "db.query('select 1', value)", 'optional'],
   ]),
+  ...createRows('db.queryReplica', [
+    ['sql', 'string', 'db.queryReplica(value)'],
+    ['params', 'params', "db.queryReplica('select 1', value)", 'optional'],
+  ]),
   ...createRows('db.migrate', [['sql', 'string', 'db.migrate(value)']]),
   ...createRows('db.transaction', [['body', 'function', 'db.transaction(value)']]),
   ...createRows('sleep', [['ms', 'number', 'sleep(value)']]),

@@ -44,10 +44,26 @@ export default lab({
 }
 const imports = `import { ${[...serviceSdkExports].join(', ')} } from 'orrery'`
 
-async function runService(code: string, host: RunSpec['host'] = 'simulation') {
+const replicas = 'database: { readReplicas: { subject: 1 } },\n  topics:'
+const labWithReplica: LabFiles = {
+  ...lab,
+  files: { ...lab.files, 'lab.ts': lab.files['lab.ts']!.replace('topics:', replicas) },
+}
+
+/** Only the simulation has read replicas, so a test that compares hosts names each of them. */
+async function runService(code: string, comparedHost?: RunSpec['host']) {
+  const host = comparedHost ?? 'simulation'
   const trace = new TraceReader()
   const limits = { events: 200_000 }
-  const spec = { limits, lab, variant: 'pattern', scenario: 'once', seed: 1, knobs: {}, host }
+  const spec = {
+    limits,
+    lab: comparedHost ? lab : labWithReplica,
+    variant: 'pattern',
+    scenario: 'once',
+    seed: 1,
+    knobs: {},
+    host,
+  }
   const work = supervisor.run({ ...spec, code: { 'subject.ts': code } }, (report) => {
     if (report.type === 'trace') trace.append(report)
   })
@@ -114,7 +130,7 @@ test('covers every parameter and option that orrery.d.ts declares', () => {
 
 /** These errors list the valid names, which is more useful than the name of the argument. */
 const unknownName =
-  /^(There is no|The parameter '.*' does not exist|The file .* does not exist|spare has no place|db\.query: parameter)/
+  /^(There is no|The parameter '.*' does not exist|The file .* does not exist|spare has no place|db\.query(Replica)?: parameter)/
 
 test.each(argumentTestValues.map((value, index) => [value, index] as const))(
   'accepts %s where it is valid and reports it everywhere else',

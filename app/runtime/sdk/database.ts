@@ -51,12 +51,13 @@ export function createDatabaseBindings(
     if (databases === null || instance.service.database === null) {
       throw new TypeError(describeMissingDatabase(service))
     }
-    const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : 'db.query', line }
+    const queryName = readsReplica ? 'db.queryReplica' : 'db.query'
+    const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : queryName, line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
     const refusal = instance.meter && findNonDurableSqlProblem(sql)
     if (refusal) throw new TypeError(refusal)
     const encoded = encodeSqlParams(argument)
-    if (!encoded.ok) throw new TypeError(`db.query: ${encoded.message}`)
+    if (!encoded.ok) throw new TypeError(`${queryName}: ${encoded.message}`)
     const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
     if (side === 1) return createNeverSettlingPromise()
     const { params } = encoded
