@@ -103,7 +103,7 @@ export function findBottleneck(
   if (busiest === undefined || busiest.utilization < limit)
     return killed ? { text: killed, lab: 'caching' } : null
   const { name, utilization } = busiest
-  // The disk of an instance is not a machine of its own.
+  // An instance's disk is not listed as a machine.
   const machine = machines.find((item) => item.name === name)
   const isInstance = machine?.kind === 'instance'
   const shards = machine?.kind === 'database' ? listShardLoads(machine, machines, loads) : []

@@ -198,7 +198,7 @@ export default [
         checks: ['no-failed-requests'],
       },
     ],
-    success: 'This is the z-axis. A spike now fills only the queues of its own shard.',
+    success: 'This is the z-axis. A spike now fills the queues of only one shard.',
     question: 'How does this change affect the hot shop?',
     hint: "`lib/visit.ts` exports the list of shops, and `instances('server')` includes crashed servers. The router and the servers each call `findShard`, so it must return the same result in every process.",
     answer:

@@ -60,7 +60,7 @@ export function SimulationView({
   const showsAllPanes = useStore(panesStore, (state) => state.showsAllPanes)
   const isCodeMaximized = useStore(panesStore, (state) => state.isCodeMaximized)
   const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
-  // The diagram of a design needs the whole height, so it is a tab beside the code.
+  // The diagram of a design needs the whole height, so it shares a pane with the code.
   const mapViews: readonly RunView[] = isChallenge && !isCodeMaximized ? ['map'] : []
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)

@@ -71,7 +71,7 @@ test('every design of platform version 1 still loads', () => {
   expect(archived).toHaveLength(6)
   for (const old of archived) {
     const challenge = current.find(({ id }) => id === old.id)!
-    // Stored results refer to these IDs, and stored edits lie on top of the starting system.
+    // Stored results refer to these IDs, and stored edits depend on the starting system.
     expect(Object.keys(challenge.spec.trials)).toEqual(
       expect.arrayContaining(Object.keys(old.spec.trials)),
     )

@@ -55,7 +55,7 @@ export interface ReplicaHolder {
   /** For `placed`: the number of columns of rows. The default is 1. */
   readonly columns?: number
 }
-/** An arrow between two holders that are beside or above each other. */
+/** An arrow between two holders in the same row or column. */
 export interface ReplicaLink extends ViewRecord {
   /** The name of the holder at which it starts. */
   readonly from: string

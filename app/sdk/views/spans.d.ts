@@ -63,7 +63,7 @@ export interface SpanSample extends ViewRecord {
   atMs: number
   /** Its height. */
   value: number
-  /** The large text beside the series while this is its latest sample. */
+  /** The series shows this large text while the sample is its latest one. */
   summary: string
   /** A word above the column. */
   label?: string

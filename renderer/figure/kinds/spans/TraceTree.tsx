@@ -15,7 +15,7 @@ const top = 54
 const maxRows = 9
 const headerPx = 30
 
-/** Puts a text on a solid or a pale part of its bar, or else beside the bar. */
+/** Puts a text on a solid or a pale part of its bar, or outside if neither fits. */
 function placeText(bar: Range, solid: readonly Range[], width: number, maxX: number) {
   const part = [...solid, ...subtractRanges(bar, solid)].find(
     ({ from, to }) => to - from > width + 24,

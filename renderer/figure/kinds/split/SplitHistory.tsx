@@ -221,7 +221,7 @@ function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: nu
         if (value < lowest) return null
         const x = axisLeftPx + 6
         const width = Math.min(200, measureText(label))
-        // The second label stands at the other end, because the limits can be equal.
+        // The limits can be equal, so their labels are drawn at opposite ends.
         const left = i === 0 ? x : frame.width - marginPx - width - 12
         return (
           <g key={label}>

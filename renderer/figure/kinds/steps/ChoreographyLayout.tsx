@@ -50,7 +50,7 @@ export function ChoreographyLayout(
   let rowCount = 0
   const rows = listReactions(choreography, workflow).map((reaction) => {
     const origin = rowCount
-    // An event that a service sends to itself needs a row of its own.
+    // An event that a service sends to itself needs a separate row.
     rowCount += reaction.from === reaction.to ? 2 : 1
     return { reaction, origin, row: rowCount }
   })
