@@ -23,6 +23,7 @@ import type { QueuesData } from './views/queues.d.ts'
 import type { ReplicasData } from './views/replicas.d.ts'
 import type { RingData } from './views/ring.d.ts'
 import type { ViewRun } from './views/run.d.ts'
+import type { ShuffleData } from './views/shuffle.d.ts'
 import type { SpansData } from './views/spans.d.ts'
 import type { SplitData } from './views/split.d.ts'
 import type { StepsData } from './views/steps.d.ts'
@@ -949,6 +950,7 @@ export interface ViewDataByKind {
   queues: QueuesData
   replicas: ReplicasData
   ring: RingData
+  shuffle: ShuffleData
   spans: SpansData
   split: SplitData
   steps: StepsData
@@ -991,6 +993,7 @@ export type * from './views/queues.d.ts'
 export type * from './views/replicas.d.ts'
 export type * from './views/ring.d.ts'
 export type * from './views/run.d.ts'
+export type * from './views/shuffle.d.ts'
 export type * from './views/spans.d.ts'
 export type * from './views/split.d.ts'
 export type * from './views/steps.d.ts'

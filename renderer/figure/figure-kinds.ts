@@ -11,6 +11,7 @@ import { pages } from './kinds/pages/pages.tsx'
 import { queues } from './kinds/queues/queues.tsx'
 import { replicas } from './kinds/replicas/replicas.tsx'
 import { ring } from './kinds/ring/ring.tsx'
+import { shuffle } from './kinds/shuffle/shuffle.tsx'
 import { spans } from './kinds/spans/spans.tsx'
 import { split } from './kinds/split/split.tsx'
 import { steps } from './kinds/steps/steps.tsx'
@@ -32,6 +33,7 @@ export const figureKinds: {
   queues,
   replicas,
   ring,
+  shuffle,
   spans,
   split,
   steps,

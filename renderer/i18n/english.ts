@@ -11,6 +11,7 @@ import pages from '../figure/kinds/pages/en.json' with { type: 'json' }
 import queues from '../figure/kinds/queues/en.json' with { type: 'json' }
 import replicas from '../figure/kinds/replicas/en.json' with { type: 'json' }
 import ring from '../figure/kinds/ring/en.json' with { type: 'json' }
+import shuffle from '../figure/kinds/shuffle/en.json' with { type: 'json' }
 import spans from '../figure/kinds/spans/en.json' with { type: 'json' }
 import split from '../figure/kinds/split/en.json' with { type: 'json' }
 import steps from '../figure/kinds/steps/en.json' with { type: 'json' }
@@ -33,6 +34,7 @@ export const english = {
   ...queues,
   ...replicas,
   ...ring,
+  ...shuffle,
   ...spans,
   ...split,
   ...steps,

@@ -10,6 +10,7 @@ import { pages } from './kinds/pages.ts'
 import { queues } from './kinds/queues.ts'
 import { replicas } from './kinds/replicas.ts'
 import { ring } from './kinds/ring.ts'
+import { shuffle } from './kinds/shuffle.ts'
 import { spans } from './kinds/spans.ts'
 import { split } from './kinds/split.ts'
 import { steps } from './kinds/steps.ts'
@@ -30,6 +31,7 @@ export const viewKinds: Readonly<Record<ViewSpec['kind'], ViewKind>> = {
   queues,
   replicas,
   ring,
+  shuffle,
   spans,
   split,
   steps,
