@@ -105,6 +105,7 @@ function describeStores(run: ViewRun): PagesData {
         samples: listRankingSamples(run),
       },
       transfer: refreshes.length > 0 ? { title: 'refresh', events: refreshes } : undefined,
+      isCumulative: true,
       scanTitle: 'Scans of reviews',
       latency: showsWrites
         ? { title: 'Write latency', maxMs: 100 }

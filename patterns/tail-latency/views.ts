@@ -3,6 +3,8 @@ import { groupReads, listHedges, listPages } from './checks.ts'
 
 const slowMs = 1_000
 const targetMs = 200
+/** The slowest page fits into this time, so all variants can share one scale. */
+const fullScaleMs = 1_600
 /** A long run has too many calls to keep, so only these pages and those of failures are drawn. */
 const maxPages = 60
 
@@ -33,7 +35,7 @@ function describeRead(part: number, calls: CallView[]): Span[] {
   })
 }
 
-function describePage(run: ViewRun, page: CallView, index: number): SpanTrace {
+function describePage(run: ViewRun, page: CallView, index: number, isCloseUp: boolean): SpanTrace {
   const reads = listPageReads(run, page).filter(([part]) => Number.isInteger(part) && part >= 0)
   const endEvent = getEnd(page)
   const { parts, deadlineMs } = run.knobs
@@ -55,15 +57,16 @@ function describePage(run: ViewRun, page: CallView, index: number): SpanTrace {
   }
 
   const isFailure = page.failed || page.waitedMs >= slowMs
-  const isHedged = Number.isFinite(delayMs) && delayMs > 0
+  const showsDelay = isCloseUp && Number.isFinite(delayMs) && delayMs > 0
+  const closeUpMs = missing === undefined ? 130 : 1.2 * deadlineMs
   const deadline = { afterMs: deadlineMs, text: `${deadlineMs} ms deadline` }
   const hedgeDelay = { afterMs: delayMs, text: `hedge after ${formatMs(delayMs)}` }
   return {
     event: page.event,
     endEvent,
     title: `Page ${index + 1}`,
-    scaleMs: missing === undefined ? 130 : 1.2 * deadlineMs,
-    limit: missing !== undefined ? deadline : isHedged ? hedgeDelay : undefined,
+    scaleMs: isCloseUp ? closeUpMs : fullScaleMs,
+    limit: missing !== undefined ? deadline : showsDelay ? hedgeDelay : undefined,
     isFeatured: isFailure,
     spans: [
       { event: page.event, endEvent, lane: 0, role: 'client' },
@@ -77,7 +80,7 @@ function describePage(run: ViewRun, page: CallView, index: number): SpanTrace {
   }
 }
 
-function describeOnePage(run: ViewRun): SpansData {
+function describeOnePage(run: ViewRun, isCloseUp: boolean): SpansData {
   const isNearFailure = ({ event, lastEvent }: CallView) =>
     run.failures.some((failure) => event <= failure.event && failure.event <= lastEvent)
   return {
@@ -86,7 +89,7 @@ function describeOnePage(run: ViewRun): SpansData {
       name: lane === 0 ? 'Page' : `Part ${lane - 1}`,
     })),
     traces: listPages(run).flatMap((page, index) =>
-      index < maxPages || isNearFailure(page) ? describePage(run, page, index) : [],
+      index < maxPages || isNearFailure(page) ? describePage(run, page, index, isCloseUp) : [],
     ),
   }
 }
@@ -121,10 +124,10 @@ function describeAllPages(run: ViewRun): SpansData {
       {
         name: 'Slow pages',
         detail: '1 s or more',
-        max: 1_600,
+        max: fullScaleMs,
         weight: 2.2,
         maxText: 'Latency of each page, up to 1.6 s',
-        limit: { value: targetMs, text: `${targetMs} ms` },
+        limit: { value: targetMs, text: `${targetMs} ms target` },
         samples: latencies,
       },
       {
@@ -156,15 +159,26 @@ const captionEnd = (text: string) => (run: ViewRun) => [
   { event: Math.max(...listPages(run).map(({ endEvent }) => endEvent)), text },
 ]
 
+const slowestCall = captionFirstPage(
+  'A page needs every part, so its slowest call sets its latency.',
+)
+
 export default [
   {
     ...controls,
     title: 'One page',
-    data: describeOnePage,
+    data: (run) => describeOnePage(run, false),
     captions: {
-      'hundred/naive': captionFirstPage(
-        'A page needs every part, so its slowest call sets its latency.',
-      ),
+      'hundred/naive': slowestCall,
+      'hundred/pattern': captionFirstPage('With hedging, the page does not wait for a straggler.'),
+    },
+  },
+  {
+    ...controls,
+    title: 'Close-up',
+    data: (run) => describeOnePage(run, true),
+    captions: {
+      'hundred/naive': slowestCall,
       'hundred/pattern': captionFirstPage(
         'After 40 ms, each pending call is also sent to a second leaf.',
       ),

@@ -19,6 +19,8 @@ export interface PageStores {
   copy: PageStore
   /** The operation that updates the copy, and the events at which it has finished. */
   transfer?: { title: string; events: readonly number[] }
+  /** Whether each store shows the page accesses of all queries so far, instead of the latest. */
+  isCumulative?: boolean
   /** The name of the track that shows the scans of the source. */
   scanTitle: string
   /** The name of the chart of the `requests`, and the least latency at its top. */

@@ -52,6 +52,7 @@ const stores = object({
   source: store,
   copy: store,
   transfer: optional(object({ title: label, events: list(eventNumber, 2_000) })),
+  isCumulative: flag,
   scanTitle: label,
   latency: object({ title: label, maxMs: positive }),
 })

@@ -191,8 +191,13 @@ function Arrow({ crossings, frame, from, to, isPaired }: ArrowProps) {
   const tone = latest?.isFailure ? 'failure' : 'subject'
   const [tail, middle, tip] = [getPoint(0), getPoint(0.5), getPoint(1)]
   const isNoteAbove = isPaired && end.x > start.x
+  // Below a sloping arrow, the note moves to the side that the line does not cross.
+  const [dx, dy] = [end.x - start.x, end.y - start.y]
+  const isRightFree = Math.abs(dx) < 1 ? middle.x < frame.width / 2 : dx * dy < 0
+  const side = Math.abs(dy) < 1 || isNoteAbove ? 0 : isRightFree ? 1 : -1
   return (
     <>
+      {!latest && <path d={`M${tail.x} ${tail.y}L${tip.x} ${tip.y}`} stroke="var(--line)" />}
       {latest && (
         <>
           <path
@@ -211,9 +216,9 @@ function Arrow({ crossings, frame, from, to, isPaired }: ArrowProps) {
       )}
       {latest?.note !== undefined && (
         <Label
-          x={middle.x}
+          x={middle.x + 8 * side}
           y={middle.y + (isNoteAbove ? -19 : 29)}
-          anchor="middle"
+          anchor={side === 0 ? 'middle' : side > 0 ? 'start' : 'end'}
           ink={latest.isFailure ? 'failure' : 'normal'}
           isBold={latest.isFailure ?? false}
           maxWidth={260}

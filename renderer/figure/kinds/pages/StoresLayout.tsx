@@ -26,6 +26,16 @@ export function describeStores({ source, copy }: PageStores, frame: Frame): stri
   return t('pagesFigure.latestRead', { label: read.label, count: read.accesses })
 }
 
+/** Adds up the page accesses of the finished queries, and says what they were spent on. */
+function sumAccesses({ reads }: PageStore, frame: Frame) {
+  const finished = reads.filter(({ endEvent }) => frame.has(endEvent))
+  const count = finished.reduce((sum, { accesses }) => sum + accesses, 0)
+  const transfers = finished.filter(({ isTransfer }) => isTransfer).length
+  const purpose = transfers === 0 ? 'reads' : transfers === finished.length ? 'refreshes' : 'both'
+  const label = t('pagesFigure.totalAccesses', { count, purpose, queries: finished.length })
+  return { value: formatCount(count), label }
+}
+
 /** Returns the width of the largest pages of which `count` fit into an area. */
 function fitPageWidth({ width, height }: Box, count: number): number {
   let size = 24
@@ -56,6 +66,7 @@ export function StoresLayout(props: StoresProps) {
           grid={{ ...grid, x: marginPx + i * (width + gapPx) }}
           pageWidth={pageWidth}
           bottom={height}
+          isCumulative={stores.isCumulative === true}
         />
       ))}
       {transfer && (count > 0 || frame.coverRow === null) && (
@@ -105,13 +116,16 @@ function Store(props: {
   grid: Box
   pageWidth: number
   bottom: number
+  isCumulative: boolean
 }) {
   const { store, frame, grid, pageWidth, bottom } = props
   const { x, width } = grid
   const read = findLatest(store, frame)
   const running = store.reads.find((it) => frame.has(it.event) && !frame.has(it.endEvent))
+  // In a queue, the next query starts immediately, and it would replace the one in focus.
+  const showsRunning = running && frame.coverRow === null && !(read && frame.isFocus(read.event))
   // The pages of a finished transfer are cleared, so that they do not suggest a cost of each read.
-  const shown = running && frame.coverRow === null ? running : read?.isTransfer ? undefined : read
+  const shown = showsRunning ? running : read?.isTransfer ? undefined : read
   const startMs = frame.run.getMs(shown?.event)
   const progress =
     shown === undefined || shown === read
@@ -135,6 +149,7 @@ function Store(props: {
           y={71}
           value={formatCount(read.accesses)}
           label={t('pagesFigure.accesses', { count: read.accesses })}
+          {...(props.isCumulative && sumAccesses(store, frame))}
           isFailure={read.isFailure === true}
         />
       )}

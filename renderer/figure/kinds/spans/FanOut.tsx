@@ -47,7 +47,7 @@ export function FanOut({ data, frame, trace }: TraceProps) {
     if (text === undefined) return []
     const laneEnd = Math.max(to, ...bars.flatMap((b) => (b.span.lane === span.lane ? b.to : [])))
     const fits = laneEnd + 14 + measureText(text, { isBold: true }) < frame.width
-    const baseline = fits ? y + 4.5 : y - thickness / 2 - 8
+    const baseline = fits ? y + 4.5 : y - thickness / 2 - (span.role === 'hedge' ? 12 : 8)
     const ink = tone === 'context' || tone === 'subject' ? 'strong' : tone
     const x = fits ? laneEnd + 12 : Math.min(laneEnd - 10, frame.width - marginPx)
     return { text, x, fits, ink, from: baseline - 13, to: baseline + 4 } as const

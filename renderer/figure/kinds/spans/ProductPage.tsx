@@ -9,7 +9,7 @@ import { Label } from '../../parts/text.tsx'
 import { CallDiagram } from './CallDiagram.tsx'
 import { SpanLanes } from './SpanLanes.tsx'
 import { StatusLine } from './SpanResult.tsx'
-import { getStatus, listParts, type TraceProps } from './spans-state.ts'
+import { getStatus, listParts, partStyles, type TraceProps } from './spans-state.ts'
 import { TraceAxis } from './TraceAxis.tsx'
 
 /** A bar of the client's own call omits the network, so that it shows the server's time. */
@@ -127,12 +127,11 @@ function Picture(box: Box) {
 }
 
 function Field({ part: { key, value, state }, ...box }: Box & { part: SpanPart }) {
-  const tone = state === 'failed' ? 'failure' : state === 'done' ? 'subject' : 'context'
-  const ink = state === 'failed' ? 'failure' : state === 'done' ? 'strong' : 'faint'
+  const { ink, ...outline } = partStyles[state]
   const y = box.y + 21
   return (
     <>
-      <Cell {...box} radius={4} tone={tone} state={state === 'pending' ? 'missing' : 'normal'} />
+      <Cell {...box} radius={4} {...outline} />
       <Label x={box.x + 8} y={y} maxWidth={58}>
         {key}
       </Label>

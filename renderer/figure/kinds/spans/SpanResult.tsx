@@ -4,7 +4,7 @@ import { axisLeftPx, ease, type Frame, interpolate, marginPx } from '../../frame
 import { type Box, Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
 import { formatMs, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { getStatus, getWaitedMs, listParts } from './spans-state.ts'
+import { getStatus, getWaitedMs, listParts, partStyles } from './spans-state.ts'
 
 /** Narrower cards have no text. */
 const minCardWidth = 84
@@ -80,13 +80,12 @@ export function StatusLine(props: { frame: Frame; trace: SpanTrace; x: number; y
 }
 
 function Card({ part: { key, value, note, state }, box }: { part: SpanPart; box: Box }) {
-  const tone = state === 'failed' ? 'failure' : state === 'done' ? 'subject' : 'context'
-  const ink = state === 'failed' ? 'failure' : state === 'done' ? 'strong' : 'faint'
+  const { ink, ...outline } = partStyles[state]
   const text = { x: box.x + box.width / 2, anchor: 'middle', maxWidth: box.width - 6 } as const
   const middle = box.y + box.height / 2
   return (
     <>
-      <Cell {...box} radius={4} tone={tone} state={state === 'pending' ? 'missing' : 'normal'} />
+      <Cell {...box} radius={4} {...outline} />
       {box.width + 8 >= minCardWidth && (
         <>
           <Label {...text} y={middle - 18}>

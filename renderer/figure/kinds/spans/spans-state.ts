@@ -46,6 +46,14 @@ export function listParts({ parts }: SpanTrace, frame: Frame): SpanPart[] {
   return [...new Map(known.map((part) => [part.key, part])).values()]
 }
 
+/** The outline and the text color of a part in each of its states. */
+export const partStyles = {
+  pending: { tone: 'context', state: 'missing', ink: 'faint' },
+  held: { tone: 'context', state: 'normal', ink: 'faint' },
+  done: { tone: 'subject', state: 'normal', ink: 'strong' },
+  failed: { tone: 'failure', state: 'normal', ink: 'failure' },
+} as const
+
 /** Returns the horizontal extent of the time between two events, up to the playhead. */
 export function getExtent(frame: Frame, event: number, endEvent: number | undefined) {
   const from = frame.getX(frame.run.getMs(event))

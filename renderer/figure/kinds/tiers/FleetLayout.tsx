@@ -20,7 +20,7 @@ import {
 } from '../../parts/shapes.tsx'
 import { TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
-import { getLoad, isWaiting, type Job, sumBusyMs } from './collect-load.ts'
+import { getLoad, type Job, listWaiting, sumBusyMs } from './collect-load.ts'
 import { GroupLatencies } from './GroupLatencies.tsx'
 import { isDown, listPhases, type Phase, stackPhases } from './machine-phases.ts'
 
@@ -55,6 +55,7 @@ function measureFleet(data: TiersData, frame: Frame) {
     totals: {
       running: count('running'),
       booting: count('starting'),
+      draining: count('draining'),
       starts: phases.filter(({ state }) => state === 'starting').length,
       average: frame.nowMs > 0 ? Math.round((10 * paidMs) / frame.nowMs) / 10 : count('running'),
     },
@@ -78,9 +79,7 @@ function FleetDrawing({ data, frame }: DrawingProps<TiersData>) {
   const targetY = row.y + row.height * (1 - Math.min(1, data.target ?? 1))
   const chartTop = row.y + row.height + 40
   const latencyTop = frame.height * 0.8 - 22
-  const waiting = fleet.jobs.filter(
-    (job) => frame.has(job.event) && isWaiting(job, frame.nowMs),
-  ).length
+  const waiting = listWaiting(fleet.jobs, frame).length
   const scaler = data.pools[1]
   const note = data.notes?.findLast(({ event }) => frame.has(event))
   return (
@@ -187,7 +186,7 @@ function Server(props: {
     crash: t('figure.down'),
     pause: t('figure.paused'),
   }[phase.state]
-  const waiting = jobs.filter((job) => frame.has(job.event) && isWaiting(job, nowMs))
+  const waiting = listWaiting(jobs, frame)
   const room = Math.floor(box.width / 9)
   const title = box.width >= 54 ? name.replace('#', ' ') : name.replace(/.*#/, '')
   const style = phaseStyles[phase.state]
@@ -248,17 +247,13 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
     ({ event, servers }) => `${getX(event).toFixed(1)},${getY(servers).toFixed(1)}`,
   )
   const tickStep = Math.ceil(slots / 5)
-  const { running, booting } = fleet.totals
+  const { running, booting, draining } = fleet.totals
+  const hasDrained = fleet.phases.some(({ state }) => state === 'draining')
   const legend = [
     ['subject', t('tiersFigure.runningCount', { count: running })],
     ['cost', t('tiersFigure.bootingCount', { count: booting })],
+    ['context', hasDrained ? t('tiersFigure.drainingCount', { count: draining }) : ''],
     ['failure', fleet.phases.some(isDown) ? t('tiersFigure.failedServers') : ''],
-    [
-      'context',
-      fleet.phases.some(({ from, to, state }) => state === 'draining' && getX(to) - getX(from) > 8)
-        ? t('tiersFigure.drainingServers')
-        : '',
-    ],
   ] as const
   return (
     <>

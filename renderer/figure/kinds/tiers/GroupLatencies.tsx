@@ -8,8 +8,14 @@ import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
-export const getLatencyMs = ({ run }: Frame, { event, endEvent }: TierRequest): number =>
+const getLatencyMs = ({ run }: Frame, { event, endEvent }: TierRequest): number =>
   run.getMs(endEvent) - run.getMs(event)
+
+/** Returns the latency that a share of the requests does not exceed, if there are any. */
+export function getPercentileMs(frame: Frame, requests: readonly TierRequest[], share: number) {
+  const latencies = requests.map((request) => getLatencyMs(frame, request)).sort((a, b) => a - b)
+  return latencies[Math.ceil(share * latencies.length) - 1]
+}
 
 export function splitOutcomes(data: TiersData, frame: Frame) {
   const ended = data.requests.filter(({ endEvent }) => frame.has(endEvent))

@@ -19,11 +19,12 @@ import {
   ClientPill,
   InstanceBox,
   MessagePill,
+  type Point,
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { GroupLatencies, getLatencyMs, splitOutcomes } from './GroupLatencies.tsx'
+import { GroupLatencies, getPercentileMs, splitOutcomes } from './GroupLatencies.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
 const pillWidth = 112
@@ -90,11 +91,7 @@ function LinesDrawing({ data, frame }: DrawingProps<TiersData>) {
         const y = getY(g, groups.length, groupPitch)
         const pill = { x: marginPx, y: y - 17, width: pillWidth, height: 34 }
         const isOwn = ({ group }: { group?: string }) => group === name
-        const latencies = served
-          .filter(isOwn)
-          .map((request) => getLatencyMs(frame, request))
-          .sort((a, b) => a - b)
-        const p95Ms = latencies[Math.ceil(0.95 * latencies.length) - 1]
+        const p95Ms = getPercentileMs(frame, served.filter(isOwn), 0.95)
         const isSlow = (p95Ms ?? 0) > (data.latency?.limitMs ?? Infinity)
         return (
           <g key={name}>
@@ -154,7 +151,6 @@ function LinesDrawing({ data, frame }: DrawingProps<TiersData>) {
   )
 }
 
-type Point = Pick<Box, 'x' | 'y'>
 type RowProps = DrawingProps<TiersData> & { pool: TierPool; box: Box; visits: readonly TierVisit[] }
 
 function Band(

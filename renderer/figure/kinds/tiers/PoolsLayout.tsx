@@ -7,7 +7,8 @@ import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import { type Box, ClientPill, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { getLoad, isWaiting } from './collect-load.ts'
+import { getLoad, listWaiting } from './collect-load.ts'
+import { getPercentileMs } from './GroupLatencies.tsx'
 import { type Band, getGroupTone, layOutTiers } from './lay-out-tiers.ts'
 import { TierPoolBox } from './TierPoolBox.tsx'
 
@@ -21,7 +22,7 @@ export const poolsLayout: FigureKind<TiersData> = {
     const failed = ended.filter(({ isFailure }) => isFailure).length
     const queues = getLoad(data, frame).pools.map(({ pool, jobs }) => ({
       name: pool.title ?? pool.name,
-      waiting: jobs.filter((job) => frame.has(job.event) && isWaiting(job, frame.nowMs)).length,
+      waiting: listWaiting(jobs, frame).length,
     }))
     const longest = queues.sort((a, b) => b.waiting - a.waiting)[0] ?? { name: '', waiting: 0 }
     return t('tiersFigure.summary', { served: ended.length - failed, failed, ...longest })
@@ -103,12 +104,9 @@ function Group(
   const tone = getGroupTone(data, group.name)
   const requests = data.requests.filter((request) => request.group === group.name)
   const ended = requests.filter(({ endEvent }) => frame.has(endEvent))
-  const latencies = ended
-    .filter(({ isFailure }) => !isFailure)
-    .map(({ event, endEvent }) => run.getMs(endEvent) - run.getMs(event))
-    .sort((a, b) => a - b)
-  const failed = ended.length - latencies.length
-  const medianMs = latencies[Math.ceil(latencies.length / 2) - 1]
+  const answered = ended.filter(({ isFailure }) => !isFailure)
+  const failed = ended.length - answered.length
+  const medianMs = getPercentileMs(frame, answered, 0.5)
   const median = medianMs === undefined ? '' : formatMs(Math.round(medianMs))
   const step = Math.ceil(requests.length / maxPlottedRequests)
   const y = trackTop + trackHeight / 2

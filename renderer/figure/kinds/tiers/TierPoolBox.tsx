@@ -7,7 +7,7 @@ import { fitDotGrid } from '../../parts/geometry.ts'
 import { type Box, getStripes, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { isWaiting, type Job, type Machine, sumBusyMs } from './collect-load.ts'
+import { type Job, listWaiting, type Machine, sumBusyMs } from './collect-load.ts'
 import { getGroupTone, type PlacedPool } from './lay-out-tiers.ts'
 
 type PoolProps = DrawingProps<TiersData> & { load: PlacedPool }
@@ -28,7 +28,7 @@ export function TierPoolBox(props: PoolProps) {
   const machines = load.machines.filter(({ event }) => event <= (frame.coverRow ?? event))
   const present = machines.filter((machine) => !isAbsent(machine, frame))
   const title = pool.title ?? pool.name.replace('#', ' ')
-  const waiting = load.jobs.filter((job) => frame.has(job.event) && isWaiting(job, frame.nowMs))
+  const waiting = listWaiting(load.jobs, frame)
   const isFailing = waiting.some((job) => hasFailed(job, frame))
   const isDown = machines.length === 1 && frame.getOutage(machines[0]!.name) === 'crash'
   const isLow = box.height < 88

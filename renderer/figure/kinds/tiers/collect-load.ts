@@ -171,6 +171,9 @@ function finishJob(processor: Processor, job: Job, atMs: number, durationMs: num
 export const isWaiting = (job: Job, ms: number): boolean =>
   job.queuedMs <= ms && ms < Math.min(job.startMs, job.endMs)
 
+export const listWaiting = (jobs: readonly Job[], frame: Frame): Job[] =>
+  jobs.filter((job) => frame.has(job.event) && isWaiting(job, frame.nowMs))
+
 /** Returns the time for which the jobs of each group had a core. Background work has no group. */
 export function sumBusyMs(
   jobs: readonly Job[],
