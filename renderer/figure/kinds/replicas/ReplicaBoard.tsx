@@ -180,20 +180,28 @@ function Arrow({ link, layout }: { link: ReplicaLink; layout: ReplicasLayout }) 
   )
 }
 
+/** A block travels above the text of the rows that it crosses. */
+const getTravelY = ({ y, height }: Box): number => y + Math.max(0, height / 2 - 13)
+
 /** A row that is about to arrive moves as a small block from its position in the other holder. */
 function TravelingRows(props: BoardProps & { grids: ReadonlyMap<string, RowGrid> }) {
   const { data, frame, layout, grids } = props
+  const routes = new Set<string>()
   return data.rows.map(({ event, holder, key, from, tone = 'subject' }) => {
     const share = from === undefined || frame.has(event) ? 0 : frame.approach(event, 0.3)
     if (share === 0) return null
+    // Only the next version of a row is drawn on each route.
+    const route = `${from} ${holder} ${key}`
+    if (routes.has(route)) return null
+    routes.add(route)
     const [start, end] = [from!, holder].map(
       (name) => grids.get(name)?.cells.get(key) ?? layout.boxes.get(name),
     )
     if (start === undefined || end === undefined) return null
     const x = interpolate(getCenterX(start), getCenterX(end), ease(share))
-    const y = interpolate(start.y + start.height / 2, end.y + end.height / 2, ease(share))
+    const y = interpolate(getTravelY(start), getTravelY(end), ease(share))
     const box = { x: x - 7, y: y - 4, width: 14, height: 8 }
-    return <rect key={`${event} ${holder} ${key}`} {...box} rx={4} fill={tones[tone].line} />
+    return <rect key={route} {...box} rx={4} fill={tones[tone].line} stroke="var(--paper)" />
   })
 }
 

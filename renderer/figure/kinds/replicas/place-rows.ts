@@ -6,7 +6,7 @@ import { chooseKeys } from './replicas-state.ts'
 const headerPx = 33
 const paddingPx = 8
 const minPitchPx = 21
-const maxPitchPx = 44
+const maxPitchPx = 56
 
 export interface RowGrid {
   readonly cells: ReadonlyMap<string, Box>
@@ -30,7 +30,7 @@ export function placeRows(
   const keys = holder.keys ?? chooseKeys(present, pinned, maxLines * columns)
   const lines = holder.keys ? Math.ceil(keys.length / columns) : maxLines
   const pitch = Math.min(maxPitchPx, height / Math.max(1, lines))
-  const gap = pitch > 30 ? 5 : 3
+  const gap = pitch > 30 ? 5 : Math.min(3, pitch / 4)
   const width = (box.width - 2 * paddingPx + gap) / columns
   const getCell = (i: number): Box => ({
     x: box.x + paddingPx + (i % columns) * width,
