@@ -38,7 +38,7 @@ function describeDisks(run: ViewRun): ReplicasData {
   const keys = objects.map(({ key }) => key)
   const replicas = listInserts(run, 'disk', 'blobs').flatMap(({ event, owner, row }) => {
     const object = objects.find(({ blob }) => blob === row.id)
-    return object ? { event, disk: owner, key: object.key } : []
+    return object ? { ...object, event, disk: owner } : []
   })
   const faults = [...run.events('crash'), ...run.events('restart')]
     .filter(({ instance }) => disks.includes(instance))
@@ -46,20 +46,12 @@ function describeDisks(run: ViewRun): ReplicasData {
   const isDown = (disk: string, at: number) =>
     faults.findLast(({ instance, event }) => instance === disk && event <= at)?.kind === 'crash'
   const reads = run.calls('disk', 'read').filter(({ parent, result }) => !parent && result)
-  // Repair runs on a timer, so its calls belong to no request.
-  const isRepair = (disk: string, key: string) =>
-    run
-      .calls('disk', 'write')
-      .find(
-        ({ to, payload, startedMs }) =>
-          to === disk &&
-          startedMs !== undefined &&
-          objects.some((object) => object.key === key && object.blob === payload?.id),
-      )?.parent === undefined
-  const rows: ReplicaRow[] = replicas.flatMap(({ event, disk, key }) => {
-    const blob = objects.find((object) => object.key === key)!.blob
-    const source = reads.findLast((read) => read.event < event && read.payload.id === blob)?.to
-    const isCopied = isRepair(disk, key)
+  // Repair runs on a timer, so its calls have no parent.
+  const repairs = run.calls('disk', 'write').filter(({ parent }) => !parent)
+  const rows: ReplicaRow[] = replicas.flatMap(({ event, disk, key, blob }) => {
+    const concernsBlob = (call: CallView) => call.event < event && call.payload?.id === blob
+    const source = reads.findLast(concernsBlob)?.to
+    const isCopied = repairs.some((call) => call.to === disk && concernsBlob(call))
     const row = { holder: disk, key, text: '', tone: isCopied ? 'other' : 'subject' } as const
     const later = faults.filter((fault) => fault.instance === disk && fault.event > event)
     return [
@@ -103,26 +95,26 @@ function describeDisks(run: ViewRun): ReplicasData {
       {
         name: 'store',
         title: 'Object store',
-        note: 'metadata, with the replicas on running disks',
-        box: [0, 0, 100, 30],
+        note: 'metadata (× is the number of replicas)',
+        box: [0, 0, 100, isVersioned ? 24 : 30],
         keys,
         columns: isVersioned ? 4 : 6,
       },
       ...disks.map((name, i) => ({
         name,
         title: `Disk ${i + 1}`,
-        box: [i * 25.5, 39, 23.5, 61],
+        box: isVersioned ? [i * 25.5, 33, 23.5, 67] : [i * 25.5, 39, 23.5, 61],
         keys,
         columns: isVersioned ? 1 : 2,
       })),
     ],
     links: disks.flatMap((to) => [
-      { event: 0, from: 'store', to, text: 'content' },
+      { event: 0, from: 'store', to, text: 'blobs' },
       ...faults
         .filter(({ instance }) => instance === to)
         .map(({ event, kind }) => {
           const isFailure = kind === 'crash'
-          return { event, from: 'store', to, text: isFailure ? 'failed' : 'content', isFailure }
+          return { event, from: 'store', to, text: isFailure ? 'failed' : 'blobs', isFailure }
         }),
     ]),
     legend: [
@@ -177,27 +169,32 @@ function describeAppends(run: ViewRun): ReplicasData {
       .sort((a, b) => a.endEvent - b.endEvent)
       .map(({ endEvent, payload }) => {
         bytes += payload?.data?.length ?? 0
-        return { event: endEvent, holder, text: `${format(bytes)} B to disks` }
+        return { event: endEvent, holder, text: `${format(bytes)} B written to disks` }
       })
   })
+  const listKeys = (noun: string) =>
+    Array.from(
+      { length: Math.max(run.knobs.lines, uploads.length, blocks.length) },
+      (_, i) => `${noun} ${i + 1}`,
+    )
   return {
     layout: 'placed',
     holders: [
-      { name: 'logger', title: 'Logger', note: 'appends lines of 100 B', box: [0, 0, 100, 11] },
-      { name: 'store', title: 'Object store', box: [0, 20, 49, 80], columns: 2 },
+      { name: 'logger', title: 'Logger', note: 'appends lines of 100 B', box: [0, 0, 100, 10] },
+      { name: 'store', title: 'Object store', box: [0, 17, 49, 83], keys: listKeys('upload') },
       {
         name: 'files',
         title: 'File system',
         emptyText: 'no blocks',
-        box: [51, 20, 49, 80],
-        columns: 2,
+        box: [51, 17, 49, 83],
+        keys: listKeys('block'),
       },
     ],
     links: [
-      { event: 0, from: 'logger', to: 'store', text: 'uploads a whole object' },
+      { event: 0, from: 'logger', to: 'store', text: 'writes an object' },
       ...blocks
         .slice(0, 1)
-        .map(({ event }) => ({ event, from: 'logger', to: 'files', text: 'appends a block' })),
+        .map(({ event }) => ({ event, from: 'logger', to: 'files', text: 'writes a file' })),
     ],
     legend: [{ text: 'size of an upload' }, { text: 'size of a block', tone: 'other' }],
     rows,
@@ -210,7 +207,7 @@ function describeAppends(run: ViewRun): ReplicasData {
     requests: run
       .requests('line')
       .map((call, i) => describeRequest(call, 'Log lines', `line ${i + 1}`)),
-    period: { fromMs: 0, toMs: 600 + 50 * run.knobs.lines },
+    period: { fromMs: 0, toMs: 200 + 50 * run.knobs.lines },
   }
 }
 
@@ -242,6 +239,14 @@ export default [
         {
           event: run.rowChanges('disk', 'blobs').at(-1)!.event,
           text: 'Repair has finished, and every video has three replicas again.',
+        },
+      ],
+      'versions/pattern': (run) => [
+        { event: 0, text: 'Three concurrent uploads to one key each create their own version.' },
+        { event: findCrash(run), text: 'The store restarts, and every version stays readable.' },
+        {
+          event: run.requests().find(({ http }) => http?.status === 403)!.event,
+          text: 'The access control list lets viewers neither read the draft nor upload.',
         },
       ],
     },
