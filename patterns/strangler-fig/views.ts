@@ -1,0 +1,233 @@
+import type { ReplicaLink, ReplicaRow, ReplicasData, ViewRun, ViewSpec } from 'orrery'
+import { listRequests, peerOf, stores } from './checks.ts'
+
+const listChanges = (run: ViewRun, store: string, table: string) =>
+  (run.hasTable(store, table) ? run.rowChanges(store, table) : []).map((change) => ({
+    ...change,
+    store,
+    table,
+  }))
+
+/** Replays both tables and their roles, and compares each row with the other store's. */
+function compareStores(run: ViewRun) {
+  const changes = stores
+    .flatMap((store) => [
+      ...listChanges(run, store, 'ownership'),
+      ...listChanges(run, store, store === 'monolith' ? 'customers' : 'addresses'),
+    ])
+    .sort((a, b) => a.event - b.event)
+  const keys = Array.from({ length: run.knobs.customers }, (_, i) => String(i + 1))
+  // Both stores can give different saves the same version, so addresses are numbered as they appear.
+  const history = new Map<string, unknown[]>()
+  const versions = new Map<string, number>()
+  const roles = new Map<string, string>()
+  const drawn = new Map<string, ReplicaRow>()
+  const rows: ReplicaRow[] = []
+  const draw = (event: number, holder: string, key: string, isWritten: boolean) => {
+    const [own = 0, other = 0] = [holder, peerOf(holder)].map((store) => versions.get(store + key))
+    const isOwner = roles.get(holder) !== 'replica'
+    const problem = isOwner ? 'wrong' : own === 0 ? 'missing' : 'stale'
+    const state = own < other ? problem : undefined
+    const tone = state === 'stale' ? 'other' : own > 1 ? 'subject' : 'context'
+    const from = isWritten && event > 0 ? (own > other ? 'gateway' : peerOf(holder)) : undefined
+    const row = { event, holder, key, text: '', tone, state, from } as const
+    const previous = drawn.get(holder + key)
+    if (!from && previous?.tone === tone && previous.state === state) return
+    drawn.set(holder + key, row)
+    rows.push(row)
+  }
+  const totals = changes.map(({ event, op, row, store, table }) => {
+    if (table === 'ownership') {
+      if (op !== 'delete') roles.set(store, String(row.role))
+      for (const key of keys) draw(event, store, key, false)
+    } else {
+      const key = String(row.id)
+      const addresses = [...new Set([...(history.get(key) ?? []), row.address])]
+      history.set(key, addresses)
+      versions.set(store + key, op === 'delete' ? 0 : addresses.indexOf(row.address) + 1)
+      for (const holder of stores) draw(event, holder, key, holder === store && op !== 'delete')
+    }
+    const value = [...drawn.values()].filter(({ state }) => state === 'wrong').length
+    return { event, value, label: value === 1 ? 'save lost' : 'saves lost', isFailure: value > 0 }
+  })
+  const roleChanges = changes.filter(({ table, op }) => table === 'ownership' && op !== 'delete')
+  return { keys, rows, totals, roleChanges }
+}
+
+/** Names what currently carries rows between the stores, from the phase and the roles. */
+function listSyncLinks(run: ViewRun): ReplicaLink[] {
+  const phases = run.events('state').filter(({ name }) => name === 'phase')
+  const roles = stores
+    .flatMap((store) => listChanges(run, store, 'ownership'))
+    .sort((a, b) => a.event - b.event)
+  return [0, ...[...phases, ...roles].map(({ event }) => event)].map((at) => {
+    const getRole = (name: string) =>
+      roles.findLast(({ store, event }) => store === name && event <= at)?.row.role
+    const from = getRole('addresses') === 'replica' ? 'monolith' : 'addresses'
+    const isCopying = phases.findLast(({ event }) => event <= at)?.payload === 'backfill'
+    const parts = [getRole(from) === 'dual-write-owner' && 'dual write', isCopying && 'backfill']
+    return { event: at, from, to: peerOf(from), text: parts.filter(Boolean).join(', ') }
+  })
+}
+
+/** A read is outdated if it lacks a save that was confirmed before it, and returns no later one. */
+function listClientRequests(run: ViewRun) {
+  const saves = listRequests(run, 'saveAddress')
+  return [...saves, ...listRequests(run, 'getAddress')].map((call) => {
+    const { event, endEvent, method, payload, result, failed } = call
+    const isSave = method === 'saveAddress'
+    const own = saves.filter((save) => save.payload.id === payload.id)
+    const returned = own.find((save) => save.payload.address === result?.address)
+    const isOutdated =
+      !isSave &&
+      own.some(
+        (save) =>
+          !save.failed &&
+          save.endEvent < event &&
+          (!returned || (!returned.failed && returned.endEvent < save.event)),
+      )
+    return {
+      event,
+      ...(endEvent > 0 && { endEvent }),
+      client: isSave ? 'Customers save' : 'Couriers read',
+      holder: 'gateway',
+      key: String(payload.id),
+      text: isSave ? 'last save' : 'last read',
+      reply: `#${payload.id}: ${failed ? 'error' : result?.address}`,
+      tone: isSave ? 'subject' : 'context',
+      outcome: failed ? 'failed' : isOutdated ? 'wrong' : undefined,
+    } as const
+  })
+}
+
+function describeMigration(run: ViewRun): ReplicasData {
+  const { keys, rows, totals, roleChanges } = compareStores(run)
+  const requests = listClientRequests(run)
+  const latest = requests.flatMap(({ endEvent, text, reply, tone, outcome }): ReplicaRow[] =>
+    endEvent === undefined
+      ? []
+      : [
+          {
+            event: endEvent,
+            holder: 'gateway',
+            key: text,
+            text: reply,
+            tone,
+            state: outcome && 'wrong',
+          },
+        ],
+  )
+  const routes = [
+    { event: 0, payload: 'monolith' },
+    ...run.events('state').filter(({ name }) => name === 'addressRoute'),
+  ].flatMap(({ event, payload }) => {
+    const hasMoved = payload === 'addresses'
+    const link = { event, from: 'gateway' }
+    return [
+      { ...link, to: 'monolith', text: hasMoved ? 'products' : 'products, addresses' },
+      { ...link, to: 'addresses', text: hasMoved ? 'addresses' : '' },
+    ]
+  })
+  const table = { keys, columns: 10 }
+  return {
+    layout: 'placed',
+    holders: [
+      {
+        name: 'gateway',
+        title: 'API gateway',
+        box: [0, 0, 100, 21],
+        keys: ['last save', 'last read'],
+        columns: 2,
+      },
+      { name: 'monolith', title: 'Monolith', box: [0, 31, 43, 69], ...table },
+      { name: 'addresses', title: 'New address service', box: [57, 31, 43, 69], ...table },
+    ],
+    summaries: roleChanges.map(({ event, store, row }) => ({
+      event,
+      holder: store,
+      text: row.role === 'replica' ? 'replica' : 'owner',
+    })),
+    links: [...routes, ...listSyncLinks(run)],
+    legend: [
+      { text: 'original address', tone: 'context' },
+      { text: 'new address' },
+      { text: 'not copied', state: 'missing' },
+      { text: 'outdated replica', tone: 'other', state: 'stale' },
+      { text: 'save lost', state: 'wrong' },
+    ],
+    rows: [...rows, ...latest],
+    totals,
+    clients: ['Customers save', 'Couriers read'],
+    requests,
+    period: {
+      fromMs: 250,
+      toMs: (listRequests(run, 'saveAddress').at(-1)?.sentMs ?? run.endMs) + 150,
+    },
+  }
+}
+
+const captionMigration = (run: ViewRun, copying: string, switched: string) => [
+  {
+    event: 0,
+    text: 'The gateway sends every request to the monolith, which owns the 60 addresses.',
+  },
+  { event: run.calls('addresses', 'applyRows')[0]!.event, text: copying },
+  {
+    event: run.rowChanges('addresses', 'ownership').at(-1)!.event,
+    text: switched,
+  },
+]
+
+const findRepair = (run: ViewRun, store: string) =>
+  run.calls(store, 'applyRows').findLast(({ from }) => from === 'mover')!
+
+export default [
+  {
+    kind: 'replicas',
+    title: 'Migration',
+    knob: 'pauseMs',
+    knobLabel: 'Pause between batches',
+    variants: { naive: 'Copy and switch', pattern: 'Keep both in sync' },
+    data: describeMigration,
+    captions: {
+      'quiet-night/naive': (run) =>
+        captionMigration(
+          run,
+          'The backfill copies ten rows at a time while customers keep saving addresses.',
+          'The new owner lacks every save that came after its row was copied.',
+        ),
+      'quiet-night/pattern': (run) =>
+        captionMigration(
+          run,
+          'The backfill copies the old rows, and the dual write forwards each new save.',
+          'The new owner has every save, and it now keeps the monolith current for a rollback.',
+        ),
+      'way-back/naive': (run) => [
+        { event: 0, text: 'The table is copied once, and nothing keeps the two stores in sync.' },
+        {
+          event: run.rowChanges('monolith', 'ownership').at(-1)!.event,
+          text: 'After the switch back, the monolith lacks the saves that the new service accepted.',
+        },
+      ],
+      'way-back/pattern': (run) => [
+        { event: 0, text: 'The owner forwards each save to the replica.' },
+        {
+          event: run.events('crash')[0]!.event,
+          text: 'The new owner has committed a save, but it crashes before the second write.',
+        },
+        {
+          event: findRepair(run, 'monolith').endEvent,
+          text: 'Reconciliation has repaired the outdated row, so a rollback loses nothing.',
+        },
+      ],
+      'outage/pattern': (run) => [
+        { event: 0, text: 'A slow replica delays each save, but only until the timeout.' },
+        { event: run.events('crash')[0]!.event, text: 'The new database loses its rows.' },
+        {
+          event: findRepair(run, 'addresses').endEvent,
+          text: 'Reconciliation has restored the missing rows from the owner.',
+        },
+      ],
+    },
+  },
+] satisfies ViewSpec[]
