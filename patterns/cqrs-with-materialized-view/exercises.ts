@@ -1,4 +1,15 @@
-import { always, crash, delay, eventually, exercise, type Fault, partition, start } from 'orrery'
+import {
+  always,
+  crash,
+  delay,
+  eventually,
+  exercise,
+  type Fault,
+  partition,
+  type Run,
+  start,
+  type Witness,
+} from 'orrery'
 import { countTransactions, findFinalDifferences, hasFaults } from './checks.ts'
 
 const maxTransactions = 50
@@ -8,11 +19,95 @@ const databaseOutage = crash('database/search').at(1_000, { restartAfterMs: 600 
 const loseDisk = (atMs: number): Fault =>
   crash('database/search').at(atMs, { restartAfterMs: 50, losesDisk: true })
 
+function findUnappliedReview(run: Run): Witness | undefined {
+  const counted = new Set(run.table('search', 'counted_reviews').map(({ id }) => id))
+  const delivery = run
+    .deliveries('search.reviews')
+    .findLast(({ payload }) => !counted.has(payload.id))
+  return (
+    delivery && {
+      event: delivery.event,
+      because: `a review of ${delivery.payload.courseId} was acknowledged without being applied, so the broker will not deliver it again; expected it in the view`,
+    }
+  )
+}
+
+function findFallbackProblem(run: Run): Witness | undefined {
+  const searches = run.requests('search')
+  const crashes = run.events('crash')
+  const failed = searches.find(({ failed }) => failed)
+  if (failed && crashes.every(({ instance }) => instance === 'database/search')) {
+    const because = `a search failed although both owners could have answered it (${failed.error ?? failed.outcome}); expected a result`
+    return { event: failed.lastEvent, because }
+  }
+  const calls = [...run.calls('courses', 'listByTopic'), ...run.calls('reviews', 'summarize')]
+  // The view is available before the first crash, and again by the time of the final searches.
+  const needless = searches
+    .filter(
+      ({ from, lastEvent }) => from === 'auditor' || lastEvent < (crashes[0]?.event ?? Infinity),
+    )
+    .find((search) => calls.some(({ request }) => request === search.request))
+  return (
+    needless && {
+      event: needless.lastEvent,
+      because: 'a search called an owner although the view was available; expected a local query',
+    }
+  )
+}
+
 export default [
   exercise({
+    id: 'apply-reviews',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Apply new reviews to the view',
+    task: 'The search service receives each new review but discards it, so its ratings never change. Finish the consumer.',
+    checklist: [
+      { text: 'Every review reaches the view.', trials: ['main'] },
+      { text: 'This holds if the search database is briefly down.', trials: ['database-outage'] },
+    ],
+    hint: 'The consumer above it does the same for courses. The broker redelivers an event only if its handler fails.',
+    success: 'The view now follows both owners without calling either during a search.',
+    question: 'Why does the view store a count and a total instead of the average?',
+    answer:
+      'The weight of a new review depends on how many reviews there already are. A count and a total can each be increased, and a search divides them.',
+    scenario: 'reviews-outage',
+    variant: 'pattern',
+    editable: ['search.ts'],
+    trials: [
+      {
+        name: 'database-outage',
+        faults: [crash('database/search').at(650, { restartAfterMs: 250 })],
+      },
+    ],
+    check: always('every delivered review is in the view', findUnappliedReview, {
+      id: 'reviews-are-applied',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
     id: 'counted-once',
+    level: 'rebuild',
+    section: 'duplicate-and-reordered-events',
     title: 'Tolerate duplicate and reordered events',
-    task: 'The view adds every review that it receives and stores whichever version of a course arrives last. Change `lib/view.ts` so that no search counts a review twice and the view ends up equal to the join of the owners’ tables. Events and backfill pages can repeat each other, an older course can arrive after a newer one, and a review can arrive before its course. The search service can crash, run as two instances, or lose its database. Keep the columns of `course_view`; you can add tables. Your code must also be correct when transactions overlap. Why is it unsafe to look up a review ID with `select` and then update the totals?',
+    task: 'The view adds every review that it receives and stores whichever version of a course arrives last. Change `lib/view.ts` so that duplicates and the order of events do not matter.',
+    checklist: [
+      {
+        text: 'No search counts a review twice, although events and backfill pages can repeat each other.',
+        checks: ['results-are-valid'],
+      },
+      {
+        text: 'The view ends up equal to the join of the owners’ tables, even if an older course arrives after a newer one or a review arrives before its course.',
+        trials: ['main'],
+      },
+      {
+        text: 'This holds if the search service crashes, runs as two instances whose transactions overlap, or loses its database.',
+      },
+    ],
+    constraints: ['Keep the columns of `course_view`. You can add tables.'],
+    success: 'Both updates are now idempotent and independent of order.',
+    question: 'Why is it unsafe to look up a review ID with `select` and then update the totals?',
     hint: 'Each review has an `id`, and each course has a `version`. Both functions run inside a transaction, and `insert … on conflict do nothing returning *` returns only the new rows.',
     answer:
       'At READ COMMITTED, two overlapping transactions can both find that the ID is absent, and both then add the review. Insert the ID under a primary key instead, so that the second transaction waits and then finds a conflict. Likewise, compare versions in the statement that writes the course.',
@@ -34,8 +129,24 @@ export default [
 
   exercise({
     id: 'backfill-view',
+    level: 'rebuild',
+    section: 'load-and-rebuild-the-view',
     title: 'Load and rebuild the view',
-    task: `The view receives only new events, so it lacks all older courses and reviews. \`search.ts\` calls \`backfill\` for each source every 250 ms, and searches fail until both rows in \`backfills\` are \`done\`. Change \`lib/backfill.ts\` to load the existing rows. Each owner’s \`export\` method takes \`{ after }\`, which is an ID or an empty string, and returns the next page or an empty array. Load the pages without pausing between them, so that searches resume promptly, and make at most ${maxExportCalls} \`export\` calls per run. No search may return a partly loaded view, and no change may be lost. These rules must hold if a service crashes, a response is slow, two instances load concurrently, or the database is replaced by an empty one, even during a load. Why must the queue be bound before the first page is read?`,
+    task: 'The view receives only new events, so it lacks all older courses and reviews. Change `lib/backfill.ts` to load the existing rows. Each owner’s `export` method takes `{ after }`, which is an ID or an empty string, and returns the next page or an empty array.',
+    checklist: [
+      { text: 'The view ends up complete, and no change is lost.', trials: ['main'] },
+      { text: 'No search returns a partly loaded view.', checks: ['results-are-valid'] },
+      {
+        text: 'Both rules hold if a service crashes, a response is slow, two instances load concurrently, or the database is replaced by an empty one, even during a load.',
+      },
+    ],
+    constraints: [
+      '`search.ts` calls `backfill` for each source every 250 ms, and searches fail until both rows in `backfills` are `done`.',
+      'Load the pages without pausing between them, so that searches resume promptly.',
+      { text: `A run makes at most ${maxExportCalls} \`export\` calls.`, told: ['export calls'] },
+    ],
+    success: 'The view can now be rebuilt from its owners at any time.',
+    question: 'Why must the queue be bound before the first page is read?',
     hint: '`source.apply(tx, rows)` is idempotent. Commit the progress in `backfills` together with each page, and before you mark a source as done, confirm that its row is still the one with which this load began.',
     answer:
       'A change that commits after its page was read reaches the view only as an event, and the broker discards events that no queue is bound to receive. If you bind first, every change is in a page, in the queue, or in both. This also covers a transaction that commits a low ID after the cursor has passed it. The idempotent updates make the overlap harmless.',
@@ -95,8 +206,37 @@ export default [
 
   exercise({
     id: 'fewer-writes',
+    level: 'rebuild',
+    section: 'compare-the-cost-of-queries-and-updates',
     title: 'Update the view with fewer transactions',
-    task: `The search service runs one transaction for each of the 60 reviews in this scenario. Change \`search.ts\` so that it runs at most ${maxTransactions} transactions from the first review onward. A statement outside a transaction counts as one. The backfill timers account for about 28, and the first query of each search is not counted. Without faults, each review must appear in searches within 500 ms, and P95 search latency must be at most 20 ms. Searches must not call other services, the responses and the backfill must keep working as they do, and no event may be lost or left unapplied if a write is slow or if the service or its database crashes. When is it safe to acknowledge a review?`,
+    task: 'The search service runs one transaction for each of the 60 reviews in this scenario. Change `search.ts` so that it needs fewer.',
+    checklist: [
+      {
+        text: `The service runs at most ${maxTransactions} transactions from the first review onward.`,
+      },
+      {
+        text: 'Without faults, each review appears in searches within 500 ms.',
+        checks: ['new-review-view-within'],
+      },
+      {
+        text: 'No event is lost or left unapplied if a write is slow or if the service or its database crashes.',
+        checks: ['end-search-shows-owners'],
+      },
+    ],
+    constraints: [
+      'A statement outside a transaction counts as one. The backfill timers account for about 28, and the first query of each search is not counted.',
+      {
+        text: 'Without faults, P95 search latency is at most 20 ms.',
+        checks: ['95-100-searches-take'],
+      },
+      { text: 'Searches call no other service.', checks: ['search-asks-no-other'] },
+      {
+        text: 'The responses and the backfill keep working as they do.',
+        checks: ['results-are-valid'],
+      },
+    ],
+    success: 'Batching trades a longer lag for fewer writes.',
+    question: 'When is it safe to acknowledge a review?',
     hint: '`applyReviews` accepts many reviews. A message is acknowledged when its handler returns, and `concurrency` sets how many handlers can wait.',
     answer:
       'It is safe only after the transaction that contains the review has committed. A review that is acknowledged earlier exists only in memory, so a crash removes it from the view until the next rebuild. A longer interval saves more transactions but makes the results more stale.',
@@ -122,5 +262,41 @@ export default [
       },
       { id: 'few-transactions', role: 'performance', scenarios: ['evening'] },
     ),
+  }),
+
+  exercise({
+    id: 'search-during-rebuild',
+    level: 'extension',
+    section: 'load-and-rebuild-the-view',
+    title: 'Keep searches working during a rebuild',
+    task: "Searches fail from the loss of the search database until the view has been rebuilt. Change `search.ts` so that the owners answer them in that time. `call('courses', 'listByTopic', { topic })` returns the courses, and `call('reviews', 'summarize', { courseIds })` returns a `Summary` for each course that has reviews.",
+    checklist: [
+      { text: 'No search fails while the search database is down or the view is loading.' },
+      {
+        text: 'A search calls no owner while the view is available.',
+        told: ['although the view was available'],
+      },
+      {
+        text: 'Every result is complete and ranked. If an owner is down too, the search fails instead of returning another ranking.',
+        checks: ['results-are-valid'],
+      },
+    ],
+    constraints: [
+      'The response keeps its fields and its order: by average rating, and then by ID.',
+    ],
+    hint: 'The view can be unavailable in two ways: its query throws, or it reports that it is not loaded.',
+    success: 'Searches now fail only if the view and an owner are unavailable together.',
+    question: 'What new risk does this fallback create for the owners?',
+    answer:
+      'They suddenly receive all the search traffic from which the view has protected them, while they also serve the backfill. If they are not sized for that load, the loss of the view can take down writes too. Limit the concurrency of the fallback, and reject the searches that exceed it.',
+    scenario: 'rebuild',
+    variant: 'pattern',
+    editable: ['search.ts'],
+    trials: [{ faults: [crash('reviews').at(1_450, { restartAfterMs: 500 })], seeds: 1 }],
+    suspends: ['search-asks-no-other'],
+    check: always('the owners answer searches only while the view cannot', findFallbackProblem, {
+      id: 'fallback-during-rebuild',
+      role: 'performance',
+    }),
   }),
 ]
