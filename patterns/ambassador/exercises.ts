@@ -160,17 +160,73 @@ const lostConnections = {
 
 export default [
   exercise({
+    id: 'reload-the-map',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Reload an outdated shard map',
+    task: 'The ambassador loads the shard map only when it starts, so requests fail after a move. Fix `route`.',
+    checklist: [
+      {
+        text: 'Every request succeeds after the move.',
+        checks: ['map-is-reloaded', 'every-profile-read'],
+        told: ['did not succeed'],
+      },
+      { text: `The directory receives at most ${maxLookups} lookups.`, told: ['lookups'] },
+    ],
+    hint: 'Find the place where `route` learns that an attempt has failed.',
+    success: 'The ambassador now follows a move, and the service did not change.',
+    question: 'Why does the ambassador not ask the directory before every call?',
+    answer:
+      'Every call would take another round trip, and the directory would have to handle the whole traffic of all services. An outage of the directory could also stop every request. A cached map is safe here, because a shard rejects calls for customers that it does not own.',
+    scenario: 'shard-moves',
+    variant: 'pattern',
+    editable: ['lib/router.ts'],
+    check: always(
+      'Requests follow the move with few lookups',
+      (run) => findFailedRequest(run) ?? findRoutingWaste(run),
+      { id: 'map-is-reloaded', ...checkOptions },
+    ),
+  }),
+
+  exercise({
     id: 'forget-the-map',
+    alias: 'discover-shards',
+    level: 'rebuild',
+    section: 'when-the-old-shard-is-gone',
     title: 'Follow a partition to its new shard',
-    task: `The ambassador uses a hard-coded shard map, so requests fail after a move. \`call('directory', 'map')\` returns the current owner of each partition, such as \`['shard#1', 'shard#3']\`. Change the ambassador's routing to meet these requirements:
-
-- Every request succeeds, whichever partition moves to whichever shard, even if it moves twice, or if the old shard stops responding to the ambassador or shuts down after the move. The only exception is a call that is not idempotent and has an unknown outcome.
-- Requests also succeed if the directory loses a response, restarts during the move, or goes down after you have loaded the new map.
-- In a run without faults, the directory receives at most ${maxLookups} lookups, and calls go straight to the owner from 500 ms after a move starts.
-- A call that is not idempotent is still repeated only after a refused connection or a \`WrongShard\` error.
-- The lab's checks pass. They limit a request to 15 shard calls within 1 s, and the added median latency to 0.3 ms.
-
-Why is it not enough to reload the map after a \`WrongShard\` error?`,
+    task: "The ambassador uses a hard-coded shard map, so requests fail after a move. Make it follow the directory. `call('directory', 'map')` returns the current owner of each partition, such as `['shard#1', 'shard#3']`.",
+    checklist: [
+      {
+        text: 'Every request succeeds, whichever partition moves to whichever shard, even if it moves twice, or if the old shard stops responding to the ambassador or shuts down after the move.',
+        checks: ['requests-follow-partition', 'every-profile-read'],
+      },
+      {
+        text: 'Requests also succeed if the directory loses a response, restarts during the move, or goes down after you have loaded the new map.',
+        checks: ['requests-follow-partition', 'every-profile-read'],
+        trials: ['directory-faults'],
+      },
+      {
+        text: `In a run without faults, the directory receives at most ${maxLookups} lookups, and calls go straight to the owner from 500 ms after a move starts.`,
+        told: ['lookups', 'after the move'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'A call that is not idempotent is still repeated only after a refused connection or a `WrongShard` error. It may fail if its outcome is unknown.',
+        told: ['not idempotent'],
+      },
+      {
+        text: 'A request makes at most 15 shard calls within 1 s.',
+        checks: ['bounded-retries', 'retry-deadline'],
+      },
+      {
+        text: 'The ambassador adds at most 0.3 ms to the median latency.',
+        checks: ['ambassador-costs-half-again'],
+      },
+    ],
+    success:
+      'The ambassador now discovers the shards, and the service still knows only one address.',
+    question: 'Why is it not enough to reload the map after a `WrongShard` error?',
     hint: 'Cache the map in `lib/shard-map.ts`, and decide when to reload it. Consider what `route` observes when the old shard is gone, and give the call to the directory a timeout.',
     answer:
       'Only a running, reachable shard can return `WrongShard`. A shard that was shut down refuses connections or does not respond, so the ambassador must also reload the map after those failures, or poll the directory. It keeps the cached map when a reload fails, so that a directory outage does not stop requests.',
@@ -187,13 +243,14 @@ Why is it not enough to reload the map after a \`WrongShard\` error?`,
       { knobs: { move: 'even-to-shard-2' }, seeds: 1 },
       { faults: [partition('ambassador', 'shard#2').from(575).until(3_200)], seeds: 1 },
       timeoutsDuringMove,
-      { faults: [drop('directory', 'ambassador', 1)], seeds: 1 },
-      { faults: [drop('directory', 'ambassador', 2)], seeds: 2 },
-      moveWithoutKeys,
+      { name: 'directory-faults', faults: [drop('directory', 'ambassador', 1)], seeds: 1 },
+      { name: 'directory-faults', faults: [drop('directory', 'ambassador', 2)], seeds: 2 },
+      { ...moveWithoutKeys, name: 'directory-faults' },
       lostConnections,
       permanentOutage,
       unhealthyShards,
       {
+        name: 'directory-faults',
         faults: [crash('directory').at(1_200), crash('shard#1').at(1_400, { restartAfterMs: 200 })],
         seeds: 1,
       },
@@ -203,17 +260,35 @@ Why is it not enough to reload the map after a \`WrongShard\` error?`,
 
   exercise({
     id: 'stamps-too',
+    alias: 'idempotent-stamps',
+    level: 'rebuild',
+    section: 'retry-only-what-is-safe-to-repeat',
     title: 'Make stamps safe to retry',
-    task: `The ambassador does not retry a stamp after a timeout, so some stamps fail. Terminals send \`{ id, purchaseId }\`. Change the service and the shard to meet these requirements:
-
-- Every stamp that has a \`purchaseId\` succeeds despite lost messages, a move, or a short shard pause or restart.
-- Each purchase adds exactly one to \`customers.stamps\`, even if a terminal resends it after up to 15 other purchases, with or without IDs. This also holds if two attempts overlap, or if a process restarts or the customer moves between them. A move copies whole rows of \`customers\` and no other table.
-- A stamp without a \`purchaseId\` counts once if it succeeds. It may fail if a message is lost, and then counts at most once.
-- Reads and stamps still return \`{ id, name, stamps }\`, with a count that includes every confirmed stamp. They still fail for a customer who does not exist.
-
-Transactions can overlap. If you read a row before you update it, lock it.
-
-Why can the ambassador not solve this problem alone?`,
+    task: 'The ambassador does not retry a stamp after a timeout, so some stamps fail. Terminals send `{ id, purchaseId }`. Change the service and the shard so that a retry is safe.',
+    checklist: [
+      {
+        text: 'Every stamp that has a `purchaseId` succeeds despite lost messages, a move, or a short shard pause or restart.',
+      },
+      {
+        text: 'Each purchase adds exactly one to `customers.stamps`, even if a terminal resends it after up to 15 other purchases, with or without IDs.',
+        checks: ['no-stamp-counts-twice', 'no-stamp-is-lost'],
+      },
+      {
+        text: 'This also holds if two attempts overlap, or if a process restarts or the customer moves between them. A move copies whole rows of `customers` and no other table.',
+        checks: ['no-stamp-counts-twice', 'no-stamp-is-lost'],
+        trials: ['interruptions', 'crash', 'races'],
+      },
+    ],
+    constraints: [
+      'A stamp without a `purchaseId` counts once if it succeeds. It may fail if a message is lost, and then counts at most once.',
+      {
+        text: 'Reads and stamps still return `{ id, name, stamps }`, with a count that includes every confirmed stamp. They still fail for a customer who does not exist.',
+        checks: ['correct-customer'],
+      },
+      'Transactions can overlap. If you read a row before you update it, lock it.',
+    ],
+    success: 'The purchase ID is now an idempotency key, so the ambassador can retry a stamp.',
+    question: 'Why can the ambassador not solve this problem alone?',
     hint: 'The last argument of `callStore` enables retries after a timeout. Before you change it, let the shard recognize a purchase that it has already counted. Where must that record be stored to survive a move?',
     answer:
       'A timeout looks the same whether the request or the response was lost, so the ambassador cannot know whether the stamp was added. The shard can know if it stores an idempotency key in the same transaction as the stamp. The key must come from the terminal to cover resent purchases, and it must move with the customer. Two attempts can overlap, so check and record the key in one `UPDATE`, or lock the row with `SELECT … FOR UPDATE`. At READ COMMITTED, a transaction alone does not stop both attempts from finding the key absent.',
@@ -224,25 +299,28 @@ Why can the ambassador not solve this problem alone?`,
       ...checkOptions,
     }),
     trials: [
-      { scenario: 'shard-moves', faults: lossesBeforeMove, seeds: 3 },
-      interruptedMove,
+      { name: 'interruptions', scenario: 'shard-moves', faults: lossesBeforeMove, seeds: 3 },
+      { ...interruptedMove, name: 'interruptions' },
       {
         knobs: { purchaseIds: 'repeated' },
+        name: 'interruptions',
         faults: [crash('shard#2').at(1_000, { restartAfterMs: 200 })],
         seeds: 1,
       },
       {
         scenario: 'shard-moves',
         knobs: { purchaseIds: 'repeated' },
+        name: 'interruptions',
         faults: [crash('profile').at(1_300, { restartAfterMs: 1 })],
         seeds: 1,
       },
       { knobs: { purchaseIds: 'mixed' }, seeds: 1 },
-      { ...lostConnections, knobs: { purchaseIds: 'unique' }, seeds: 3 },
+      { ...lostConnections, name: 'interruptions', knobs: { purchaseIds: 'unique' }, seeds: 3 },
       {
         // A stamp and its retry wait for the paused database, so their statements interleave.
         scenario: 'shard-moves',
         knobs: { customerIds: 'some-unknown' },
+        name: 'interruptions',
         faults: [1, 3].map((n) => pause(`database/shard#${n}`).from(900).until(1_350)),
         seeds: 1,
       },
@@ -252,15 +330,39 @@ Why can the ambassador not solve this problem alone?`,
 
   exercise({
     id: 'try-again-sooner',
+    alias: 'shorter-timeouts',
+    level: 'extension',
+    section: 'retry-only-what-is-safe-to-repeat',
     title: 'Reduce tail latency on a lossy network',
-    task: `Each lost message delays a request by more than 200 ms. Change the router to meet these requirements for any \`networkMs\`, which is the one-way latency to the shards and is available as \`knob('networkMs')\`:
-
-- When messages are lost but the shards are healthy, the P95 latency of reads is at most 77 ms + 6 × \`networkMs\` (80 ms by default), and the shards receive at most ${maxExtraPercent}% more calls than the clients send.
-- Every idempotent request reaches a shard and succeeds, even if a shard takes about 30 ms longer than usual, pauses for 300 ms, or restarts after 200 ms. If a shard stays down or stops responding, a request makes at most 15 calls and stops retrying after 1 s.
-- A call that is not idempotent is still repeated only after a refused connection or a \`WrongShard\` error. Unless a message is lost, it succeeds on the slower shard too.
-- All requests still succeed during a move. Idempotent requests succeed even if the old shard stops responding.
-
-What goes wrong if the timeout is shorter than the shard's response time?`,
+    task: "Each lost message delays a request by more than 200 ms. Change the router so that it recovers sooner for any `networkMs`, which is the one-way latency to the shards and is available as `knob('networkMs')`.",
+    checklist: [
+      {
+        text: 'When messages are lost but the shards are healthy, the P95 latency of reads is at most 77 ms + 6 × `networkMs` (80 ms by default).',
+        told: ['P95 latency'],
+      },
+      {
+        text: `In those runs, the shards receive at most ${maxExtraPercent}% more calls than the clients send.`,
+        told: ['extra calls'],
+      },
+      {
+        text: 'Every idempotent request reaches a shard and succeeds, even if a shard takes about 30 ms longer than usual, pauses for 300 ms, or restarts after 200 ms.',
+        checks: ['fast-retries', 'every-profile-read'],
+        told: ['did not succeed', 'no shard call'],
+      },
+      {
+        text: 'A call that is not idempotent is still repeated only after a refused connection or a `WrongShard` error. Unless a message is lost, it succeeds on the slower shard too.',
+        told: ['not idempotent'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'If a shard stays down or stops responding, a request makes at most 15 calls and stops retrying after 1 s.',
+        checks: ['bounded-retries', 'retry-deadline'],
+      },
+      'All requests still succeed during a move. Idempotent requests succeed even if the old shard stops responding.',
+    ],
+    success: 'Every service behind this ambassador now recovers sooner, without a new release.',
+    question: 'What goes wrong if the timeout is shorter than the shard’s response time?',
     hint: 'A healthy shard needs about 3 ms plus the round trip. `route` uses the same timeout for every attempt, but the first attempt and a retry do not need the same one.',
     answer:
       'The router abandons calls that would have succeeded, but the shard still processes them. Each retry adds load and makes the shard slower, so requests can fail although no message is lost. Start slightly above the normal response time, and increase the timeout for retries. A call that cannot be retried gains nothing from a short timeout, so keep the long one for it.',

@@ -280,18 +280,88 @@ function findHealthCheckProblem(run: Run): Witness | undefined {
 const affectsLaterCommands =
   'The defect affects only later commands, and the task specifies at most one command per run.'
 
+/** Finds a page that was requested with an answer whose TTL had already ended. */
+function findExpiredAnswer(run: Run): Witness | undefined {
+  const lookups = run.calls('dns', 'lookup')
+  const attempts = getAttempts(run)
+  for (const page of getPages(run)) {
+    const attempt = attempts.get(page.payload.path)?.[0]
+    const answer = attempt && findAnswer(lookups, page, attempt.event)
+    if (!answer || page.sentMs <= answer.endMs! + answer.result.ttlMs) continue
+    return {
+      event: attempt.event,
+      because: `Network ${page.payload.client.network} used an answer that had expired: it was ${formatSeconds(page.sentMs - answer.sentMs)} old, and its TTL is ${formatSeconds(answer.result.ttlMs)}. Expected a new DNS query.`,
+    }
+  }
+  return undefined
+}
+
 export default [
   exercise({
+    id: 'honor-the-ttl',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Make the resolver honor the TTL',
+    task: 'This resolver keeps its first answer forever, so browsers never learn that an address was removed. Fix `resolve`.',
+    checklist: [
+      {
+        text: 'An expired answer leads to a new query.',
+        checks: ['ttl-is-honored', 'ttl-bounds-staleness'],
+        told: ['had expired', 'after its record was removed'],
+      },
+      { text: 'A valid answer is reused without a query.', told: ['valid cached answer'] },
+    ],
+    hint: '`expiresMs` is a point in time, whereas the TTL is a duration.',
+    success: 'A change to the records now reaches every network within one TTL.',
+    question: 'Why can the DNS server not tell the resolvers about a change?',
+    answer:
+      'DNS only answers queries. It has no way to recall an answer, and the server does not know which resolvers, operating systems, and applications hold a copy. The TTL is its only control over how long they use one.',
+    scenario: 'server-dies',
+    variant: 'pattern',
+    editable: ['lib/resolver.ts'],
+    check: always(
+      'The resolver reuses an answer until its TTL ends',
+      (run) => findExpiredAnswer(run) ?? findExtraQuery(run),
+      { id: 'ttl-is-honored', role: 'performance' },
+    ),
+  }),
+
+  exercise({
     id: 'the-next-address',
+    alias: 'client-failover',
+    level: 'rebuild',
+    section: 'a-server-that-does-not-respond',
     title: 'Fail over in the client',
-    task: `In *Server crash*, a page request fails if its server is down, although the DNS answer lists other addresses. Change \`browser.ts\` so that it meets these requirements when any number of servers crash or stop responding:
-
-- \`open\` returns a server's response unchanged. It fails only after it has tried every address in the answer.
-- Every request ends within 2 s. An answer has at most three addresses.
-- The browser calls only addresses from \`resolve\` and sends no DNS queries itself. It starts with the first address, unless that address has failed in the last 3 s.
-- The browser makes another attempt only after the previous one has returned an error or has gone unanswered for at least 300 ms.
-
-Why does the crashed server still receive connection attempts after the errors are gone?`,
+    task: 'A page request fails if its server is down, although the DNS answer lists other addresses. Change `browser.ts` so that it uses them when any number of servers crash or stop responding.',
+    checklist: [
+      {
+        text: '`open` fails only after it has tried every address in the answer.',
+        told: ['try every address'],
+      },
+      {
+        text: 'Every request ends within 2 s. An answer has at most three addresses.',
+        told: ['within 2 s'],
+      },
+      {
+        text: 'The browser makes another attempt only after the previous one has returned an error or has gone unanswered for at least 300 ms.',
+        told: ['for 300 ms'],
+      },
+    ],
+    constraints: [
+      { text: '`open` returns a server’s response unchanged.', checks: ['correct-pages'] },
+      {
+        text: 'The browser calls only addresses from `resolve` and sends no DNS queries itself.',
+        told: ['Expected one of', 'DNS queries'],
+      },
+      {
+        text: 'It starts with the first address, unless that address has failed in the last 3 s.',
+        told: ['the first address'],
+      },
+    ],
+    success:
+      'This is client failover. An outdated answer now costs time instead of causing an error.',
+    question:
+      'Why does the crashed server still receive connection attempts after the errors are gone?',
     hint: '`open` discards all addresses except the first. A crashed server refuses a call immediately, but consider how long `getPage` waits for a frozen one.',
     answer:
       'Failover changes neither the DNS records nor the cached answers. DNS lists the crashed server until the operator removes its record, and caches keep it for up to one more TTL. Clients whose answer starts with that address still try it, which costs them a round trip or a timeout instead of an error.',
@@ -327,16 +397,36 @@ Why does the crashed server still receive connection attempts after the errors a
 
   exercise({
     id: 'move-quietly',
+    alias: 'drain-old-server',
+    level: 'rebuild',
+    section: 'replace-a-server-safely',
     title: 'Replace a server without errors',
-    task: `In *Server replacement*, \`move\` stops the old server as soon as its DNS record is replaced, and the browsers do not fail over. The operator sends one command per run. Change \`admin.ts\` so that it meets these requirements:
-
-- The move causes no page request to fail. Some clients ignore the TTL for a time that you cannot predict, but they send a request at least once per second.
-- The old server runs for as long as an idle client that honors the TTL (the parameter \`ttlMs\`) could still have its address.
-- \`move\` replaces the record within 500 ms. It stops only the old server, within 3 s after that server's last page request or the end of the period above, whichever is later. It succeeds only after the server has stopped.
-- If the DNS server or a web server is unavailable, \`move\` may retry or fail, and the deadlines do not apply. The first two requirements still do.
-- \`remove\` keeps working as it does now.
-
-Why is neither a fixed wait nor an idle server sufficient by itself?`,
+    task: '`move` stops the old server as soon as its DNS record is replaced, and the browsers do not fail over. Change `admin.ts` so that the old server runs until no client needs it.',
+    checklist: [
+      {
+        text: 'The move causes no page request to fail. Some clients ignore the TTL for a time that you cannot predict, but they send a request at least once per second.',
+        told: ['Expected a page'],
+      },
+      {
+        text: 'The old server runs for as long as an idle client that honors the TTL (the parameter `ttlMs`) could still have its address.',
+        told: ['could be valid', 'without a confirmed DNS change'],
+      },
+      {
+        text: 'It stops within 3 s after its last page request or the end of that period, whichever is later.',
+        told: ['at most 3 s', 'in time'],
+      },
+    ],
+    constraints: [
+      {
+        text: '`move` replaces the record within 500 ms, stops only the old server, and succeeds only after that server has stopped.',
+        told: ['at most 0.5 s', 'Expected only', 'to have stopped'],
+      },
+      'If the DNS server or a web server is unavailable, `move` may retry or fail, and the deadlines do not apply. The first two requirements still do.',
+      { text: '`remove` keeps working as it does now.', told: ['`remove`'] },
+      'The operator sends one command per run.',
+    ],
+    success: 'The old server now drains before it stops.',
+    question: 'Why is neither a fixed wait nor an idle server sufficient by itself?',
     hint: '`getIdleMs` reports how long a server has received no page requests. Consider what an idle server does not tell you, and what a failed status call means.',
     answer:
       'A fixed wait covers clients that honor the TTL, but the operator cannot know how long other clients keep an address. An idle server shows only that no client is using the address now, and a client with a valid cached answer can still return. Wait for one TTL after the confirmed change, and then wait until the traffic has ended.',
@@ -387,17 +477,49 @@ Why is neither a fixed wait nor an idle server sufficient by itself?`,
 
   exercise({
     id: 'a-name-service-that-looks',
+    alias: 'dns-failover',
+    level: 'extension',
+    section: 'health-checks-in-dns',
     title: 'Fail over in DNS',
-    task: `In *Two temporary outages*, the browsers do not fail over, and DNS lists each server throughout its outage. In other scenarios, the operator changes one record per run. Change \`dns.ts\` so that it meets these requirements:
-
-- Within 1 s, answers omit a server that has crashed or stopped responding. Within 1 s after a server recovers or the operator adds it, answers list it. They list all other configured records and no other addresses.
-- An answer is never empty. As an exception to the first requirement, it lists all configured records if every server has been unreachable for 1 s.
-- Answers keep their shape and still rotate, so that each listed address is first in turn.
-- As long as another server is available, no page request that is sent more than 2 s after the start of an outage fails because of that outage.
-- Averaged over a run, the browsers send at most 12 queries per second, and the DNS server sends at most 20 calls per second to the servers.
-- \`replace\` keeps working. If the parameter \`front\` is \`balancer\`, the public name still lists the load balancers instead of the servers.
-
-Why can DNS not reduce the number of failed requests to zero?`,
+    task: 'The browsers do not fail over, and DNS lists each server throughout its outage. Change `dns.ts` so that it directs clients to working servers.',
+    checklist: [
+      {
+        text: 'Within 1 s, answers omit a server that has crashed or stopped responding.',
+        told: ['has been unavailable'],
+      },
+      {
+        text: 'Within 1 s after a server recovers or the operator adds it, answers list it. They list all other configured records and no other addresses.',
+        told: ['it to list', 'not a configured'],
+      },
+      {
+        text: 'An answer is never empty. If every server has been unreachable for 1 s, it lists all configured records.',
+        told: ['at least one address'],
+      },
+      {
+        text: 'As long as another server is available, no page request that is sent more than 2 s after the start of an outage fails because of that outage.',
+        told: ['no failures after 2 s'],
+      },
+      {
+        text: 'Averaged over a run, the browsers send at most 12 queries per second, and the DNS server sends at most 20 calls per second to the servers.',
+        told: ['per second'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'Answers keep their shape and still rotate, so that each listed address is first in turn.',
+        told: ['to rotate'],
+      },
+      {
+        text: '`replace` keeps working. In some scenarios, the operator changes one record per run.',
+        told: ['change the record'],
+      },
+      {
+        text: 'If the parameter `front` is `balancer`, the public name still lists the load balancers instead of the servers.',
+        told: ['the load balancers'],
+      },
+    ],
+    success: 'This is DNS failover. Errors now end after the detection time plus the TTL.',
+    question: 'Why can DNS not reduce the number of failed requests to zero?',
     hint: 'Each server handles the method `status`. The failover time is the detection time plus the TTL that the answer contains, and each of the twelve networks sends about one query per TTL.',
     answer:
       'A health check needs time to detect a failure, and answers that were cached before the detection stay in use until they expire. More frequent checks and a shorter TTL reduce both periods, but they add traffic, and some clients ignore the TTL. The requests in between succeed only if the client tries another address.',

@@ -115,10 +115,27 @@ function findDnsViolation(run: Run): Witness | undefined {
   return undefined
 }
 
-const dnsRules =
-  'Keep responding to each lookup immediately with `{ address, ttlMs }`, where `ttlMs` is the parameter of that name. If all regions fail their checks, return the nearest one. On average, check a region at most twice per `checkMs`. Cities whose nearest region is healthy must see no errors.'
+const dnsRules = [
+  {
+    text: 'Each lookup gets an immediate response with `{ address, ttlMs }`, where `ttlMs` is the parameter of that name.',
+    told: ['immediate response', 'a TTL of'],
+  },
+  {
+    text: 'On average, a region receives at most two health checks per `checkMs`.',
+    told: ['health checks. Expected at most'],
+  },
+  'Cities whose nearest region is healthy see no errors.',
+]
 
-const restartRule = `After a restart, the DNS server may take ${startupMs} ms to start, and it must not return a region that is still down.`
+const failOpenRule = {
+  text: 'If all regions fail their checks, a lookup returns the nearest one.',
+  told: ['All health checks were failing'],
+}
+
+const restartRule = {
+  text: `After a restart, the DNS server may take ${startupMs} ms to start, and it must not return a region that is still down.`,
+  told: ['After its restart'],
+}
 
 // Two regions fail and recover at different offsets from a long check interval. An answer that
 // waits for one check too many, in either direction, misses the deadline by more than a second.
@@ -263,15 +280,76 @@ function findBalancerViolation(run: Run): Witness | undefined {
   return undefined
 }
 
+/** Finds a lookup that returns a region although its two latest health checks failed. */
+function findIgnoredChecks(run: Run): Witness | undefined {
+  const checks = run.calls('gate', 'health')
+  for (const { event, endEvent, payload, result } of run.calls('names', 'lookup')) {
+    const latest = checks
+      .filter((check) => check.to === result?.address && check.lastEvent < event)
+      .slice(-2)
+    if (latest.length < 2 || !latest.every(({ failed }) => failed)) continue
+    return {
+      event: endEvent,
+      because: `A lookup from ${capitalize(payload.city)} returned ${capitalize(getRegion(result.address)!)}, whose two latest health checks had failed. Expected a healthy region.`,
+    }
+  }
+  return undefined
+}
+
 export default [
   exercise({
+    id: 'skip-unhealthy-regions',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Stop returning a failed region',
+    task: 'The DNS server checks every region but ignores the results, so Berlin stays on Europe during its outage. Fix the `lookup` handler.',
+    checklist: [
+      {
+        text: 'Lookups stop returning an unhealthy region.',
+        checks: ['failed-region-is-skipped', 'failed-requests'],
+      },
+      {
+        text: 'Each city gets its nearest healthy region.',
+        checks: ['everybody-served-nearest-region'],
+      },
+    ],
+    hint: '`candidates.find` returns the first region that meets a condition.',
+    success: 'This is DNS failover. Berlin moves to America as its cached addresses expire.',
+    question: 'What should a lookup return if every region fails its health checks?',
+    answer:
+      'It should return the nearest region anyway. The checks themselves may be broken, for example by a fault in the network of the DNS server, and an answer without an address would guarantee an outage.',
+    scenario: 'region-burns',
+    variant: 'pattern',
+    editable: ['names.ts'],
+    // The other checks name the cause of a failed request, whereas this one names only the symptom.
+    suspends: ['once-region-gone-visitors'],
+    check: always('lookups omit a region that has failed its health checks', findIgnoredChecks, {
+      id: 'failed-region-is-skipped',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'lead-away',
+    alias: 'regional-failover',
+    level: 'rebuild',
+    section: 'how-it-works',
     title: 'Fail over to a healthy region',
-    task: `The DNS server in \`names.ts\` returns the nearest region even if that region is down. Make it return the nearest healthy region. The \`health\` method of a region's \`gate\` succeeds if the region is healthy, and otherwise it fails or does not respond. Clients must leave a failed region, and return to a recovered one, within 2 × \`checkMs\` + \`ttlMs\` + 500 ms. Any region can fail, and so can two at the same time.
-
-${dnsRules}
-
-Why do some requests still fail after the DNS server has detected the outage?`,
+    task: 'The DNS server returns the nearest region even if that region is down. Make `names.ts` return the nearest healthy one. The `health` method of a region’s `gate` succeeds if the region is healthy, and otherwise it fails or does not respond.',
+    checklist: [
+      {
+        text: 'Clients leave a failed region within 2 × `checkMs` + `ttlMs` + 500 ms. Any region can fail, and so can two at the same time.',
+        checks: ['once-region-gone-visitors'],
+      },
+      {
+        text: 'They use the nearest healthy region, and they return to a recovered one within the same time.',
+        checks: ['everybody-served-nearest-region'],
+      },
+      failOpenRule,
+    ],
+    constraints: dnsRules,
+    success: 'The DNS server is now a global load balancer.',
+    question: 'Why do some requests still fail after the DNS server has detected the outage?',
     hint: 'Use `every` to call `health` on `getAddress(region)` in the background, and remember the results. A call to an unreachable region needs a `timeoutMs`.',
     answer:
       'Resolvers keep using the old record until its TTL expires, and the DNS server cannot recall it. The worst-case failover time is therefore the detection time plus the TTL.',
@@ -290,12 +368,24 @@ Why do some requests still fail after the DNS server has detected the outage?`,
 
   exercise({
     id: 'false-alarm',
+    level: 'rebuild',
+    section: 'avoid-false-alarms',
     title: 'Tolerate a lost health check',
-    task: `The DNS server in \`names.ts\` moves clients to another continent after one failed health check. Keep them in their region if one check is lost, or if checks cannot get through for up to 300 ms, even if that happens again later. In a real outage, clients must still move to the nearest healthy region, and return after it, within 2 × \`checkMs\` + \`ttlMs\` + 500 ms.
-
-${dnsRules} ${restartRule}
-
-What does this tolerance cost?`,
+    task: 'The DNS server moves clients to another continent after one failed health check. Change `names.ts` so that only a real outage moves them.',
+    checklist: [
+      {
+        text: 'Clients stay in their region if one check is lost, or if checks cannot get through for up to 300 ms, even if that happens again later.',
+        told: ['nearer and healthy'],
+      },
+      {
+        text: 'In a real outage, clients still move to the nearest healthy region, and return after it, within 2 × `checkMs` + `ttlMs` + 500 ms.',
+        checks: ['once-region-gone-visitors', 'everybody-served-nearest-region'],
+      },
+      restartRule,
+    ],
+    constraints: [failOpenRule, ...dnsRules],
+    success: 'The DNS server now distinguishes a lost check from an outage.',
+    question: 'What does this tolerance cost?',
     hint: '`passed` holds only the latest result. What would the DNS server need to remember to distinguish a brief interruption from an outage?',
     answer:
       'It delays the detection of a real outage. Each additional failure that the DNS server requires adds one check interval, during which it keeps sending clients to the failed region.',
@@ -321,68 +411,45 @@ What does this tolerance cost?`,
   }),
 
   exercise({
-    id: 'the-second-disaster',
-    title: 'Fail over without overloading a region',
-    task: `Each city now uses 55% of its region's capacity, so when Europe fails, the traffic from Berlin overloads America. Change \`names.ts\` so that, whichever region fails, no request fails and P95 latency is at most ${maxP95Ms} ms in each city once the failover time (2 × \`checkMs\` + \`ttlMs\` + 500 ms) has passed. A city must use its nearest region while that region is healthy, even if one check is lost or checks cannot get through for up to 300 ms, and return to it within the failover time. At a lower load, the system must still survive the loss of any two regions.
-
-${dnsRules} ${restartRule}
-
-How high can utilization be before an outage with your design?`,
-    hint: 'Each region can serve 20 requests per second, and each city sends 11. The two remaining regions have enough capacity together. A lookup contains the `city` and a `network` number from 1 to 8.',
-    answer:
-      'If two regions share the traffic of the failed one equally, each receives 1.5 times its usual load, so utilization must stay below two thirds. If one region takes all of it, the limit is one half. Both limits need a margin, because queues grow near full utilization and DNS divides traffic only approximately.',
-    scenario: 'region-burns',
-    editable: ['names.ts'],
-    knobs: { visitors: 11, pageMs: 100, durationMs: 10_000 },
-    suspends: ['everybody-served-nearest-region'],
-    check: always(
-      'latency stays low, and only the city of a failed region moves',
-      (run) =>
-        findDetour(run, 1) ?? findHighP95(run) ?? findDnsViolation(run) ?? findForgottenOutage(run),
-      { role: 'performance' },
-    ),
-    targets: cities.map((city) => ({
-      title: `P95 latency in ${capitalize(city)}`,
-      unit: 'ms',
-      atMost: maxP95Ms,
-      measure: (run: Run) => measureP95Ms(run, city),
-    })),
-    trials: [
-      withFaults(10_000, [crash('place:america').at(900)]),
-      withFaults(12_000, [partition('place:asia', '*').from(700).until(8_500)]),
-      // Each pair of regions fails at a load that the third region can serve.
-      outagesAtLongInterval,
-      ...[
-        ['europe', 'america'],
-        ['america', 'asia'],
-      ].map(([first, second]) => ({
-        ...withFaults(6_000, [
-          partition(`place:${first}`, '*').from(900).until(8_000),
-          crash(`place:${second}`).at(1_400),
-        ]),
-        knobs: { visitors: 5, pageMs: 50, ttlMs: 500, durationMs: 6_000 },
-      })),
-      lostCheckAtLongInterval,
-      briefInterruptions,
-      allChecksFail,
-      restartDuringOutage,
-    ],
-    skip: {
-      failedRequests: skipFailedRequests,
-      duplicate: 'A duplicated lookup or health check does not affect capacity.',
-    },
-  }),
-
-  exercise({
     id: 'server-failures',
+    level: 'rebuild',
+    section: 'failures-within-a-region',
     title: 'Handle server failures within a region',
-    task: `The regional load balancer in \`gate.ts\` keeps sending requests to a crashed server, and it always reports the region as healthy. Fix both problems. Servers have the methods \`get\`, which takes up to 100 ms plus any time in the server's queue, and \`ping\`. One server can carry the load of its region.
-
-- If one server crashes or stops responding, no request may fail or move to another region. Clients wait for 1 s. Send that server at most a third of the region's requests, and use it again within 3 s after it recovers.
-- If both servers are down, \`health\` must fail or time out, so that clients move within 2.5 s. They must return within 2.5 s after a server recovers. The DNS server waits for 200 ms, of which the network takes 60 ms.
-- Use only the servers of the same region, and return their responses unchanged. While both respond successfully, give each a fair share of the requests (at least 15%), and send each request to only one.
-
-Why should \`health\` succeed while one server is down?`,
+    task: 'The regional load balancer in `gate.ts` keeps sending requests to a crashed server, and it always reports the region as healthy. Fix both problems.',
+    checklist: [
+      {
+        text: 'If one server crashes or stops responding, no request fails or moves to another region. Clients wait for 1 s.',
+        checks: ['once-region-gone-visitors', 'everybody-served-nearest-region'],
+      },
+      {
+        text: 'That server receives at most a third of the region’s requests, and it is used again within 3 s after it recovers.',
+        told: ['at most a third', 'used again'],
+      },
+      {
+        text: 'If both servers are down, `health` fails or times out, so that clients move within 2.5 s. They return within 2.5 s after a server recovers.',
+        checks: ['once-region-gone-visitors'],
+        told: ['after the outage began'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The load balancer uses only the servers of the same region.',
+        told: ['its own region'],
+      },
+      { text: 'It returns their responses unchanged.', checks: ['correct-page'] },
+      {
+        text: 'While both servers respond successfully, each receives at least 15% of the requests.',
+        checks: ['regional-balancing'],
+      },
+      {
+        text: 'While both respond successfully, each request goes to only one.',
+        told: ['one call per request'],
+      },
+      'Servers have the methods `get`, which takes up to 100 ms plus any time in the server’s queue, and `ping`. One server can carry the load of its region.',
+      'The DNS server waits 200 ms for `health`, of which the network takes 60 ms.',
+    ],
+    success: 'The region now hides the failure of one server and reports the failure of both.',
+    question: 'Why should `health` succeed while one server is down?',
     hint: 'A server can fail between two health checks, so `get` needs a timeout and a retry. Remember which server failed, but not forever.',
     answer:
       'The remaining server can still serve the region, and the regional load balancer can switch to it for each request. Failing the whole region would discard working capacity, add latency for its clients, and increase the load on another region. If the remaining servers cannot carry the load, the check should require a minimum number of them.',
@@ -443,5 +510,79 @@ Why should \`health\` succeed while one server is down?`,
       },
     ],
     skip: { failedRequests: skipFailedRequests },
+  }),
+
+  exercise({
+    id: 'the-second-disaster',
+    alias: 'avoid-overload',
+    level: 'extension',
+    section: 'reserve-capacity-for-failover',
+    title: 'Fail over without overloading a region',
+    task: 'Each city now uses 55% of its region’s capacity, so when Europe fails, the traffic from Berlin overloads America. Change `names.ts` so that a failover overloads no region.',
+    checklist: [
+      {
+        text: 'Whichever region fails, no request fails once the failover time (2 × `checkMs` + `ttlMs` + 500 ms) has passed. At a lower load, this also holds if any two regions fail.',
+        checks: ['once-region-gone-visitors'],
+      },
+      {
+        text: `After the failover time, P95 latency is at most ${maxP95Ms} ms in each city.`,
+        told: ['P95 latency'],
+      },
+      {
+        text: 'A city uses its nearest region while that region is healthy, and it returns there within the failover time.',
+        told: ['nearer and healthy'],
+      },
+    ],
+    constraints: [
+      'A city stays in its region if one check is lost or checks cannot get through for up to 300 ms.',
+      failOpenRule,
+      restartRule,
+      ...dnsRules,
+    ],
+    success: 'The remaining regions now share the traffic of a failed one.',
+    question: 'How high can utilization be before an outage with your design?',
+    hint: 'Each region can serve 20 requests per second, and each city sends 11. The two remaining regions have enough capacity together. A lookup contains the `city` and a `network` number from 1 to 8.',
+    answer:
+      'If two regions share the traffic of the failed one equally, each receives 1.5 times its usual load, so utilization must stay below two thirds. If one region takes all of it, the limit is one half. Both limits need a margin, because queues grow near full utilization and DNS divides traffic only approximately.',
+    scenario: 'region-burns',
+    editable: ['names.ts'],
+    knobs: { visitors: 11, pageMs: 100, durationMs: 10_000 },
+    suspends: ['everybody-served-nearest-region'],
+    check: always(
+      'latency stays low, and only the city of a failed region moves',
+      (run) =>
+        findDetour(run, 1) ?? findHighP95(run) ?? findDnsViolation(run) ?? findForgottenOutage(run),
+      { role: 'performance' },
+    ),
+    targets: cities.map((city) => ({
+      title: `P95 latency in ${capitalize(city)}`,
+      unit: 'ms',
+      atMost: maxP95Ms,
+      measure: (run: Run) => measureP95Ms(run, city),
+    })),
+    trials: [
+      withFaults(10_000, [crash('place:america').at(900)]),
+      withFaults(12_000, [partition('place:asia', '*').from(700).until(8_500)]),
+      // Each pair of regions fails at a load that the third region can serve.
+      outagesAtLongInterval,
+      ...[
+        ['europe', 'america'],
+        ['america', 'asia'],
+      ].map(([first, second]) => ({
+        ...withFaults(6_000, [
+          partition(`place:${first}`, '*').from(900).until(8_000),
+          crash(`place:${second}`).at(1_400),
+        ]),
+        knobs: { visitors: 5, pageMs: 50, ttlMs: 500, durationMs: 6_000 },
+      })),
+      lostCheckAtLongInterval,
+      briefInterruptions,
+      allChecksFail,
+      restartDuringOutage,
+    ],
+    skip: {
+      failedRequests: skipFailedRequests,
+      duplicate: 'A duplicated lookup or health check does not affect capacity.',
+    },
   }),
 ]

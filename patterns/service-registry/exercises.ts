@@ -177,18 +177,87 @@ const isolate = (instance: string, fromMs: number, untilMs: number) =>
 const registryPartition = partition('stock', 'registry').from(1_100).until(6_000)
 const replacement = start('stock').at(2_600)
 
+function findOrderWithoutAddress(run: Run) {
+  const routed = new Set(getStockCalls(run).map(({ request }) => request))
+  const order = getOrders(run).find(({ request }) => !routed.has(request))
+  if (!order) return undefined
+  const lookup = run.calls('registry', 'lookup').findLast((call) => call.lastEvent < order.event)
+  const cause = lookup?.failed ? 'had failed' : `had returned [${lookup?.result ?? ''}]`
+  return {
+    event: order.lastEvent,
+    because: `The shop called no instance for ${order.payload.id}. Its latest lookup ${cause}. Expected it to use an address that it already knew.`,
+  }
+}
+
 export default [
   exercise({
+    id: 'keep-the-cache',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Keep the addresses when a lookup fails',
+    task: 'While the registry is down, the shop forgets its addresses, and orders fail. Fix `refresh`.',
+    checklist: [
+      {
+        text: 'Orders succeed during the outage.',
+        checks: ['cache-is-kept', 'no-failed-orders', 'failed-requests'],
+      },
+      {
+        text: 'While the registry works, the shop still drops a crashed instance and finds a new one.',
+        checks: ['failed-instance-removed', 'healthy-instances-used'],
+      },
+    ],
+    hint: 'Decide for which values of `listed` the cache should change.',
+    success: 'The shop now survives an outage of the registry with its last list.',
+    question: 'Which wrong list can still replace a correct one?',
+    answer:
+      'An incomplete list can. A registry that has just restarted, or that cannot receive some heartbeats, returns only some of the healthy instances. The shop then sends all orders to those. The next exercise handles that case.',
+    scenario: 'registry-dies',
+    variant: 'naive',
+    editable: ['lib/discovery.ts'],
+    trials: [{ scenario: 'instance-dies', seeds: 1 }],
+    check: always('The shop has an address for every order', findOrderWithoutAddress, {
+      id: 'cache-is-kept',
+      role: 'performance',
+    }),
+  }),
+
+  exercise({
     id: 'the-last-list',
+    alias: 'survive-registry-outage',
+    level: 'rebuild',
+    section: 'survive-an-incomplete-list',
     title: 'Serve orders during a registry outage',
-    task: `The shop replaces its cached addresses with the result of every lookup, so orders fail when the registry is down. Change \`lib/discovery.ts\` to meet these requirements for any \`renewMs\` up to 600 ms, even if the registry is unavailable or returns an empty or partial list for up to 10 s:
-
-- Every order succeeds while the shop can reach a stock instance, including right after a network failure between the shop and all instances.
-- Every healthy instance gets a stock check at least once per second, from the time it registers with a registry that the shop can reach. This includes an instance that fails and recovers during the registry outage, and a new instance that reuses an address. Use only addresses that a lookup has returned.
-- While another instance is available, an instance that crashes or stops responding gets no stock checks after \`leaseMs + renewMs + 400\` ms. An instance that shuts down keeps serving for \`renewMs + 300\` ms after it deregisters, and it gets no stock checks after that.
-- The shop sends at most 6 lookups and health checks per \`renewMs\` on average. Each instance has a \`health\` method that returns \`{ healthy: boolean }\`.
-
-When is a stale address worse than no address?`,
+    task: 'The shop replaces its cached addresses with the result of every lookup. Change `lib/discovery.ts` so that it keeps working if the registry is unavailable, or returns an empty or partial list, for up to 10 s.',
+    checklist: [
+      {
+        text: 'Every order succeeds while the shop can reach a stock instance, including right after a network failure between the shop and all instances.',
+        checks: ['no-failed-orders', 'failed-requests'],
+      },
+      {
+        text: 'Every healthy instance gets a stock check at least once per second, from the time it registers with a registry that the shop can reach. This includes an instance that fails and recovers during the registry outage, and a new instance that reuses an address.',
+        checks: ['healthy-instances-used'],
+      },
+      {
+        text: 'While another instance is available, an instance that crashes or stops responding gets no stock checks after `leaseMs + renewMs + 400` ms.',
+        checks: ['failed-instance-removed'],
+      },
+      {
+        text: 'The shop sends at most 6 lookups and health checks per `renewMs` on average. Each instance has a `health` method that returns `{ healthy: boolean }`.',
+      },
+    ],
+    constraints: [
+      {
+        text: 'The shop uses only addresses that a lookup has returned.',
+        checks: ['discovered-addresses'],
+      },
+      {
+        text: 'An instance that shuts down keeps serving for `renewMs + 300` ms after it deregisters, and it gets no stock checks after that.',
+        checks: ['graceful-shutdown'],
+      },
+      'Grading uses values of `renewMs` up to 600 ms.',
+    ],
+    success: 'The shop now verifies a missing address before it discards it.',
+    question: 'When is a stale address worse than no address?',
     hint: 'An address that is missing from a lookup can belong to a crashed instance or to a healthy one. The shop can find out which it is without the registry. Also consider how the shop notices that an instance has recovered, and what it should conclude if no instance responds.',
     answer:
       'A stale address is worse if it has been reassigned to another service or tenant, because the call can then succeed at the wrong destination. Clients guard against this by verifying the identity of the server, for example with TLS. Otherwise, a stale address costs a failed attempt and a retry, whereas an empty list fails every request.',
@@ -260,15 +329,30 @@ When is a stale address worse than no address?`,
 
   exercise({
     id: 'sign-off',
+    alias: 'deregister',
+    level: 'rebuild',
+    section: 'deregister-before-shutdown',
     title: 'Shut down without failed calls',
-    task: `A stock instance exits as soon as it receives \`shutdown\`, so the shop keeps calling an address that refuses connections. Change \`lib/registration.ts\` to meet these requirements for any values of \`renewMs\` and \`leaseMs\`:
-
-- An instance stays registered and keeps running until it receives \`shutdown\`, and that call succeeds.
-- No stock check fails because of the shutdown, even if the registry is down or restarts, the instance or the shop cannot reach it, or another instance has been unresponsive for some time.
-- If the instance can reach the registry, it exits with \`platform.stop\` within \`renewMs + 600\` ms of the call.
-- Otherwise, it exits within \`leaseMs + renewMs + 800\` ms.
-
-Why does the registry still need leases if instances deregister?`,
+    task: 'A stock instance exits as soon as it receives `shutdown`, so the shop keeps calling an address that refuses connections. Change `lib/registration.ts` so that a shutdown causes no failed call.',
+    checklist: [
+      {
+        text: 'No stock check fails because of the shutdown, even if the registry is down or restarts, the instance or the shop cannot reach it, or another instance has been unresponsive for some time.',
+        checks: ['graceful-shutdown'],
+      },
+      {
+        text: 'If the instance can reach the registry, it exits with `platform.stop` within `renewMs + 600` ms of the call. Otherwise, it exits within `leaseMs + renewMs + 800` ms.',
+        told: ['Expected it to exit'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'An instance stays registered and keeps running until it receives `shutdown`, and that call succeeds.',
+        told: ['to be registered', 'to keep running', 'Expected "ok"'],
+      },
+      'Grading varies `renewMs` and `leaseMs`.',
+    ],
+    success: 'The instance now leaves every cache before it exits.',
+    question: 'Why does the registry still need leases if instances deregister?',
     hint: 'Read `lib/discovery.ts` to see which two conditions remove an address from the cache, and how long a refresh can take. `notifyRegistry` returns whether the registry confirmed the call.',
     answer:
       'An instance that crashes or loses its network cannot deregister. Without a lease, its entry would stay in the registry indefinitely. Deregistration removes the entry sooner in a planned shutdown, and the lease covers the cases in which that call is never made or never arrives.',
@@ -332,18 +416,48 @@ Why does the registry still need leases if instances deregister?`,
 
   exercise({
     id: 'few-vain-calls',
+    alias: 'eject-failed-instances',
+    level: 'extension',
+    section: 'choose-the-length-of-a-lease',
     title: 'Avoid a failed instance before its lease expires',
-    task: `With a lease of 3 s, the shop keeps sending a share of its stock checks to a failed instance. Change \`lib/load-balancer.ts\`, which the router also uses, to meet these requirements with either type of discovery:
-
-- While other instances are available, a failed instance gets at most 15 stock checks during each outage, whether it refuses connections or stops responding. Outages last up to 4 s, can repeat, and can affect several of up to four instances simultaneously.
-- Every healthy instance, including a new or recovered one, gets a stock check at least once per second from its next heartbeat on. Use only addresses from \`discover\`.
-- Every valid order returns the result of its stock check while the shop can reach an instance, including right after a network failure between the shop and all instances. A healthy instance can take 100 ms to respond.
-- No order takes more than 700 ms.
-- Each healthy instance gets 40% to 160% of an even share of the stock checks, even while another instance is down. A new or recovered instance reaches that share within 1.5 s.
-- A stock check is not repeated if an instance answers or rejects it within 100 ms, and a rejection fails the order.
-- The shop sends at most 6 lookups and health checks per \`renewMs\` on average, including those of \`discover\`.
-
-Why is a much shorter lease a poor substitute for this change?`,
+    task: 'With a lease of 3 s, the shop keeps sending a share of its stock checks to a failed instance. Change `lib/load-balancer.ts` so that it avoids that instance without waiting for the registry.',
+    checklist: [
+      {
+        text: 'While other instances are available, a failed instance gets at most 15 stock checks during each outage, whether it refuses connections or stops responding.',
+        told: ['during one outage'],
+      },
+      {
+        text: 'Every healthy instance, including a new or recovered one, gets a stock check at least once per second from its next heartbeat on.',
+        checks: ['healthy-instances-used'],
+      },
+      {
+        text: 'Every valid order returns the result of its stock check while the shop can reach an instance, including right after a network failure between the shop and all instances.',
+        checks: ['no-failed-orders', 'correct-responses', 'failed-requests'],
+      },
+      {
+        text: 'No order takes more than 700 ms. A healthy instance can take 100 ms to respond.',
+        told: ['An order took'],
+      },
+      {
+        text: 'Each healthy instance gets 40% to 160% of an even share of the stock checks, even while another instance is down. A new or recovered instance reaches that share within 1.5 s.',
+        told: ['an even share'],
+      },
+    ],
+    constraints: [
+      { text: 'The shop uses only addresses from `discover`.', checks: ['discovered-addresses'] },
+      {
+        text: 'A stock check is not repeated if an instance answers or rejects it within 100 ms, and a rejection fails the order.',
+        told: ['no further call'],
+      },
+      {
+        text: 'The shop sends at most 6 lookups and health checks per `renewMs` on average, including those of `discover`.',
+        told: ['lookups and health checks'],
+      },
+      'Outages last up to 4 s, can repeat, and can affect several of up to four instances simultaneously.',
+      'The router uses the same module, and grading covers both types of discovery.',
+    ],
+    success: 'The client now learns about a failure from its own calls.',
+    question: 'Why is a much shorter lease a poor substitute for this change?',
     hint: 'The `catch` block in `lib/load-balancer.ts` learns about a failure long before the registry does. Decide how an instance returns to the rotation, what happens if every instance has failed recently, and how many attempts fit into 700 ms.',
     answer:
       'A shorter lease needs more frequent heartbeats from every instance, or a single late heartbeat removes a healthy instance. The registry also cannot detect a network failure between one client and one instance. The client observes its own failed calls, so it can eject the instance and test it with an occasional request until it recovers. This technique is called passive health checking or outlier detection.',

@@ -8,9 +8,12 @@ export interface SplitData extends ViewData {
   /**
    * `instances`, the default, draws each target with its requests in flight, above a history.
    * `clients` draws each client, and one box for each of the first two groups. `tests` draws only
-   * `scores`.
+   * `scores`. The other layouts draw routers that copy their tables from a `directory`:
+   * `caches` has one line for each router, `regions` has one column for each router and target,
+   * `registry` aligns one router and the directory by target, and `pod` puts up to two routers in
+   * a frame, where the first one calls the last one.
    */
-  layout?: 'instances' | 'clients' | 'tests'
+  layout?: 'instances' | 'clients' | 'tests' | 'caches' | 'regions' | 'registry' | 'pod'
   /** The words after the large number and its total, such as `payments failed`. */
   tally: string
   /** The large number turns red above this value. Defaults to 0. */
@@ -19,8 +22,12 @@ export interface SplitData extends ViewData {
   groups?: readonly SplitGroup[]
   /** If true, the targets of each group are drawn inside a frame. */
   hasFrames?: boolean
-  /** Up to four holders of a routing table, such as a balancer or a DNS resolver. */
+  /** The holders of a routing table: up to twelve in the layout `caches`, and otherwise four. */
   routers?: readonly SplitRouter[]
+  /** The holder of the table that the routers copy, such as a DNS server or a registry. */
+  directory?: SplitRouter
+  /** The lookups, heartbeats, and health checks that the directory sends or receives. */
+  messages?: readonly SplitMessage[]
   /** The entries of the routing tables. */
   routes?: readonly SplitRoute[]
   /** The instances. Up to nine are drawn. */
@@ -53,8 +60,19 @@ export interface SplitGroup {
 export interface SplitRouter {
   /** The name of its instance, or any name if it is not a service. */
   name: string
+  /** The name to display, in a layout with a directory. In a `pod`, it describes the service. */
+  title?: string
   /** A few words about how it chooses a target. */
   detail?: string
+}
+/** A call to or from the directory. `event` is the event at which it ended. */
+export interface SplitMessage extends ViewRecord {
+  /** The router or the target at the other end. */
+  peer: string
+  /** A few words about its result. */
+  text?: string
+  /** Whether the call failed. */
+  isFailure?: boolean
 }
 /** An entry of a routing table. */
 export interface SplitRoute extends ViewRecord {
@@ -64,6 +82,8 @@ export interface SplitRoute extends ViewRecord {
   key: string
   /** The text of the entry. Without it, only the bands to its targets are drawn. */
   label?: string
+  /** A few words after the label, in a layout with a directory. */
+  detail?: string
   /** The targets to which it leads. An empty list removes the entry. */
   targets: readonly string[]
   /** The share of the router's traffic, from 0 to 1. By default, all entries have the same. */
@@ -79,6 +99,10 @@ export interface SplitTarget extends ViewRecord {
   group?: string
   /** A second line, if the box is high enough. Defaults to the number of requests served. */
   detail?: string
+  /** A fault that the app cannot add, such as `unreachable` for a whole region. */
+  fault?: string
+  /** The keys of the rows that it stores, for the layout `pod`. */
+  rows?: readonly string[]
   /** The fields of the store that it reads. */
   reads?: readonly string[]
   /** The fields of the store that it writes. */
@@ -90,7 +114,9 @@ export interface SplitRequest extends ViewRecord {
   client?: string
   /** The router that chose the target. Defaults to the first one. */
   router?: string
-  /** The target. Omit it if the request reached none. */
+  /** The key of the route that it used, for the layout `pod`. */
+  route?: string
+  /** The target. In a layout with a directory, any other name adds a lane to the history. */
   target?: string
   /** The group to which the target belonged at that time. */
   group?: string
@@ -100,6 +126,8 @@ export interface SplitRequest extends ViewRecord {
   endEvent?: number
   /** Omit it after a success. `retried` means that another attempt followed. */
   outcome?: 'retried' | 'failed' | 'wrong'
+  /** The name of its error, for the layout `pod`. */
+  error?: string
 }
 /** A step of a release or an experiment. */
 export interface SplitMark extends ViewRecord {

@@ -14,7 +14,7 @@ export async function discover(service: string): Promise<() => string[]> {
   async function refresh() {
     // The result of the latest lookup replaces the cache.
     addresses = await lookUp(service)
-    state.cached = `${addresses.length} instances`
+    state.cached = addresses.join(' ') || 'none'
     metric.gauge('cached', addresses.length)
   }
 

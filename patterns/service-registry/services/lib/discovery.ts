@@ -33,7 +33,7 @@ export async function discover(service: string): Promise<() => string[]> {
       const isExpired = performance.now() - seenMs > retentionMs
       if (isExpired && !addresses.includes(address)) lastSeenMs.delete(address)
     }
-    state.cached = `${addresses.length} instances`
+    state.cached = addresses.join(' ') || 'none'
     metric.gauge('cached', addresses.length)
   }
 

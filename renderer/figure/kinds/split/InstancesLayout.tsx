@@ -1,16 +1,17 @@
 /** Routers send requests to a column of instances, which stands above its history. */
-import type { SplitData, SplitTarget } from '../../../../app/sdk/orrery.d.ts'
+import type { SplitData } from '../../../../app/sdk/orrery.d.ts'
 import { sortNames } from '../../../current-run/view-records.ts'
 import { t } from '../../../i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { type Box, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Label } from '../../parts/text.tsx'
 import { measureHistory, SplitHistory } from './SplitHistory.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
 import { Retries, Store } from './SplitSides.tsx'
-import { computeShares, findLatest, getTone, listSent } from './split-state.ts'
+import { SplitTargetBox } from './SplitTargetBox.tsx'
+import { computeShares, findLatest, getTone } from './split-state.ts'
 
 const maxTargets = 9
 const headerPx = 24
@@ -30,7 +31,7 @@ function listSections({ targets = [], groups = [], hasFrames }: SplitData, frame
 }
 
 export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
-  const { routers = [] } = data
+  const routers = data.routers?.slice(0, 4) ?? []
   const sections = listSections(data, frame)
   const names = sections.flatMap((section) => section.names)
   const historyTop = frame.height - measureHistory(data, frame, names.length)
@@ -119,103 +120,13 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
       )}
       {[...boxes].map(([name, box]) => {
         const target = targets.get(name)
-        return target && <Target key={name} {...{ data, frame, target, box }} />
+        return target && <SplitTargetBox key={name} {...{ data, frame, target, box }} />
       })}
       <Label x={marginPx} y={58} size={14} isBold maxWidth={area.x - marginPx - 30}>
         {data.marks?.findLast(({ event }) => frame.has(event))?.text ?? ''}
       </Label>
       <Highlight frame={frame} part="targets" {...area} x={area.x - 6} width={area.width + 12} />
       <SplitHistory data={data} frame={frame} names={names} top={historyTop} />
-    </>
-  )
-}
-
-function Target(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box }) {
-  const { data, frame, target, box } = props
-  const outage = frame.getOutage(target.name)
-  const tone = getTone(data, target.group)
-  const own = listSent(data, frame).filter(
-    (request) => request.target === target.name && request.group === target.group,
-  )
-  const inFlight = own.filter(({ endEvent }) => !frame.has(endEvent))
-  const ended = own.filter(({ endEvent }) => frame.has(endEvent))
-  const count = (kind?: string) => ended.filter(({ outcome }) => outcome === kind).length
-  const [failed, wrong] = [count('failed'), count('wrong')]
-  const detail =
-    target.detail ?? t('splitFigure.served', { count: count(), retried: count('retried') })
-  const statuses: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-    slow: t('figure.slow'),
-    starting: t('splitFigure.starting'),
-    draining: t('splitFigure.draining'),
-    gone: t('splitFigure.stopped'),
-  }
-  const isFaulty = outage === 'crash' || outage === 'pause' || outage === 'slow'
-  const isAbsent = outage === 'gone' || outage === 'starting'
-  const note = [
-    statuses[outage ?? ''],
-    failed > 0 && t('splitFigure.failed', { count: failed }),
-    wrong > 0 && t('splitFigure.wrong', { count: wrong }),
-  ]
-    .filter(Boolean)
-    .join(', ')
-  const hasDetail = box.height >= 44
-  const y = box.y + box.height / 2 + (hasDetail ? -4 : 5)
-  const version = data.hasFrames ? '' : (target.group ?? '')
-  const title = target.name.replace('#', ' ')
-  const titleX = box.x + 12 + (version === '' ? 0 : measureText(version, { size: 18 }) + 8)
-  const dotsX = titleX + measureText(title, { size: 14 }) + 14
-  const noteWidth = Math.min(measureText(note, { isBold: true }), box.x + box.width - dotsX)
-  const room = box.x + box.width - 16 - noteWidth - dotsX
-  const pitch = clamp(room / Math.max(1, inFlight.length), 6, 14)
-  const shown = inFlight.slice(0, Math.max(0, Math.floor(room / pitch)))
-  const flightText = t('splitFigure.inFlight')
-  const hasCaption = shown.length > 1 && shown.length * pitch + measureText(flightText) < room
-  return (
-    <>
-      <Cell
-        {...box}
-        radius={8}
-        tone={isFaulty ? 'failure' : isAbsent ? 'context' : tone}
-        state={outage === 'crash' ? 'stale' : isAbsent ? 'missing' : 'normal'}
-      />
-      <Label x={box.x + 12} y={y + 1} size={18} isBold ink={isAbsent ? 'faint' : tone}>
-        {version}
-      </Label>
-      <Label x={titleX} y={y} size={14} isBold ink={isAbsent ? 'faint' : 'strong'}>
-        {title}
-      </Label>
-      {shown.map(({ event }, i) => (
-        <RequestDot
-          key={event}
-          x={dotsX + i * pitch}
-          y={y - 5}
-          radius={pitch * 0.4}
-          tone={tone}
-          isFocus={frame.isFocus(event)}
-        />
-      ))}
-      {hasCaption && (
-        <Label x={dotsX + shown.length * pitch} y={y}>
-          {flightText}
-        </Label>
-      )}
-      <Label
-        x={box.x + box.width - 10}
-        y={y}
-        anchor="end"
-        isBold
-        ink={isFaulty || failed + wrong > 0 ? 'failure' : 'normal'}
-        maxWidth={noteWidth + 1}
-      >
-        {note}
-      </Label>
-      {hasDetail && !isAbsent && (
-        <Label x={box.x + 12} y={y + 19} maxWidth={box.width - 20}>
-          {detail}
-        </Label>
-      )}
     </>
   )
 }

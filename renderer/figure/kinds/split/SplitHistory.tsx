@@ -136,6 +136,10 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
     return { x: getX(from), y: y - height / 2, width: getX(to) - getX(from), height }
   }
   const own = data.targets?.filter((target) => target.name === name && frame.has(target.event))
+  // Failures are drawn last, so that other requests do not cover them.
+  const requests = listSent(data, frame)
+    .filter(({ target }) => target === name)
+    .sort((a, b) => Number(isHarmed(a, frame)) - Number(isHarmed(b, frame)))
   const outages = run
     .listOutages(name)
     .filter(({ kind, from }) => frame.has(from) && kind !== 'partition' && kind !== 'draining')
@@ -144,14 +148,11 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
       <Label x={axisLeftPx - 10} y={y + 4.5} anchor="end" maxWidth={140}>
         {name.replace('#', ' ')}
       </Label>
-      {own?.map(({ event, group }, i) => (
-        <rect
-          key={event}
-          {...getBox(event, own[i + 1]?.event)}
-          fill={tones[getTone(data, group)].line}
-          opacity={0.22}
-        />
-      ))}
+      {own?.map(({ event, group, fault }, i) => {
+        const box = getBox(event, own[i + 1]?.event)
+        if (fault !== undefined) return <Cell key={event} {...box} tone="failure" state="stale" />
+        return <rect key={event} {...box} fill={tones[getTone(data, group)].line} opacity={0.22} />
+      })}
       {outages.map(({ kind, from, to }) => {
         const box = getBox(from, to)
         if (kind === 'gone' || kind === 'starting')
@@ -160,10 +161,9 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
           box.width > 0 && <Cell key={`${kind} ${from}`} {...box} tone="failure" state="stale" />
         )
       })}
-      {listSent(data, frame).map((request) => {
-        const { event, target, endEvent, group } = request
-        if (target !== name || !frame.has(endEvent) || run.getMs(endEvent) < frame.period.fromMs)
-          return null
+      {requests.map((request) => {
+        const { event, endEvent, group } = request
+        if (!frame.has(endEvent) || run.getMs(endEvent) < frame.period.fromMs) return null
         return (
           <RequestDot
             key={event}

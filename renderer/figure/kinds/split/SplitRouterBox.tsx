@@ -1,10 +1,10 @@
 /** A router with the entries of its table. */
 import type { SplitData, SplitRouter } from '../../../../app/sdk/orrery.d.ts'
-import { clamp, type DrawingProps } from '../../frame.ts'
+import type { DrawingProps } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, InstanceBox } from '../../parts/shapes.tsx'
 import { Label, wrapText } from '../../parts/text.tsx'
-import { findLatest, getTone, listRoutes } from './split-state.ts'
+import { findLatest, getLifeLeft, getTone, listRoutes } from './split-state.ts'
 
 export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitRouter; box: Box }) {
   const { data, frame, router, box } = props
@@ -21,19 +21,22 @@ export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitR
           {line}
         </Label>
       ))}
-      {entries.map(({ event, key, label = '', targets: [first = ''], expiresMs }, i) => {
+      {entries.map((route, i) => {
+        const {
+          key,
+          label = '',
+          targets: [first = ''],
+        } = route
         const cell = { x: box.x + 10, y: box.y + top + 30 * i, width: box.width - 20, height: 26 }
-        const lifeMs = (expiresMs ?? 0) - frame.run.getMs(event)
-        const left = lifeMs > 0 ? clamp(((expiresMs ?? 0) - frame.nowMs) / lifeMs, 0, 1) : 0
-        const isExpired = expiresMs !== undefined && left === 0
+        const left = getLifeLeft(route, frame)
         const tone = getTone(data, targets.get(first)?.group)
         return (
           <g key={key}>
-            <Cell {...cell} tone={tone} state={isExpired ? 'stale' : 'normal'} />
+            <Cell {...cell} tone={tone} state={left === 0 ? 'stale' : 'normal'} />
             <rect
               {...cell}
               y={cell.y + 23}
-              width={cell.width * left}
+              width={cell.width * (left ?? 0)}
               height={3}
               fill={tones.cost.line}
             />

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { SplitData } from '../../../../app/sdk/orrery.d.ts'
-import { computeShares, computeTally, packRows } from './split-state.ts'
+import { computeShares, computeTally, findPaths, packRows } from './split-state.ts'
 
 const at = (row: number) => ({ has: (event?: number) => event !== undefined && event <= row })
 
@@ -42,4 +42,21 @@ test('only overlapping requests get different rows', () => {
     [5, 7],
   ])
   expect(rows).toEqual([0, 1, 1, 2, 0])
+})
+
+test('the paths show the attempts of the latest request that has ended', () => {
+  const requests = [
+    { event: 1, target: 'a', endEvent: 2 },
+    { event: 3, target: 'a', endEvent: 4, outcome: 'retried' },
+    { event: 5, target: 'b', previous: 'a', endEvent: 6 },
+    { event: 7, target: 'b', endEvent: 8, outcome: 'failed' },
+  ] as const
+  const getPaths = (row: number) => Object.fromEntries(findPaths(requests, at(row)))
+  expect([1, 3, 4, 7, 8].map(getPaths)).toEqual([
+    {},
+    { a: 'normal' },
+    { a: 'hollow' },
+    { a: 'hollow', b: 'normal' },
+    { b: 'failed' },
+  ])
 })

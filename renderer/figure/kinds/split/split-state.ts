@@ -1,5 +1,10 @@
-import type { SplitData, SplitRequest, ViewRecord } from '../../../../app/sdk/orrery.d.ts'
-import type { Frame } from '../../frame.ts'
+import type {
+  SplitData,
+  SplitRequest,
+  SplitRoute,
+  ViewRecord,
+} from '../../../../app/sdk/orrery.d.ts'
+import { clamp, type Frame } from '../../frame.ts'
 
 type Moment = Pick<Frame, 'has'>
 
@@ -41,6 +46,28 @@ export const isHarmed = ({ outcome, endEvent }: SplitRequest, frame: Moment) =>
 export function getDotState({ outcome, endEvent }: SplitRequest, frame: Moment) {
   if (outcome === undefined || !frame.has(endEvent)) return 'normal'
   return outcome === 'retried' ? 'hollow' : outcome
+}
+
+/** Returns the share of an entry's lifetime that is left, or undefined if it never expires. */
+export function getLifeLeft({ event, expiresMs }: SplitRoute, frame: Frame): number | undefined {
+  if (expiresMs === undefined) return undefined
+  const lifeMs = expiresMs - frame.run.getMs(event)
+  return lifeMs > 0 ? clamp((expiresMs - frame.nowMs) / lifeMs, 0, 1) : 0
+}
+
+export type PathState = 'normal' | 'hollow' | 'failed'
+
+/** Returns the targets that the latest of some requests tried, and how each attempt ended. */
+export function findPaths(requests: readonly SplitRequest[], frame: Moment) {
+  const ended = requests.filter(({ endEvent }) => frame.has(endEvent))
+  const last = ended.at(-1)
+  const final = ended.findLast(({ outcome }) => outcome !== 'retried')
+  const paths = new Map<string | undefined, PathState>([[final?.target, 'normal']])
+  paths.set(last?.outcome === 'retried' ? last.target : final?.previous, 'hollow')
+  if (final?.outcome === 'failed') paths.set(final.target, 'failed')
+  else if (final && final === last) paths.set(final.target, 'normal')
+  paths.delete(undefined)
+  return paths
 }
 
 /** Counts harmed requests, clients that reached the second group, or tests with a false winner. */

@@ -3,12 +3,24 @@ import type { SplitData } from '../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../i18n/translate.ts'
 import { type FigureKind, marginPx } from '../../frame.ts'
 import { BigNumber } from '../../parts/text.tsx'
+import { CachesLayout } from './CachesLayout.tsx'
 import { ClientsLayout } from './ClientsLayout.tsx'
 import { InstancesLayout } from './InstancesLayout.tsx'
+import { PodLayout } from './PodLayout.tsx'
+import { RegionsLayout } from './RegionsLayout.tsx'
+import { RegistryLayout } from './RegistryLayout.tsx'
 import { computeTally } from './split-state.ts'
 import { TestsLayout } from './TestsLayout.tsx'
 
-const layouts = { instances: InstancesLayout, clients: ClientsLayout, tests: TestsLayout }
+const layouts = {
+  instances: InstancesLayout,
+  clients: ClientsLayout,
+  tests: TestsLayout,
+  caches: CachesLayout,
+  regions: RegionsLayout,
+  registry: RegistryLayout,
+  pod: PodLayout,
+}
 
 export const split: FigureKind<SplitData> = {
   Drawing({ data, frame }) {
