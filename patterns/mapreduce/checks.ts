@@ -210,9 +210,12 @@ export default [
       const wasRejected =
         !['ok', 'pending'].includes(outcome) && run.calls('worker', 'map').length === 0
       if (unfinished === 0 || (wasRejected && !hasNoFaults(run))) return undefined
-      return {
-        because: `${unfinished} of ${run.knobs.partitions} partitions have no output; expected 0`,
-      }
+      const observed = `${unfinished} of ${run.knobs.partitions} partitions have no output`
+      const missing = run.calls('worker', 'reduce').findLast(({ result }) => result)?.result.missing
+      const cause = missing?.length
+        ? `. The last reducer could not fetch the output of these map tasks: ${missing.join(', ')}`
+        : ''
+      return { because: `${observed}; expected 0${cause}` }
     }),
     { id: 'every-job-comes-end', role: 'invariant' },
   ),
@@ -306,7 +309,10 @@ export default [
 
   compare('a job survives a worker crash only if the master repeats completed map tasks', {
     id: 'reexecution-finishes-job',
-    runs: { naive: { variant: 'naive' }, pattern: {} },
+    runs: {
+      naive: { scenario: 'disk-gone', variant: 'naive' },
+      pattern: { scenario: 'disk-gone' },
+    },
     measure: countUnfinishedPartitions,
     unit: 'unfinished partitions',
     holds: ({ naive, pattern }) => naive > 0 && pattern === 0,

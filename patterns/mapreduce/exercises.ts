@@ -1,4 +1,4 @@
-import { always, exercise, slow, type Trial, type Witness } from 'orrery'
+import { always, crash, exercise, slow, type Trial, type Witness } from 'orrery'
 import {
   cents,
   computeSequentially,
@@ -42,7 +42,14 @@ function findExcessiveBackup(run: JobRun): Witness | undefined {
 function findSlowJob(run: JobRun): Witness | undefined {
   const jobMs = measureJobMs(run)
   if (jobMs <= limits.jobMs) return undefined
-  return { because: `the job took ${jobMs} ms; expected at most ${limits.jobMs} ms` }
+  const because = `the job took ${jobMs} ms; expected at most ${limits.jobMs} ms`
+  const [slowest] = ['map', 'reduce']
+    .flatMap((method) => run.calls('worker', method))
+    .sort((a, b) => b.waitedMs - a.waitedMs)
+  if (!slowest) return { because }
+  const { event, method, payload, to, waitedMs } = slowest
+  const attempt = `${method} task ${payload.n} on ${to}, with ${Math.round(waitedMs)} ms`
+  return { event, because: `${because}. The longest attempt was ${attempt}` }
 }
 
 function computeAverages(input: Input): Map<string, unknown> {
@@ -94,11 +101,143 @@ function findOversizedPartition(run: JobRun): Witness | undefined {
   }
 }
 
+function findBadPartitioning(run: JobRun): Witness | undefined {
+  const partitions = listPartitions(run).map((pairs) => pairs.map(([key]) => key))
+  const event = getRequest(run).lastEvent
+  for (const key of partitions.flat()) {
+    const { length } = partitions.filter((keys) => keys.includes(key))
+    if (length > 1)
+      return {
+        event,
+        because: `the counts of ${key} went to ${length} reducers, so each has a partial total; expected one reducer`,
+      }
+  }
+  if (partitions.filter((keys) => keys.length > 0).length !== 1) return undefined
+  return { event, because: 'one reducer received every word; expected several to share the work' }
+}
+
+/** Finds a reducer that was sent to map output from before a failed heartbeat of its worker. */
+function findOutdatedLocation(run: JobRun): Witness | undefined {
+  const maps = run.calls('worker', 'map').filter(({ failed }) => !failed)
+  const pings = run.calls('worker', 'ping').filter((it) => it.failed && it.endEvent > 0)
+  for (const { event, payload, sentMs } of run.calls('worker', 'reduce')) {
+    for (const { to, event: pingEvent } of pings.filter(({ endMs }) => endMs! < sentMs)) {
+      const n = (payload.locations[to] as number[] | undefined)?.find((n) =>
+        maps.every((it) => it.to !== to || it.payload.n !== n || it.endEvent < pingEvent),
+      )
+      if (n !== undefined)
+        return {
+          event,
+          because: `the master sent a reducer to fetch map task ${n} from ${to}, which had failed a heartbeat; expected the task to run again first`,
+        }
+    }
+  }
+  return undefined
+}
+
+const skip = { scenarios: { 'six-splits': 'The other scenarios run the same program.' } }
+
 export default [
+  exercise({
+    id: 'one-reducer-per-word',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Give each word one total',
+    task: '`partitionOf` assigns pairs to the reducers in turn, so the result lists a word several times with partial totals. Fix it.',
+    checklist: [
+      {
+        text: 'Each word has one correct total.',
+        checks: ['words-are-partitioned', 'result-loop-over-whole', 'no-key-missing-none'],
+        told: ['partial total', 'the result for', 'times in the result'],
+      },
+      { text: 'Several reducers share the words.', told: ['received every word'] },
+    ],
+    hint: 'Every worker must choose the same number, from 0 to `partitions - 1`, for the same key.',
+    success:
+      'This is hash partitioning. The workers agree on the reducer of each word without exchanging a message.',
+    question: 'Why would a table in which each worker remembers its own first choice not work?',
+    answer:
+      'Each worker has its own memory and sees the words in a different order, so two workers could choose different reducers for one word. The partition must depend only on values that all map tasks share.',
+    scenario: 'six-splits',
+    editable: ['lib/partition.ts'],
+    trials: [{ scenario: 'count', knobs: { documents: 1, partitions: 2 } }],
+    check: always('each word reaches one of several reducers', forEachJob(findBadPartitioning), {
+      id: 'words-are-partitioned',
+      role: 'invariant',
+    }),
+  }),
+
+  exercise({
+    id: 'repeat-lost-maps',
+    level: 'rebuild',
+    section: 'find-lost-output',
+    title: 'Recover lost map output',
+    task: 'This master retries a task that fails, but it never repeats a completed one, so a job cannot finish after a worker has lost its disk. Change the scheduler so that it can.',
+    checklist: [
+      {
+        text: 'After a failed heartbeat, the completed map tasks of that worker run again before any further reduce task starts.',
+        told: ['failed a heartbeat'],
+      },
+      {
+        text: 'The job finishes, even if the worker restarts between two heartbeats.',
+        checks: ['every-job-comes-end', 'client-receives-result'],
+      },
+      {
+        text: 'Tasks whose output is still available do not run again.',
+        checks: ['finished-map-runs-again', 'finished-reduce-kept-whoever'],
+      },
+    ],
+    constraints: [
+      {
+        text: 'The result equals that of a sequential computation.',
+        checks: ['result-loop-over-whole', 'no-key-missing-none'],
+      },
+      'A worker can crash in either phase, and the master can crash too.',
+    ],
+    hint: 'A task is assigned again if its `worker` is `null`. The master learns of lost output in two places: in `monitor`, and from `output.missing` in `execute`.',
+    success:
+      'The master now recomputes lost output from the input instead of keeping copies of it.',
+    question: 'Why does a completed reduce task not have to run again after its worker crashes?',
+    answer:
+      "Its output is in durable storage that does not depend on the worker. Map output exists only on the worker's own disk, because it is temporary and can be computed again from the input.",
+    scenario: 'disk-gone',
+    variant: 'naive',
+    editable: ['lib/scheduler.ts'],
+    trials: [
+      { scenario: 'count', faults: [crash('worker#2').at(225, { restartAfterMs: 5 })], seeds: 2 },
+    ],
+    skip,
+    check: always(
+      'no reducer is sent to output that a failed heartbeat has invalidated',
+      forEachJob(findOutdatedLocation),
+      { id: 'lost-output-is-replaced', role: 'performance', scenarios: ['disk-gone'] },
+    ),
+  }),
+
   exercise({
     id: 'combine-averages',
     title: 'Compute averages with a combiner',
-    task: 'In this version, the `coins` program must return the average value of a coin in each bag, as an unrounded number of cents with the name of the bag as the key. Its results are wrong when the combiner is on. Make them correct for any bag size and split size, with `combiner` set to `on` or `off`, and even if a task runs twice. With the combiner on, the worker applies `combine` to parts of a split and then to the results, and each split may send at most one pair, whose value has at most 100 characters as JSON. The other programs must keep working. Why is an average of averages correct if all groups have the same size?',
+    level: 'extension',
+    section: 'hot-keys-and-combiners',
+    task: 'In this version, the `coins` program must return the average value of a coin in each bag. Its results are wrong when the combiner is on. Make them correct.',
+    checklist: [
+      {
+        text: 'The result has the name of each bag as a key, and its unrounded average in cents as the value.',
+        told: ['the result for', 'times in the result'],
+      },
+      {
+        text: 'With the combiner on, each split sends at most one pair, whose value has at most 100 characters as JSON.',
+        told: ['one pair per split', 'expected at most 100'],
+      },
+    ],
+    constraints: [
+      'The results are correct for any bag size and split size, with `combiner` set to `on` or `off`, and even if a task runs twice.',
+      'With the combiner on, the worker applies `combine` to parts of a split and then to the results.',
+      'The other programs keep working.',
+    ],
+    success: 'The partial results can now be merged in any grouping and in any order.',
+    question: 'Why is an average of averages correct if all groups have the same size?',
+    skip,
     hint: 'Consider what `combine` and `reduce` must know about a partial result to give it the correct weight. The worker can call `combine` repeatedly or not at all, so its input and its output need the same type.',
     answer:
       'An average of averages gives every group the same weight, which matches its share of the coins only if all groups contain the same number of coins. Sums and counts can be merged in any grouping and order, so the map function and the combiner emit both, and only the reducer divides.',
@@ -127,7 +266,32 @@ export default [
   exercise({
     id: 'in-order',
     title: 'Sort the output across partitions',
-    task: 'Each partition is sorted, but their concatenation is not. Change `partitionOf` so that every key in a partition sorts before every key in the next one. In this version, it also receives a sample of the input words, which might not contain every key. With the default input size and any number of partitions, a partition may hold at most 15 percentage points more than an equal share of the input words, counting repetitions. This limit does not apply to the `coins` job. A worker can run several jobs with different vocabularies and word frequencies, and the results must stay correct if a worker or the master crashes. Why must all map tasks use the same sample?',
+    alias: 'sort-the-output',
+    level: 'extension',
+    section: 'other-jobs',
+    task: 'Each partition is sorted, but their concatenation is not. Change `partitionOf` so that it is. In this version, the function also receives a sample of the input words.',
+    checklist: [
+      {
+        text: 'Every key in a partition sorts before every key in the next one.',
+        told: ['alphabetical order'],
+      },
+      {
+        text: 'A partition holds at most 15 percentage points more than an equal share of the input words, counting repetitions.',
+        told: ['of the input words'],
+      },
+      {
+        text: 'The job finishes with the correct result, even if the sample lacks some keys.',
+        checks: ['every-job-comes-end', 'result-loop-over-whole', 'no-key-missing-none'],
+      },
+    ],
+    constraints: [
+      'The limit on the share applies with the default input size and any number of partitions. It does not apply to the `coins` job.',
+      'A worker can run several jobs with different vocabularies and word frequencies.',
+      'The results stay correct if a worker or the master crashes.',
+    ],
+    success: 'This is range partitioning with sampled boundaries, which is how MapReduce sorts.',
+    question: 'Why must all map tasks use the same sample?',
+    skip,
     hint: 'Fixed letter ranges do not fit every vocabulary. The sample shows approximately what fraction of the input sorts before a key.',
     answer:
       'The sample determines the range boundaries. If two map tasks used different boundaries, they could send one key to two reducers, and the result would contain two partial counts. A repeated map task needs the same boundaries too, so the master derives the sample deterministically from the stored input.',
@@ -151,7 +315,33 @@ export default [
   exercise({
     id: 'backup-tasks',
     title: 'Finish a job despite a straggler',
-    task: 'The job waits for one slow worker while the others are idle. Change `selectTask` so that the job takes at most 400 ms with the default parameters, whichever of the three workers is slow and whether it slows down in the map phase or in the reduce phase. Unless a process crashes, each task may have at most two attempts, and the job may have at most six attempts more than it has tasks. The limits on time and attempts also apply with a moderately slow worker or none, to the `coins` job, and to each of up to ten one-document jobs that the same master receives 100 ms apart. After a crash, the job must still finish with the correct result and must not repeat completed tasks whose output is available. Why would this technique not help with a hot key?',
+    level: 'extension',
+    section: 'stragglers',
+    task: 'The job waits for one slow worker while the others are idle. Change `selectTask` so that a slow worker no longer delays it.',
+    checklist: [
+      {
+        text: 'The job takes at most 400 ms, whichever of the three workers is slow and whether it slows down in the map phase or in the reduce phase.',
+        told: ['at most 400 ms'],
+      },
+      {
+        text: 'Unless a process crashes, each task has at most two attempts, and the job has at most six attempts more than it has tasks.',
+        told: ['attempts; expected'],
+      },
+    ],
+    constraints: [
+      'The limits on time and attempts apply with the default parameters. They also apply with a moderately slow worker or none, to the `coins` job, and to each of up to ten one-document jobs that the same master receives 100 ms apart.',
+      {
+        text: 'After a crash, the job still finishes with the correct result.',
+        checks: ['every-job-comes-end', 'result-loop-over-whole', 'no-key-missing-none'],
+      },
+      {
+        text: 'Completed tasks whose output is available do not run again.',
+        checks: ['finished-map-runs-again', 'finished-reduce-kept-whoever'],
+      },
+    ],
+    success: 'This is speculative execution. It spends idle capacity to shorten the slowest task.',
+    question: 'Why would this technique not help with a hot key?',
+    skip,
     hint: '`task.running` lists the attempts in progress. The scheduler uses the first attempt that completes and ignores later ones.',
     answer:
       'A backup task helps if the machine is slow, because another machine can process the same input sooner. With a hot key, the input itself is large, so the backup takes as long as the original and starts later. Use a combiner, or divide the key among several reducers.',

@@ -42,6 +42,9 @@ function submitJobs(program: string, isSeries = false): (knobs: Knobs) => Load[]
     )
 }
 
+const shortText = `sun moon sun mars sun  moon moon sun moon mars  mars sun mars sun mars
+  moon mars moon moon mars  sun sun moon mars sun  mars moon sun moon moon`.replace(/\s+/g, ' ')
+
 const minRunMs = 2_500
 
 /** Leaves enough time to repeat the job's work and to wait for a straggler. */
@@ -79,6 +82,27 @@ export default lab({
     },
   },
   scenarios: {
+    'six-splits': scenario({
+      title: 'Small word count',
+      about:
+        'Three workers count the 30 words of one short text. Follow one word from the splits to its total.',
+      endMs: ({ usPerWord }) => 400 + Math.ceil(usPerWord / 10),
+      knobs: { chunkWords: 5, usPerWord: 2_000 },
+      load: [
+        burst({
+          from: 'analyst',
+          to: 'master',
+          method: 'run',
+          size: 1,
+          startMs: 100,
+          payload: () => ({
+            job: 'job-1',
+            program: 'word-count',
+            documents: [{ document: 'page-1', text: shortText }],
+          }),
+        }),
+      ],
+    }),
     'disk-gone': scenario({
       title: 'Worker crash in the map phase',
       about:

@@ -31,6 +31,7 @@ async function runMap(request: MapRequest): Promise<void> {
   mapOutputs.set(`${job}/${n}`, output)
   state.mapOutputs = mapOutputs.size
   metric.count('mapped')
+  state.lastOutput = { job, n, output }
 }
 
 async function fetchOutput(worker: string, request: FetchRequest): Promise<Output> {

@@ -79,8 +79,6 @@ export async function schedule(job: Job, saved: TaskRow[], save: SaveTask): Prom
         if (health.get(worker)!.signal.aborted) health.set(worker, new AbortController())
       } catch {
         health.get(worker)!.abort()
-        // The worker's completed map tasks remain completed,
-        // although their output is unavailable.
       }
       await sleep(knob('pingMs'))
     }
