@@ -68,18 +68,72 @@ const skipScenarios = (ids: string[], reason: string) =>
   Object.fromEntries(ids.map((id) => [id, reason]))
 const rpcOnly = skipScenarios(['release', 'new-field', 'sizes'], 'The edge receives no requests.')
 
+function findMisreadPayments(run: Run): Witness[] {
+  const cause = 'Version 2 does not read the fields under the numbers that the shop sends.'
+  return [...findWrongTransfers(run), ...findAvoidableFailures(run)].map((witness) => ({
+    ...witness,
+    because: `${witness.because} ${cause}`,
+  }))
+}
+
 export default [
+  exercise({
+    id: 'keep-the-numbers',
+    level: 'warm-up',
+    section: 'how-it-works',
+    title: 'Make a release compatible',
+    task: 'Since version 2 of the bank moved `cents` to the top of its message, every payment fails. Fix the bank without changing the shop.',
+    checklist: [
+      {
+        text: 'Version 2 books each payment from the customer to the shop.',
+        checks: ['release-is-compatible', 'meant-booked', 'no-avoidable-failures'],
+      },
+    ],
+    hint: 'The order of the lines does not matter. Compare the numbers with those in `shop.ts`.',
+    success: 'The release is now backward compatible, because every number has kept its meaning.',
+    question: 'Why did these payments fail, whereas swapping `from` and `to` caused no error?',
+    answer:
+      'Decoding succeeded in both cases. Here, the bank read the amount as an account number, and the database rejected it because no such account exists. Two swapped account numbers are both valid, so nothing could detect that mistake.',
+    scenario: 'release',
+    variant: 'pattern',
+    editable: ['bank@v2.ts'],
+    check: always('Version 2 understands the messages of the shop', findMisreadPayments, {
+      id: 'release-is-compatible',
+      role: 'invariant',
+    }),
+  }),
+
   exercise({
     id: 'a-new-field',
     title: 'Add a field without breaking old programs',
-    task: `An order can have a \`note\`, but the shop does not send it to the bank. Add it to \`TransferRequest\` in the shop and in version 2 of the bank, which is deployed during the run.
-
-- Version 2 stores the order's note with the transfer, complete and unchanged, even if the bank crashes. If the note is missing or empty, it stores \`null\`.
-- Version 1 of the bank keeps booking the shop's payments correctly, without their notes.
-- Payment terminals call the bank directly and cannot be updated. Their IDL has the same four fields and also \`string coupon = 5\`. Their payments keep working and have a \`null\` note.
-- A checkout still succeeds only if the bank has booked it under the order's ID, and all other methods and routes keep working.
-
-Why can the shop be deployed before the bank?`,
+    alias: 'add-a-field',
+    level: 'extension',
+    section: 'add-and-remove-fields',
+    task: 'An order can have a `note`, but the shop does not send it to the bank. Add it to `TransferRequest` in the shop and in version 2 of the bank, which is deployed during the run.',
+    checklist: [
+      {
+        text: "Version 2 stores the order's note with the transfer, complete and unchanged, even if the bank crashes. If the note is missing or empty, it stores `null`.",
+        told: ['from the customers has the note'],
+      },
+      {
+        text: "Version 1 of the bank keeps booking the shop's payments correctly, without their notes.",
+        checks: ['notes-stored', 'meant-booked'],
+        told: ['The bank moved', 'has no transfer'],
+      },
+      {
+        text: 'Payment terminals call the bank directly and cannot be updated. Their IDL has the same four fields and also `string coupon = 5`. Their payments keep working and have a `null` note.',
+        told: ['from the terminals'],
+      },
+    ],
+    constraints: [
+      "A checkout still succeeds only if the bank has booked it under the order's ID.",
+      {
+        text: 'All other methods and routes keep working.',
+        checks: ['no-avoidable-failures', 'changed-reads', 'binary-shorter-json'],
+      },
+    ],
+    success: 'Old and new programs now work together, because the note has an unused number.',
+    question: 'Why can the shop be deployed before the bank?',
     hint: '`bookTransfer` takes the note as its second argument. The decoder matches fields by number and wire type, and it returns an empty string for a missing `string` field. Consider what a terminal sends under each number.',
     answer:
       'Version 1 of the bank skips a field whose number it does not know, and all other fields keep their numbers. The payments are therefore correct in either deployment order, although notes are lost until both programs are updated. The note needs a number that has never been used, because the bank would read the coupons of the terminals as notes if it had the number 5. `reserved 5` prevents that mistake in later changes.',
@@ -116,15 +170,42 @@ Why can the shop be deployed before the bank?`,
   exercise({
     id: 'repeat-what-may-be',
     title: 'Retry only when it is safe',
-    task: `The edge returns an error as soon as one call to the bank gets no response. Add retries that meet these requirements:
-
-- If an attempt times out or its connection fails, retry a request whose method HTTP defines as idempotent. Give up after three attempts in total. Each attempt keeps its own timeout of 100 ms.
-- Do not send any other request again if the bank may have received it.
-- When the bank responds, return its status, headers, and body without another attempt, even if the status is an error. Otherwise, return 504 if the last attempt timed out and 502 if its connection failed.
-- Respond within 500 ms, including an optional backoff.
-- Keep the current caching behavior, including the headers of cached responses.
-
-Why can the edge decide this without knowing anything about customers?`,
+    alias: 'safe-retries',
+    level: 'rebuild',
+    section: 'retries-and-idempotent-methods',
+    task: 'The edge returns an error as soon as one call to the bank gets no response. Add retries for the requests that are safe to repeat.',
+    checklist: [
+      {
+        text: 'If an attempt times out or its connection fails, the edge retries a request whose method HTTP defines as idempotent. It gives up after three attempts in total.',
+        told: ['3 attempts'],
+      },
+      {
+        text: 'It does not send any other request again if the bank may have received it.',
+        checks: ['safe-retries', 'one-customer-per-post'],
+        told: ['non-idempotent', 'One POST created'],
+      },
+      {
+        text: 'When the bank responds, the edge returns its status, headers, and body without another attempt, even if the status is an error.',
+        told: ['had responded', "expected the bank's"],
+      },
+      {
+        text: 'Otherwise, it returns 504 if the last attempt timed out and 502 if its connection failed.',
+        told: ['without a response from the bank'],
+      },
+    ],
+    constraints: [
+      { text: 'Each attempt keeps its own timeout of 100 ms.', told: ['a timeout of 100 ms'] },
+      {
+        text: 'The edge responds within 500 ms, including an optional backoff.',
+        told: ['a response within'],
+      },
+      {
+        text: 'The caching behavior does not change, including the headers of cached responses.',
+        checks: ['max-age-respected', 'headers-preserved', 'bank-asked-once-until'],
+      },
+    ],
+    success: 'The edge now hides lost responses without repeating the effect of a request.',
+    question: 'Why can the edge decide this without knowing anything about customers?',
     hint: '`callBank` in `lib/upstream.ts` knows the method. List the methods that are safe to repeat instead of those that are not, because clients also send `PATCH`. A signal that has timed out stays aborted, and a reset connection does not prove that the request had no effect.',
     answer:
       'HTTP defines `GET`, `HEAD`, `OPTIONS`, `PUT`, and `DELETE` as idempotent for every resource, and the server is responsible for implementing them that way. (`TRACE` is also idempotent, but `fetch` does not support it.) `POST` and `PATCH` have no such guarantee. After a timeout or a reset, the bank may already have processed the request, so repeating a `POST` can create a second customer. Retrying it safely requires an idempotency key that the bank stores with the result.',
@@ -171,14 +252,35 @@ Why can the edge decide this without knowing anything about customers?`,
   exercise({
     id: 'two-versions',
     title: 'Serve two API versions',
-    task: `The bank serves only version 2 of its REST API, so an old client gets 404. Make the edge support version 1 as well, without changing the behavior or the response headers of version 2. Clients send no query strings.
-
-- \`GET /v1/customers/:id\` returns 200 with exactly \`{ id, name, city }\`. The \`id\` is a number, and the \`name\` is the first and the last name with a space between them. It fails only if version 2 would fail for the same ID, and then with the same status.
-- Version 1 is read-only. A write to it changes nothing, and it returns 404 or 405 if the bank is healthy.
-- A read that starts after the edge has confirmed a \`POST\`, \`PUT\`, or \`DELETE\` reflects that write. No response uses data that is older than the bank's \`max-age\` allows, which the parameter \`maxAgeSeconds\` sets.
-- If the bank is healthy and \`max-age\` is at least 1 s, at most ${maxBankReads} of the scenario's 42 reads reach the bank.
-
-Why is it risky to cache the two versions under separate keys?`,
+    level: 'rebuild',
+    section: 'serve-two-api-versions',
+    task: 'The bank serves only version 2 of its REST API, so an old client gets 404. Make the edge support version 1 as well.',
+    checklist: [
+      {
+        text: '`GET /v1/customers/:id` returns 200 with exactly `{ id, name, city }`. The `id` is a number, and the `name` is the first and the last name with a space between them. The response reflects every `POST`, `PUT`, or `DELETE` that the edge had confirmed before the read started.',
+        checks: ['version-1-served', 'changed-reads'],
+      },
+      {
+        text: "No response uses data that is older than the bank's `max-age` allows, which the parameter `maxAgeSeconds` sets.",
+        checks: ['version-1-served', 'max-age-respected'],
+        told: ['expected an age'],
+      },
+      {
+        text: `If the bank is healthy and \`max-age\` is at least 1 s, at most ${maxBankReads} of the scenario's 42 reads reach the bank.`,
+        told: ['reached the bank'],
+      },
+    ],
+    constraints: [
+      'A version 1 read fails only if version 2 would fail for the same ID, and then with the same status.',
+      'Version 1 is read-only. A write to it changes nothing, and it returns 404 or 405 if the bank is healthy.',
+      {
+        text: 'The behavior and the response headers of version 2 do not change.',
+        checks: ['headers-preserved', 'retry-policy', 'bank-asked-once-until'],
+      },
+      'Clients send no query strings.',
+    ],
+    success: 'Old clients keep working, and the bank has to implement only one version.',
+    question: 'Why is it risky to cache the two versions under separate keys?',
     hint: '`read` already handles expiry and concurrent writes for any path of the bank. Consider which key `write` removes, and do not modify a `Reply` that is stored in the cache.',
     answer:
       'A write to a version 2 URL invalidates only that URL, so a separate version 1 entry stays stale unless you also remove it when the write ends. A second cache must also handle reads that overlap with a write, and it must account for the age of the data that it stores. If you derive version 1 from the cached version 2 response, there is only one entry to expire and invalidate.',

@@ -16,7 +16,6 @@ const sdk = vi.hoisted(() => ({
   db: { migrate: vi.fn() },
   platform: { stop: vi.fn() },
   self: { instance: 'service#1' },
-  sleep: vi.fn(),
   handle: () => {},
   knob: () => 1,
   log: () => {},
@@ -32,31 +31,6 @@ const syntaxErrorCode = '42601'
 beforeEach(() => {
   vi.resetModules()
   vi.resetAllMocks()
-})
-
-const startups: Record<string, () => Promise<unknown>> = {
-  'rpc-and-rest': () => load('rpc-and-rest', 'schema'),
-}
-
-describe.each(Object.entries(startups))('%s', (_, start) => {
-  test.each(unavailableCodes)('waits and repeats its migration after SQLSTATE %s', async (code) => {
-    for (let failure = 0; failure < 3; failure++) failOnce(code)
-    const attemptsAfterEachWait: number[] = []
-    sdk.sleep.mockImplementation(async () => {
-      await new Promise((resolve) => setImmediate(resolve))
-      attemptsAfterEachWait.push(sdk.db.migrate.mock.calls.length)
-    })
-    await start()
-    expect(attemptsAfterEachWait).toEqual([1, 2, 3])
-    const [first, , , last] = sdk.db.migrate.mock.calls
-    expect(last).toEqual(first)
-  })
-
-  test('does not repeat an invalid migration', async () => {
-    failOnce(syntaxErrorCode)
-    await expect(start()).rejects.toMatchObject({ code: syntaxErrorCode })
-    expect(sdk.db.migrate).toHaveBeenCalledOnce()
-  })
 })
 
 describe('rolling-deployment', () => {

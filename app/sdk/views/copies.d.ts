@@ -6,8 +6,9 @@ export interface CopiesData extends ViewData {
    * `entries`, the default, shows all entries and the source's queue. `versions` shows the history
    * of the first key. `eviction` shows the entries in the order of `orders`. `edges` shows several
    * distant caches, and `stores` shows the source's rows next to their documents in a second store.
+   * `fields` shows one message as its sender wrote it, on the wire, and as its receiver read it.
    */
-  layout?: 'entries' | 'versions' | 'eviction' | 'edges' | 'stores'
+  layout?: 'entries' | 'versions' | 'eviction' | 'edges' | 'stores' | 'fields'
   /** The service that reads the cache and the source. */
   client: string
   /** The service that has the original values, and its capacity in words. */
@@ -40,6 +41,48 @@ export interface CopiesData extends ViewData {
   edges?: readonly CopyEdge[]
   /** For `stores`: how the two stores are used. The second one keeps its data in a crash. */
   stores?: CopyStores
+  /** For `fields`: the messages. This layout ignores `keys`, `reads`, and `queries`. */
+  fields?: CopyFields
+}
+
+/** Messages whose fields are identified by number, and the programs that decode them. */
+export interface CopyFields {
+  /** The receiving instances, each with its definition of the message and from its start on. */
+  receivers: readonly (ViewRecord & { name: string; title: string; fields: readonly CopyField[] })[]
+  /** The messages, each at the event at which it was decoded or failed. */
+  messages: readonly CopyMessage[]
+  /** The name of the history's row, and what the `amount` of a message measures. */
+  track: { title: string; detail: string }
+  /** What the large number counts, which is the messages with a harmful outcome. */
+  failureLabel: string
+}
+
+/** A field of a message. Up to six fields are drawn. */
+export interface CopyField {
+  /** Its name. For a field on the wire, this is its bytes. */
+  name: string
+  /** Its number. */
+  number: number
+  /** Its value as text. */
+  value?: string
+  /** A word before the value, such as `account`. */
+  prefix?: string
+}
+
+/** One message in its three forms. */
+export interface CopyMessage extends ViewRecord {
+  /** The program that sent it. */
+  sender: string
+  /** The name of the instance that received it. */
+  receiver: string
+  /** The fields as the sender defines them. */
+  sent: readonly CopyField[]
+  /** The fields in its bytes. */
+  wire: readonly CopyField[]
+  /** The fields as the receiver decoded them. */
+  decoded?: readonly CopyField[]
+  /** What the receiver did. `amount` is the height of its bar, which can be negative. */
+  outcome?: ViewRecord & { text: string; amount?: number; isFailure?: boolean }
 }
 
 /** A cache that is near its readers and far from the source. */

@@ -16,10 +16,14 @@ import {
 
 const version = optional(nonNegative)
 const edge = optional(label)
+const fields = list(
+  object({ name: label, number: nonNegative, value: optional(label), prefix: optional(label) }),
+  6,
+)
 
 export const copies: ViewKind = {
   parse: figure({
-    layout: optional(oneOf('entries', 'versions', 'eviction', 'edges', 'stores')),
+    layout: optional(oneOf('entries', 'versions', 'eviction', 'edges', 'stores', 'fields')),
     client: label,
     source: object({ name: label, capacity: optional(label) }),
     cache: optional(
@@ -91,6 +95,23 @@ export const copies: ViewKind = {
         costs: optional(records({ query: label, store: label, blocks: nonNegative })),
       }),
     ),
+    fields: optional(
+      object({
+        receivers: records({ name: label, title: label, fields }),
+        messages: records({
+          sender: label,
+          receiver: label,
+          sent: fields,
+          wire: fields,
+          decoded: optional(fields),
+          outcome: optional(
+            object({ event: eventNumber, text: label, amount: optional(number), isFailure: flag }),
+          ),
+        }),
+        track: object({ title: label, detail: label }),
+        failureLabel: label,
+      }),
+    ),
   }),
-  parts: ['hit', 'miss', 'ttl', 'stale', 'lease', 'queue', 'eviction'],
+  parts: ['hit', 'miss', 'ttl', 'stale', 'lease', 'queue', 'eviction', 'wire'],
 }

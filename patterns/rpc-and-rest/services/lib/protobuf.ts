@@ -1,5 +1,7 @@
 // This module implements the Protocol Buffers wire format for uint32
 // and string fields. Use a maintained library in production.
+import { state } from 'orrery'
+
 type Field = { name: string; number: number; isString: boolean; isOptional: boolean }
 type Message = Record<string, number | string | undefined>
 
@@ -71,8 +73,17 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 /** A missing field decodes as 0 or an empty string, unless it is `optional`. */
 export function defineMessage<T extends Message>(idl: string) {
   const fields = parseFields(idl)
+  // The lab's figure shows the definition and the latest message.
+  state.idl = fields.map(({ name, number }) => `${name} = ${number}`).join('; ')
+  const record = (message: Message): Message => {
+    state.message = { ...message }
+    return message
+  }
   return {
-    encode: (message: T) => fields.flatMap((field) => encodeField(field, message[field.name])),
-    decode: (bytes: number[]) => decode(fields, bytes) as T,
+    encode(message: T): number[] {
+      record(message)
+      return fields.flatMap((field) => encodeField(field, message[field.name]))
+    },
+    decode: (bytes: number[]) => record(decode(fields, bytes)) as T,
   }
 }

@@ -1,4 +1,4 @@
-import { DatabaseError, db, sleep } from 'orrery'
+import { db } from 'orrery'
 
 const schema = `
   create table customers (
@@ -18,16 +18,6 @@ const schema = `
     from generate_series(1, 40) as n;
   insert into accounts (id, customer_id) select n, n from generate_series(1, 9) as n`
 
-// An instance can start while the database is unavailable. SQLSTATE
-// class 08 means that the connection failed, and 57P03 means that
-// the server is still starting.
-for (let attempt = 1; ; attempt++) {
-  try {
-    await db.migrate(schema)
-    break
-  } catch (error) {
-    if (!(error instanceof DatabaseError && /^(08|57P03)/.test(error.code)) || attempt === 100)
-      throw error
-    await sleep(100)
-  }
-}
+// If the database is unavailable, the migration throws an error,
+// and the platform starts the instance again.
+await db.migrate(schema)

@@ -7,6 +7,7 @@ import { collectHistories, countReads } from './copies-state.ts'
 import { EdgesLayout } from './EdgesLayout.tsx'
 import { EntriesLayout } from './EntriesLayout.tsx'
 import { EvictionLayout } from './EvictionLayout.tsx'
+import { countHarmful, FieldsLayout } from './FieldsLayout.tsx'
 import { StoresLayout } from './StoresLayout.tsx'
 import { VersionsLayout } from './VersionsLayout.tsx'
 
@@ -16,6 +17,7 @@ const layouts = {
   eviction: EvictionLayout,
   edges: EdgesLayout,
   stores: StoresLayout,
+  fields: FieldsLayout,
 }
 
 /** The eviction layout plays only this many lookups, so that the eye can follow each one. */
@@ -30,6 +32,11 @@ function CopiesDrawing({ data, frame }: DrawingProps<CopiesData>) {
 export const copies: FigureKind<CopiesData> = {
   Drawing: CopiesDrawing,
   describe(data, frame) {
+    if (data.fields !== undefined)
+      return t('copiesFigure.fieldsSummary', {
+        sent: data.fields.messages.filter(({ event }) => frame.has(event)).length,
+        harmful: countHarmful(data.fields, frame),
+      })
     const { reads, hits, queries, stale } = countReads(data, frame)
     if (reads === 0) return t('copiesFigure.idle')
     if (data.layout === 'stores') return t('copiesFigure.storesSummary', { reads, stale })

@@ -1,0 +1,287 @@
+import type {
+  BoundariesData,
+  BoundaryRequest,
+  CallView,
+  CopiesData,
+  CopyField,
+  CopyMessage,
+  EventView,
+  SpansData,
+  SpanTrace,
+  ViewRun,
+  ViewSpec,
+} from 'orrery'
+import { findWrongResponses, findWrongTransfers, listPayments, readTransfers } from './checks.ts'
+
+const getEnd = ({ endEvent }: CallView) => (endEvent < 0 ? undefined : endEvent)
+
+// ---- Transfers ----
+
+/** The terminals are a load, so they record no definition. */
+const terminalIdl = 'from = 1; to = 2; cents = 3; id = 4; coupon = 5'
+
+const formatValue = (value: unknown) => (value === '' ? '""' : String(value).slice(0, 40))
+
+function parseIdl(idl: unknown, message?: Record<string, unknown>): CopyField[] {
+  return [...String(idl).matchAll(/(\w+) = (\d+)/g)].map(([, name, number]) => {
+    const value = message?.[name!]
+    const text = value === undefined ? undefined : formatValue(value)
+    const prefix = name === 'from' || name === 'to' ? 'account' : undefined
+    return { name: name!, number: Number(number), value: text, prefix }
+  })
+}
+
+/** Divides a message into its fields. The wire format allows that without a definition. */
+function splitBytes(payload: unknown): CopyField[] {
+  const bytes: number[] = Array.isArray(payload) ? payload : []
+  const fields: CopyField[] = []
+  let offset = 0
+  const readVarint = (): number => {
+    const byte = bytes[offset++] ?? 0
+    return byte < 128 ? byte : byte - 128 + 128 * readVarint()
+  }
+  while (offset < bytes.length) {
+    const start = offset
+    const tag = readVarint()
+    const varint = readVarint()
+    const length = tag % 8 === 2 ? varint : 0
+    const text = new TextDecoder().decode(Uint8Array.from(bytes.slice(offset, offset + length)))
+    offset += length
+    const hex = bytes.slice(start, offset).map((byte) => byte.toString(16).padStart(2, '0'))
+    const value = formatValue(tag % 8 === 2 ? text : varint)
+    fields.push({ name: hex.join(' '), number: Math.floor(tag / 8), value })
+  }
+  return fields
+}
+
+function describeOutcome(run: ViewRun, call: CallView): CopyMessage['outcome'] {
+  const payment = listPayments(run).find(({ request }) => request.request === call.request)
+  const row = readTransfers(run).get(payment?.id ?? '')
+  const event = getEnd(call)
+  if (event === undefined) return undefined
+  if (row === undefined) return { event, text: 'The transfer fails.', isFailure: true }
+  const getName = (account: number) => (account === 1 ? 'the shop' : `customer ${account}`)
+  const text = `${getName(row.payer)} pays ${row.cents} cents to ${getName(row.payee)}.`
+  // A wrong transfer counts from its statement on, which is where the check points.
+  const witness = findWrongTransfers(run).find((it) => it.event! > call.event && it.event! < event)
+  const isFailure = row.payer !== payment!.payer || row.payee !== 1
+  return {
+    event: (isFailure && witness?.event) || event,
+    text: text.charAt(0).toUpperCase() + text.slice(1),
+    amount: Number(row.cents) * (Number(row.payee === 1) - Number(row.payer === 1)),
+    isFailure,
+  }
+}
+
+function describeTransfers(run: ViewRun): CopiesData {
+  const listStates = (name: string) => run.events('state').filter((it) => it.name === name)
+  const [definitions, records] = [listStates('idl'), listStates('message')]
+  const getIdl = (instance: string) => definitions.find((it) => it.instance === instance)?.payload
+  const messages = run.calls('bank', 'transfer').map((call): CopyMessage => {
+    const findRecord = (instance: string): EventView | undefined =>
+      records.find((it) => it.request === call.request && it.instance === instance)
+    const [sent, decoded] = [findRecord(call.from), findRecord(call.to)]
+    const wire = splitBytes(call.payload)
+    const terminalFields = parseIdl(terminalIdl).map((it, i) => ({ ...it, value: wire[i]?.value }))
+    return {
+      event: decoded?.event ?? getEnd(call) ?? call.event,
+      sender: call.from,
+      receiver: call.to,
+      sent: call.from === 'terminals' ? terminalFields : parseIdl(getIdl(call.from), sent?.payload),
+      wire,
+      decoded: decoded && parseIdl(getIdl(call.to), decoded.payload),
+      outcome: describeOutcome(run, call),
+    }
+  })
+  const banks = [...new Set(definitions.map(({ instance }) => instance))].filter((instance) =>
+    instance.startsWith('bank'),
+  )
+  const receivers = banks.map((name, index) => ({
+    event: index === 0 ? 0 : (run.events('drain')[0]?.event ?? 0),
+    name,
+    title: `bank v${index + 1}`,
+    fields: parseIdl(getIdl(name)),
+  }))
+  const track = { title: 'Shop account', detail: 'change per payment' }
+  return {
+    layout: 'fields',
+    client: 'shop',
+    source: { name: 'bank' },
+    keys: [],
+    reads: [],
+    queries: [],
+    fields: { receivers, messages, track, failureLabel: 'wrong or failed payments' },
+    period: { fromMs: 0, toMs: (run.requests().at(-1)?.sentMs ?? run.endMs) + 100 },
+    omissions: banks.length > 0 ? [] : ['The bank does not record its definition in state.idl.'],
+  }
+}
+
+// ---- HTTP requests ----
+
+const listAttempts = (run: ViewRun, { request }: CallView) =>
+  run.calls('bank').filter((call) => call.from === 'edge' && call.request === request)
+
+/** Returns whether the bank had changed a customer before a read that returned the old version. */
+function isStale(run: ViewRun, { http, event }: CallView): boolean {
+  const etag = http?.response?.headers.etag
+  if (etag === undefined || !run.hasTable('bank', 'customers')) return false
+  const change = run
+    .rowChanges('bank', 'customers')
+    .findLast((it) => it.event < event && it.row.id === http!.path.split('/')[3])
+  return change?.op === 'delete' || Number(change?.row.version) > Number(etag.replaceAll('"', ''))
+}
+
+function describeTraffic(run: ViewRun): BoundariesData {
+  const wrongEvents = new Set(findWrongResponses(run).map(({ event }) => event))
+  const requests = run.requests().map((call): BoundaryRequest => {
+    const { method, status = 0 } = call.http!
+    const newId = call.http!.response?.headers.location?.split('/').at(-1)
+    const outcome = newId ? `new ID ${newId}` : String(status || call.outcome)
+    const isDirect = call.service === 'bank'
+    const isForwarded = listAttempts(run, call).length > 0
+    const isHit = !isDirect && !isForwarded && status === 200
+    const isWrong = wrongEvents.has(call.endEvent)
+    const event = getEnd(call) ?? call.lastEvent
+    return {
+      event,
+      endEvent: event,
+      path: [
+        call.from,
+        ...(isDirect ? [] : ['edge']),
+        ...(isDirect || isForwarded ? ['bank'] : []),
+      ],
+      label: method,
+      isContrasted: method !== 'GET',
+      status: isHit ? (isStale(run, call) ? 'stale' : 'cached') : outcome,
+      verdict: call.failed
+        ? 'failed'
+        : isWrong
+          ? 'violation'
+          : status >= 400
+            ? 'blocked'
+            : undefined,
+    }
+  })
+  const clients = ['browsers', 'old client', 'back office'].filter((name) =>
+    requests.some(({ path }) => path[0] === name),
+  )
+  const hasOffice = clients.includes('back office')
+  const getRow = (name: string, index: number) =>
+    name === 'back office' ? 2 : clients.length > 2 ? index : hasOffice ? 0.5 : 1
+  return {
+    nodes: [
+      ...clients.map((name, i) => ({ name, isClient: true, column: 0, row: getRow(name, i) })),
+      { name: 'edge', column: 1, row: 0, rows: hasOffice ? 2 : 3, contents: ['HTTP cache'] },
+      { name: 'bank', column: 2, row: 0, rows: 3, contents: ['/v2/customers'] },
+    ],
+    requests,
+    tally:
+      wrongEvents.size > 0
+        ? { label: 'wrong responses', verdict: 'violation' }
+        : { label: 'requests' },
+    annotations: run.scenario === 'replay' ? undefined : describeCacheUse(requests),
+  }
+}
+
+function describeCacheUse(requests: BoundaryRequest[]) {
+  const reads = requests.filter(({ label }) => label === 'GET').sort((a, b) => a.event - b.event)
+  return reads.map(({ event }, index) => {
+    const count = (status: string) =>
+      reads.slice(0, index + 1).filter((read) => read.status === status).length
+    const hits = `${count('cached') + count('stale')} of ${index + 1} GET requests`
+    return { event, text: `The cache has answered ${hits}, ${count('stale')} with stale data.` }
+  })
+}
+
+function describeRetries(run: ViewRun): SpansData {
+  const describeCall = (call: CallView, lane: number) => ({
+    event: call.event,
+    endEvent: getEnd(call),
+    lane,
+    result: String(call.http?.status ?? call.outcome),
+    outcome: call.failed ? ('failed' as const) : undefined,
+  })
+  const traces = run.requests().map((call): SpanTrace => {
+    const { method, path, status } = call.http!
+    const attempts = listAttempts(run, call)
+    const count = attempts.length === 1 ? '1 attempt' : `${attempts.length} attempts`
+    const text = `The ${method} request ends with ${status ?? call.outcome} after ${count}.`
+    return {
+      event: call.event,
+      endEvent: getEnd(call),
+      title: method,
+      detail: path,
+      scaleMs: 400,
+      spans: [
+        { ...describeCall(call, 0), role: 'client', label: 'waiting' },
+        ...attempts.map((it, i) => ({ ...describeCall(it, Math.min(3, i + 1)), parentLane: 0 })),
+      ],
+      parts: [
+        { event: call.event, key: 'Response', value: '…', state: 'pending' },
+        ...(call.endEvent < 0 ? [] : [call.endEvent]).map((event) => ({
+          event,
+          key: 'Response',
+          value: String(status ?? call.outcome),
+          note: count,
+          state: call.failed ? ('failed' as const) : ('done' as const),
+        })),
+      ],
+      statuses: [
+        { event: call.event, text: `The edge forwards a ${method} request to the bank.` },
+        ...(call.endEvent < 0 ? [] : [{ event: call.endEvent, text, isFailure: call.failed }]),
+      ],
+    }
+  })
+  const attemptLanes = [1, 2, 3].map((n) => ({ name: `Attempt ${n}`, detail: 'edge to bank' }))
+  return { lanes: [{ name: 'Browser' }, ...attemptLanes], traces }
+}
+
+function describeRelease(run: ViewRun, change: string, result: string) {
+  const { event } = run.events('drain')[0]!
+  const next = describeTransfers(run).fields!.messages.find((it) => it.event > event)!
+  return [
+    { event: 0, text: 'The shop and the bank use the same numbers for the fields of a transfer.' },
+    { event, text: `Version 2 of the bank lists “to” first and ${change}.` },
+    { event: next.event, text: result },
+  ]
+}
+
+export default [
+  {
+    kind: 'copies',
+    title: 'Transfer',
+    scenarios: ['release', 'new-field'],
+    variants: { naive: 'Fields renumbered', pattern: 'Numbers kept' },
+    data: describeTransfers,
+    captions: {
+      'release/naive': (run) =>
+        describeRelease(
+          run,
+          'renumbers the fields',
+          'The bank now reads field 1 as “to”, so every payment runs in reverse.',
+        ),
+      'release/pattern': (run) =>
+        describeRelease(
+          run,
+          'keeps the numbers',
+          'Each value is matched by its number, so the order of the lines does not matter.',
+        ),
+    },
+  },
+  {
+    kind: 'boundaries',
+    title: 'Requests',
+    scenarios: ['resources', 'old-client', 'replay'],
+    variants: { pattern: 'Caching proxy' },
+    knob: 'maxAgeSeconds',
+    knobLabel: 'max-age',
+    data: describeTraffic,
+  },
+  {
+    kind: 'spans',
+    title: 'Attempts',
+    scenarios: ['lost-responses'],
+    variants: { pattern: 'Retries' },
+    data: describeRetries,
+  },
+] satisfies ViewSpec[]
