@@ -4,6 +4,7 @@ import { ChapterList } from '../catalogue/ChapterList.tsx'
 import { getLabTitle, listChaptersWithLabs } from '../catalogue/chapters.ts'
 import { suggestNextLab } from '../catalogue/course-outline.ts'
 import { LabGrid } from '../catalogue/LabGrid.tsx'
+import { LabThumbnail } from '../catalogue/LabThumbnail.tsx'
 import { Icon } from '../controls/Icon.tsx'
 import { createLazyComponent } from '../controls/lazy-component.tsx'
 import { useStore } from '../create-store.ts'
@@ -16,7 +17,6 @@ import { type SavedReadingPosition, usePreference } from '../store/preferences.t
 import { formatLabUrlHash } from '../store/url-state.ts'
 import { DueCardsSummary } from '../study/DueCardsSummary.tsx'
 import { formatReadingUrlHash } from './reading-url.ts'
-import { TimelineThumbnailView } from './TimelineThumbnailView.tsx'
 import './home.css'
 
 // The code that renders a run is half of the bundle, so it loads lazily and the text appears first.
@@ -87,7 +87,7 @@ function ContinueReading({ lab }: { lab: string }) {
     <>
       <p className="eyebrow">{isDone ? t('front.lastCompleted') : t('front.lastRead')}</p>
       <h1>{getLabTitle(catalogue, lab)}</h1>
-      {position?.sketch && <TimelineThumbnailView thumbnail={position.sketch} />}
+      {summary && !summary.own && <LabThumbnail lab={summary} />}
       {position?.words ? (
         <blockquote className="last-place">{position.words}</blockquote>
       ) : (

@@ -6,9 +6,6 @@ import { lessonFollowModeStore } from '../current-run/lesson-follow-mode.ts'
 import { runStore } from '../current-run/run-store.ts'
 import { labStore } from '../store/lab.ts'
 import { type SavedReadingPosition, updatePreferences } from '../store/preferences.ts'
-import type { TimelineThumbnail } from '../store/timeline-thumbnail.ts'
-import { timeWindowStore } from '../viewer/timeline/time-window.ts'
-import { createTimelineThumbnail } from './create-timeline-thumbnail.ts'
 import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { readingPositionStore } from './reading-position.ts'
 
@@ -44,7 +41,6 @@ function capturePosition(): SavedReadingPosition | null {
     lab: id,
     moment: at,
     moments: moments.length,
-    ...(phase === 'done' && { sketch: captureThumbnail() }),
     words:
       excerpt.length > maxExcerptLength
         ? `${excerpt.slice(0, maxExcerptLength).trimEnd()} …`
@@ -61,13 +57,4 @@ function capturePosition(): SavedReadingPosition | null {
 function getExcerpt(moment: LessonRunAnchor | undefined): string {
   const block = moment?.question?.prompt[0] ?? moment?.block
   return block?.kind === 'paragraph' ? inlinesToPlainText(block.children) : ''
-}
-
-/** Creates a thumbnail of the zoomed time span, or else of the part of the run that has events. */
-function captureThumbnail(): TimelineThumbnail {
-  const { indexes, cover, reader, nowUs } = runStore.state
-  const { span, run } = timeWindowStore.get()
-  const whole = { fromUs: 0, toUs: Math.max(1, nowUs, reader.time(indexes.rows)) }
-  const isZoomed = span !== null && run === (cover?.run.indexes ?? indexes)
-  return createTimelineThumbnail(indexes, isZoomed ? span : whole, nowUs)
 }

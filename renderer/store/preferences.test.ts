@@ -35,7 +35,7 @@ test('ignores malformed values and accepts the rest', () => {
   expect(parseStoredPreferences({ layout: null })).toEqual(defaultPreferences)
 })
 
-test('accepts a reading position with a missing or invalid thumbnail', () => {
+test('accepts a reading position with missing, invalid, or unknown details', () => {
   const position = {
     lab: 'retry',
     moment: 2,
@@ -43,12 +43,9 @@ test('accepts a reading position with a missing or invalid thumbnail', () => {
     instant: '3 s',
     address: '#retry',
   }
-  const lanes = [{ name: 'shop', service: 0, marks: '.'.repeat(120) }]
   const read = (more: object) =>
     parseStoredPreferences({ lastPlace: { ...position, ...more } }).lastPlace
   expect(read({})).toEqual(position)
-  expect(read({ moments: 9, sketch: { lanes, now: 0.5 } })).toMatchObject({ sketch: { lanes } })
-  for (const sketch of [null, 'wide', { lanes: [null], now: 0 }, { lanes, now: 7 }]) {
-    expect(read({ moments: 'many', sketch })).toEqual(position)
-  }
+  expect(read({ moments: 9, sketch: { lanes: [], now: 0.5 } })).toEqual({ ...position, moments: 9 })
+  expect(read({ moments: 'many' })).toEqual(position)
 })

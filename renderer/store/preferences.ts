@@ -3,7 +3,6 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import type { LastLabState } from '../../app/contract/preferences.ts'
 import { createStore, useStore } from '../create-store.ts'
 import { getRpcClient, showError } from './rpc-client-and-notices.ts'
-import { isTimelineThumbnail, type TimelineThumbnail } from './timeline-thumbnail.ts'
 
 export type ColorTheme = 'dark' | 'light' | 'system'
 
@@ -20,8 +19,6 @@ export interface SavedReadingPosition {
   address: string
   /** The number of moments in the lesson. */
   moments?: number
-  /** A thumbnail of the timeline. */
-  sketch?: TimelineThumbnail
 }
 
 export interface Preferences {
@@ -135,12 +132,9 @@ const isCount = (value: unknown): value is number => Number.isInteger(value) && 
 
 function parseLastPosition(stored: unknown): SavedReadingPosition | null {
   if (!isRecord(stored)) return null
-  const { lab, moment, words, instant, address, moments, sketch } = stored
+  const { lab, moment, words, instant, address, moments } = stored
   if (!isText(lab) || !isText(words) || !isText(instant) || !isText(address)) return null
-  const more = {
-    ...(isCount(moments) && { moments }),
-    ...(isTimelineThumbnail(sketch) && { sketch }),
-  }
+  const more = isCount(moments) && { moments }
   return isCount(moment) ? { lab, moment, words, instant, address, ...more } : null
 }
 

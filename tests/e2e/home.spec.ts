@@ -45,7 +45,7 @@ test('returns to the last paragraph read and lists labs by course', async ({ orr
   await expect(lesson.locator('.current')).toBeInViewport()
 })
 
-test('shows chapters on the first start and the last timeline afterward', async ({ orrery }) => {
+test('shows chapters on the first start and the last lab afterward', async ({ orrery }) => {
   orrery.preferExplore()
   const page = await orrery.open()
   const { labs, bar } = new AppPageObject(page)
@@ -59,10 +59,9 @@ test('shows chapters on the first start and the last timeline afterward', async 
 
   const readPreferences = () =>
     readFileSync(path.join(orrery.dataFolder, 'preferences.json'), 'utf8')
-  await expect.poll(readPreferences).toContain('sketch')
+  await expect.poll(readPreferences).toMatch(/"instant": "7/)
   await orrery.quit()
   const next = await orrery.open()
-  const sketch = next.getByRole('img', { name: /as you left it: shop, order, broker, shipping/ })
-  await expect(sketch.locator('.sketch-down')).toHaveCount(1)
+  await expect(next.locator('.front-text > .lab-thumbnail')).toHaveCSS('background-image', /url/)
   await expect(next.getByText(/^Step 1 of \d+ · 7\d\d(\.\d)? ms/)).toBeVisible()
 })
