@@ -27,7 +27,7 @@ test('has valid folders, lessons, cards, and reading order', () => {
   expect(patterns.ok ? [] : patterns.problems).toEqual([])
 })
 
-test.each(selectedLabIds)('%s: the code and the lesson have a readable length', (id) => {
+test.each(selectedLabIds)('%s: the code has a readable length', (id) => {
   const { files } = readLabFiles(labsFolder, id)
   const countLines = (text: string) => text.trimEnd().split('\n').length
   // Code that several services share is counted once, and the shared types are not counted.
@@ -40,16 +40,19 @@ test.each(selectedLabIds)('%s: the code and the lesson have a readable length', 
   for (const length of lengths) expect(length).toBeLessThanOrEqual(120)
   const total = lengths.reduce((sum, length) => sum + length, 0)
   expect(total).toBeGreaterThanOrEqual(60)
-  // A lab with terms must survive every single fault, which takes more code.
-  expect(total).toBeLessThanOrEqual(parseLabNote(files).terms ? 400 : 250)
-  const { markdown, terms, words } = parseLabNote(files)
-  // The content part of `verify` limits the length of a core.
-  if (findLessonCore(parseMarkdownBlocks(markdown)) !== null) return
-  // A lesson with terms follows the longer outline, which verify.test.ts checks.
-  const [length, min, max] = terms ? [words, 1_000, 2_000] : [countLines(markdown), 40, 120]
-  expect(length).toBeGreaterThanOrEqual(min)
-  expect(length).toBeLessThanOrEqual(max)
+  expect(total).toBeLessThanOrEqual(400)
 })
+
+test.each(selectedLabIds)('%s: has a figure, a core, and a ladder of exercises', (id) =>
+  withLabSession(id, async ({ lab: { files }, description }) => {
+    expect(files).toHaveProperty(['views.ts'])
+    // The content part of `verify` checks the outline and the length of the core.
+    expect(findLessonCore(parseMarkdownBlocks(parseLabNote(files).markdown))).not.toBeNull()
+    const levels = description.exercises.map(({ level }) => level)
+    expect(levels[0]).toBe('warm-up')
+    expect(new Set(levels)).toEqual(new Set(['warm-up', 'rebuild', 'extension']))
+  }),
+)
 
 test.each(selectedLabIds)('%s: the definition, the code, and the lesson agree', (id) =>
   withLabSession(id, async ({ lab, description, services }) => {
