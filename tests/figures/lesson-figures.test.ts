@@ -1,20 +1,11 @@
 /** Draws each moment that a lesson links to in Chromium, at the smallest and the usual size. */
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
-import path from 'node:path'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
-import {
-  allLabIds,
-  getSampleSeed,
-  isFullTestRun,
-  labsFolder,
-  selectedLabIds,
-} from '../support/test-scope.ts'
+import { allLabIds, getSampleSeed, isFullTestRun, selectedLabIds } from '../support/test-scope.ts'
 
-const labs = allLabIds.filter((id) => existsSync(path.join(labsFolder, id, 'views.ts')))
-const tested = isFullTestRun ? labs : [labs[getSampleSeed() % labs.length]!]
+const tested = isFullTestRun ? allLabIds : [allLabIds[getSampleSeed() % allLabIds.length]!]
 
 for (const lab of tested) {
   const title = `no text in the figures of ${lab} overlaps, is clipped, or is too small`
