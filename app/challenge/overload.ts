@@ -72,7 +72,7 @@ function getStatementTarget(trace: TraceReader, query: number): string {
 }
 
 /** Returns the start of the stretch of waiting that leads up to the first long wait. */
-function findOnset(jobs: readonly Job[], measured: readonly Job[], limitUs: number): number {
+export function findOnset(jobs: readonly Job[], measured: readonly Job[], limitUs: number): number {
   const late =
     measured.find(({ waitUs }) => waitUs > limitUs / 2) ??
     measured.reduce((a, b) => (b.waitUs > a.waitUs ? b : a))
