@@ -39,12 +39,6 @@ export function findEstimatedTrial({ stages, trials }: ChallengeSpec, stage: num
   return [...stages[stage - 1]!.trials].sort((a, b) => getLoad(b) - getLoad(a))[0]!
 }
 
-/** Returns the stage that introduces the trial of a scenario, such as `peak` or `zone-a`. */
-export function findScenarioStage({ stages }: ChallengeSpec, scenario: string): number {
-  const find = (trial: string) => stages.findIndex(({ trials }) => trials.includes(trial)) + 1
-  return find(scenario) || find(scenario.replace(/-[a-z]$/, ''))
-}
-
 /** Returns the design's file for the file of a shard, such as `sales.ts` for `sales-0.ts`. */
 export const toDesignFile = (file: string): string => file.replace(/^([^/]+)-\d+\.ts$/, '$1.ts')
 

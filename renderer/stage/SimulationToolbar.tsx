@@ -1,5 +1,3 @@
-import { findScenarioStage } from '../../app/challenge/design-workspace.ts'
-import { findChallenge } from '../catalogue/chapters.ts'
 import { formatShortcut, runCommand } from '../commands/command-registry.ts'
 import type { CommandId } from '../commands/command-table.ts'
 import { Button } from '../controls/Button.tsx'
@@ -14,7 +12,6 @@ import { useIsRunOutdated } from '../run-history/use-outdated-run.ts'
 import { usePlannedFaults } from '../run-settings/Faults.tsx'
 import { chooseScenario } from '../run-settings/select-scenario.ts'
 import { startNextRun, stopCurrentRun } from '../run-settings/start-and-stop-run.ts'
-import { catalogueStore } from '../store/catalogue.ts'
 import { showVariant } from '../store/displayed-code.ts'
 import { labStore } from '../store/lab.ts'
 import { runSettingsStore, type ScenarioDescription } from '../store/run-settings.ts'
@@ -172,15 +169,7 @@ function ScenarioMenu(props: {
   scenario: ScenarioDescription
   scenarios: readonly ScenarioDescription[]
 }) {
-  const { scenario } = props
-  const lab = useStore(labStore, ({ id }) => id)
-  const challenge = useStore(labStore, ({ contents }) => contents?.challenge)
-  const summary = useStore(catalogueStore, ({ catalogue }) => findChallenge(catalogue, lab))
-  // A challenge offers only the trials of the stages that the user has reached.
-  const reachedStage = (summary?.passedStages ?? 0) + 1
-  const scenarios = props.scenarios.filter(
-    ({ id }) => !challenge || findScenarioStage(challenge.spec, id) <= reachedStage,
-  )
+  const { scenario, scenarios } = props
   return (
     <Menu
       trigger={
