@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import type { LabSummary } from '../contract/api.ts'
 import type { StudyCard } from '../contract/study.ts'
 import {
-  estimateInterviewLabMinutes,
   estimateWholeLabMinutes,
   findNextStep,
   findWorkedThroughLabs,
@@ -43,11 +42,9 @@ test('schedules the cards of labs that are worked through, reviewed cards, and c
   )
 })
 
-test('estimates a whole lab, and a lab on the interview path', () => {
+test('estimates a whole lab', () => {
   const short = { ...labs[0]!, lessonWords: 3, description: null }
-  const long = { ...labs[0]!, lessonWords: 2_400 }
   expect([labs[0]!, short].map(estimateWholeLabMinutes)).toEqual([45, 5])
-  expect([short, long].map(estimateInterviewLabMinutes)).toEqual([15, 25])
 })
 
 const steps = [

@@ -75,11 +75,6 @@ export function estimateWholeLabMinutes(lab: LabSummary): number {
   return estimateLessonMinutes(lab) + (lab.description?.exercises.length ?? 0) * minutesPerExercise
 }
 
-/** Estimates the time for a lab on the interview path, where most exercises are optional. */
-export function estimateInterviewLabMinutes(lab: LabSummary): number {
-  return Math.max(minutesPerInterviewLab, estimateLessonMinutes(lab))
-}
-
 /** Returns the part of a step that is complete, from 0 to 1. */
 export function getStepCompletion(
   { id, stages }: ProgressStep,

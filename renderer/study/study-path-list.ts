@@ -9,8 +9,8 @@ import {
   type StudyPathStep,
 } from '../../app/study/study-paths.ts'
 import {
-  estimateInterviewLabMinutes,
   estimateWholeLabMinutes,
+  minutesPerInterviewLab,
   type ProgressStep,
 } from '../../app/study/study-progress.ts'
 import { courses, type SourceCourse } from '../../patterns/courses.ts'
@@ -53,7 +53,7 @@ export function useStudyPaths(): readonly StudyPath[] | null {
     // A capstone covers a course's introduction, but it builds on the labs that follow.
     const capstone = catalogue.chapters.find(({ title }) => title === 'Capstone')
     return definitions.map(({ course, groups: allGroups }) => {
-      const estimate = course ? estimateWholeLabMinutes : estimateInterviewLabMinutes
+      const estimate = course ? estimateWholeLabMinutes : () => minutesPerInterviewLab
       const groups = (course && capstone ? moveLabsToEnd(allGroups, capstone) : allGroups)
         .map((group) => ({
           ...group,
