@@ -156,7 +156,7 @@ function describeOwnership(run: ViewRun): BoundariesData {
     ],
     tally: isAboutLatency
       ? { label: `orders slower than ${limits.p95Ms} ms`, verdict: 'violation' }
-      : { label: 'failed requests', verdict: 'failed' },
+      : { label: 'failed', verdict: 'failed' },
     ...(isAboutLatency && {
       annotations: [{ event: 0, text: `A red dot is an order that took over ${limits.p95Ms} ms.` }],
     }),
