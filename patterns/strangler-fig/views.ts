@@ -17,7 +17,7 @@ function compareStores(run: ViewRun) {
     ])
     .sort((a, b) => a.event - b.event)
   const keys = Array.from({ length: run.knobs.customers }, (_, i) => String(i + 1))
-  // Both stores can give different saves the same version, so addresses are numbered as they appear.
+  // Different saves can have the same version, so addresses are numbered as they appear.
   const history = new Map<string, unknown[]>()
   const versions = new Map<string, number>()
   const roles = new Map<string, string>()

@@ -72,7 +72,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
           x={dotsX + i * pitch}
           y={y - 5}
           radius={pitch * 0.4}
-          tone={tone}
+          tone={isFaulty ? 'context' : tone}
           isFocus={frame.isFocus(event)}
         />
       ))}
