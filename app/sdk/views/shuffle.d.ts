@@ -54,7 +54,7 @@ export interface ReduceAttempt extends ViewRecord {
 
 /** A request for one worker's map output, at the event at which its outcome arrived. */
 export interface ShuffleFetch extends ViewRecord {
-  /** The worker that was asked. */
+  /** The worker that received the request. */
   worker: string
   /** The splits that were requested. */
   splits: readonly number[]
