@@ -166,7 +166,7 @@ function City({ data, frame, name, box }: DrawingProps<SplitData> & { name: stri
       </Label>
       {Array.from({ length: maxResolvers }, (_, i) => {
         const route = routes[i]
-        const key = route?.key ?? `unused ${i}`
+        const key = route?.key ?? i
         const cell = { x: box.x + 8 + i * pitch, y: box.y + 46, width: pitch - 2, height: 20 }
         if (route === undefined || getLifeLeft(route, frame) === 0)
           return <Cell key={key} {...cell} tone="context" state="missing" />
