@@ -40,7 +40,7 @@ test.each(databases)(
       const single = await observeRun(runner, { ...spec, seed: 2 })
       expect(single.run).toEqual(runs[1])
       const { result, texts } = await runProgram(supervisor, { ...spec, seed: 2 })
-      expect(texts).toHaveLength(4)
+      expect(Object.keys(JSON.parse(texts.join('')))).toEqual(sqlLibraryProbeNames)
       expect(result.fingerprint).toBe(single.result.fingerprint)
     } finally {
       closeTestRunner(runner)
