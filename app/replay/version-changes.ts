@@ -79,6 +79,7 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the timing of Web Crypto',
       'the context of AsyncLocalStorage',
       'the scripts, named queries, buffers, settings, and connection limit of pg',
+      'the buffer counts of EXPLAIN',
       'the restart of an instance that starts while its database is down',
     ].join('; '),
   ],

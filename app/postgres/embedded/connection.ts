@@ -11,6 +11,7 @@ import {
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
 import { inferSessionEffects, type SqlSessionEffects } from '../sql/infer-session-effects.ts'
+import { countPlanReadsAsHits } from '../sql/plan-buffers.ts'
 import {
   assertInternalSqlSucceeded,
   discardTempTablesError,
@@ -229,7 +230,10 @@ export class EmbeddedConnection {
     isPlan,
     sessionEffects: leaves,
   }: SqlStatementInfo): void {
-    if (isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
+    if (isPlan) {
+      this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
+      countPlanReadsAsHits(this.response.rows)
+    }
     this.#trackSessionEffects(leaves)
     if (upsets) this.sessions.invalidateRole()
     if (kind === 'schema' && this.response.error === null) this.#installTriggers()

@@ -6,6 +6,7 @@ import {
   installRowHistoryTriggersSql,
   removeHistoryTriggersFromPlan,
 } from '../sql/bootstrap-sql.ts'
+import { countPlanReadsAsHits } from '../sql/plan-buffers.ts'
 import {
   assertInternalSqlSucceeded,
   explainSqlParameterCountMismatch,
@@ -101,7 +102,10 @@ export class PgServerConnection {
     if (name !== '' && this.response.hasParsed) this.preparedNames.add(name)
     this.response.error = explainSqlParameterCountMismatch(this.response.error, params.length)
     if (changesStatisticsPattern.test(sql)) this.#markDirty()
-    if (statement.isPlan) this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
+    if (statement.isPlan) {
+      this.response.rows = removeHistoryTriggersFromPlan(this.response.rows)
+      countPlanReadsAsHits(this.response.rows)
+    }
     if (statement.isPlan && driver !== null) driver.rows = formatPlanCells(this.response.rows)
     // The server port rewrites SHOW for a timeout into a SELECT.
     if (statement.command === 'show' && driver !== null) driver.tag = 'SHOW'
