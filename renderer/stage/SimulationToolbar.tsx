@@ -170,6 +170,7 @@ function ScenarioMenu(props: {
   scenarios: readonly ScenarioDescription[]
 }) {
   const { scenario, scenarios } = props
+  const challenge = useStore(labStore, ({ contents }) => contents?.challenge)
   return (
     <Menu
       trigger={
