@@ -89,7 +89,7 @@ async function checkStudyScreens(
   await page.getByRole('link', { name: 'Orrery', exact: true }).click()
   await page.getByText('Follow a course').click()
   await page.getByRole('button', { name: /^The Complete Cloud Computing/ }).click()
-  await expect(page.getByRole('img', { name: /as you left it/ })).toBeVisible()
+  await expect(page.getByRole('link', { name: /^Continue reading/ })).toBeVisible()
   await expectAccessible('home')
   await page.getByRole('button', { name: /^Answer/ }).click()
   await note.getByRole('button', { name: /^Show the answer/ }).click()
