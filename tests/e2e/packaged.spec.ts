@@ -56,9 +56,11 @@ function defineWindowTest(): void {
     await test.step('read a lesson', async () => {
       await panes.open('transactional-outbox')
       await expect(panes.note.getByRole('heading', { level: 1 })).toHaveText('Transactional outbox')
-      const start = await panes.event()
+      const time = page.locator('.transport .readout b')
+      const start = await time.innerText()
       await page.keyboard.press('j')
-      await expect.poll(() => panes.event()).not.toEqual(start)
+      await expect(time).not.toHaveText(start)
+      await panes.note.getByRole('button', { name: /^Skip/ }).first().click()
     })
 
     await test.step('edit a service and run it', async () => {
