@@ -29,6 +29,8 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
   await test.step('the path continues from the end of a lesson', async () => {
     await page.getByRole('button', { name: /^System design interview/ }).press('Enter')
     await expect(page.getByRole('heading', { name: 'System design interview' })).toBeFocused()
+    // Four labs take 15 minutes each, however long their lessons are, and the stage takes 35.
+    await expect(page.locator('.path-group summary').first()).toContainText('about 1.5 h')
     await expectAccessible(page, '.front')
     await page.getByRole('link', { name: 'Start with Response time' }).click()
     await page.getByRole('button', { name: /^Skip/ }).first().click()
