@@ -150,7 +150,7 @@ function describeJob(run: ViewRun): ShuffleData {
   const isRecorded = maps.every((call) => call.failed || outputs.get(call))
   return {
     titles: titles[input.program]!,
-    note: `${scope}A reducer has one slot for each numbered split.`,
+    note: `${scope}A reducer has one slot per split, and – means no value.`,
     workers: Array.from({ length: run.knobs.workers }, (_, index) =>
       run.knobs.workers === 1 ? 'worker' : `worker#${index + 1}`,
     ),

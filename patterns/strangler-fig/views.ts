@@ -48,7 +48,8 @@ function compareStores(run: ViewRun) {
       for (const holder of stores) draw(event, holder, key, holder === store && op !== 'delete')
     }
     const value = [...drawn.values()].filter(({ state }) => state === 'wrong').length
-    return { event, value, label: value === 1 ? 'save lost' : 'saves lost', isFailure: value > 0 }
+    const label = value === 1 ? 'wrong address' : 'wrong addresses'
+    return { event, value, label, isFailure: value > 0 }
   })
   const roleChanges = changes.filter(({ table, op }) => table === 'ownership' && op !== 'delete')
   return { keys, rows, totals, roleChanges }

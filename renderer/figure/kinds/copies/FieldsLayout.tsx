@@ -5,7 +5,7 @@ import { type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
 import { type Box, Cell, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 import { FieldsHistory } from './FieldsHistory.tsx'
 
 export const countHarmful = ({ messages }: CopyFields, frame: Frame): number =>
@@ -23,17 +23,23 @@ function FieldRow({ field, box, sentAs }: { field: CopyField; box: Box; sentAs?:
   const maxWidth = valueX - box.x - 14
   const height = Math.min(30, box.height - 6)
   const isMisread = sentAs !== undefined && sentAs !== name
+  const numberText = t('copiesFigure.fieldNumber', { number })
+  const indent = measureText(numberText) + 6
+  const nameY = middle + (isMisread ? -3 : 5)
   return (
     <>
+      <Label x={box.x + 12} y={nameY}>
+        {numberText}
+      </Label>
       <Label
-        x={box.x + 12}
-        y={middle + (isMisread ? -3 : 5)}
-        size={15}
+        x={box.x + 12 + indent}
+        y={nameY}
+        size={14}
         isMono
         ink="strong"
-        maxWidth={maxWidth}
+        maxWidth={maxWidth - indent}
       >
-        {`${name} = ${number}`}
+        {name}
       </Label>
       {isMisread && (
         <Label x={box.x + 12} y={middle + 13} ink="failure" isBold maxWidth={maxWidth}>
