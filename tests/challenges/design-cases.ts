@@ -83,7 +83,8 @@ export function createCaseJudge(root: string) {
   }
   /** Submits a design in which its `variable` has another name. */
   function submitRenamed(challenge: Challenge, item: DesignCase, name: string) {
-    const pattern = new RegExp(`\\b${item.variable}\\b`, 'g')
+    // A word after a slash belongs to the path of an import.
+    const pattern = new RegExp(`(?<!/)\\b${item.variable}\\b`, 'g')
     const original = Object.entries(buildDesign(challenge, item))
     if (!original.some(([, text]) => text.match(pattern)))
       throw new Error(`${item.name} has no variable ${item.variable}.`)

@@ -56,6 +56,7 @@ export function testChallenge(id: string, cases: ChallengeCases): void {
       const verdicts = []
       for (const variable of ['payer', 'debtor', 'origin']) {
         const verdict = await submitRenamed(challenge, item, variable)
+        expect(verdict.error).toBeUndefined()
         const latencies = verdict.requirements.filter(({ id }) => id === 'latency')
         verdicts.push([listOutcomes(verdict), latencies.map(({ measured }) => measured)])
       }
