@@ -187,7 +187,7 @@ test('the user edits a design, inspects its failure, and passes a stage', async 
   await test.step('a later stage has hints and can start from the previous reference', async () => {
     const { hints, explanation, debrief } = challenge.stages[3]!
     await brief.getByRole('button', { name: 'Stage 4', exact: true }).click()
-    await button(/^Scenario/).click()
+    await button(/^Scenario:/).click()
     await expect(page.getByRole('menuitemradio', { name: /^Click counting/ })).toBeVisible()
     await page.keyboard.press('Escape')
     await brief.getByText('Hints', { exact: true }).click()
