@@ -5,7 +5,7 @@ artifactName: ${productName}-${version}-${arch}.${ext}
 directories:
   output: dist
   buildResources: resources
-# Chromium's own text is included only for the languages in renderer/i18n.
+# Chromium's own text is included only for the languages in renderer/base/i18n.
 electronLanguages: [de, en]
 # No dependency has native code.
 npmRebuild: false

@@ -11,7 +11,7 @@ import {
 } from '../app/contract/client.ts'
 import { decodeMessageFrame, encodeMessageFrame } from '../app/contract/message-codec.ts'
 import { maxSocketCallBytes } from '../app/contract/size-limits.ts'
-import { t } from './i18n/translate.ts'
+import { t } from './base/i18n/translate.ts'
 
 declare global {
   interface Window {

@@ -11,8 +11,8 @@ import {
   bundledPackages,
   listPackageSpecifiers,
 } from '../app/sdk/libraries.ts'
-import type { LibraryTypes } from '../renderer/editor/typescript/library-types.ts'
-import { scanImports } from '../renderer/editor/typescript/scan-imports.ts'
+import type { LibraryTypes } from '../renderer/panes/editor/typescript/library-types.ts'
+import { scanImports } from '../renderer/panes/editor/typescript/scan-imports.ts'
 
 /** `@hono/node-server` is absent because `app/sdk/node.d.ts` declares it. */
 export const typedPackages: readonly BundledPackage[] = [...bundledPackages, { name: 'pg' }]

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Plugin } from 'vite'
 import { inlineViewDeclarations } from '../app/sdk/inline-view-declarations.ts'
-import type { ReferenceEntry } from '../renderer/reference/reference-entry.ts'
+import type { ReferenceEntry } from '../renderer/panes/sdk-reference/reference-entry.ts'
 
 /** The manuals in `docs/` that an author of services and labs needs. */
 const manuals = [

@@ -1,13 +1,13 @@
 /** Runs the editor's TypeScript service, with Monaco's compiler, on files in memory. */
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { listPackageSpecifiers, simulatedPackages } from '../../app/sdk/libraries.ts'
-import { compilerOptions } from '../../renderer/editor/typescript/compiler-options.ts'
+import { compilerOptions } from '../../renderer/panes/editor/typescript/compiler-options.ts'
 import {
   findPartialSpecifier,
   listImportSpecifiers,
-} from '../../renderer/editor/typescript/import-specifiers.ts'
-import { LabLanguageService } from '../../renderer/editor/typescript/language-service.ts'
-import type { LibraryTypes } from '../../renderer/editor/typescript/library-types.ts'
+} from '../../renderer/panes/editor/typescript/import-specifiers.ts'
+import { LabLanguageService } from '../../renderer/panes/editor/typescript/language-service.ts'
+import type { LibraryTypes } from '../../renderer/panes/editor/typescript/library-types.ts'
 import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'

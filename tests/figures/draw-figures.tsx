@@ -9,9 +9,13 @@ import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import type { LabFiles, RunSpec } from '../../app/protocol/run-types.ts'
 import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
 import { TraceReader } from '../../app/trace/reader.ts'
-import { FigureDrawing } from '../../renderer/figure/FigureDrawing.tsx'
-import { clamp, createFrame, FigureRun } from '../../renderer/figure/frame.ts'
-import { getFigureCaption, getFigurePeriod, planFigure } from '../../renderer/figure/plan-figure.ts'
+import { FigureDrawing } from '../../renderer/panes/figure/FigureDrawing.tsx'
+import { clamp, createFrame, FigureRun } from '../../renderer/panes/figure/frame.ts'
+import {
+  getFigureCaption,
+  getFigurePeriod,
+  planFigure,
+} from '../../renderer/panes/figure/plan-figure.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 

@@ -29,8 +29,8 @@ export function createFigureSheet(
     const data = readFileSync(path.join(root, file), 'base64')
     return `@font-face { font-family: "${family}"; font-weight: 100 900; src: url(data:font/woff2;base64,${data}) }`
   })
-  const styles = ['theme/tokens.css', 'theme/base.css', 'figure/figure.css'].map((file) =>
-    readFileSync(path.join(root, 'renderer', file), 'utf8'),
+  const styles = ['base/theme/tokens.css', 'base/theme/base.css', 'panes/figure/figure.css'].map(
+    (file) => readFileSync(path.join(root, 'renderer', file), 'utf8'),
   )
   const layout = `html, body { height: auto; overflow: visible; background: var(--chrome) }
     section { display: grid; grid-template-columns: repeat(2, min-content); gap: 8px; width: max-content }

@@ -7,7 +7,7 @@ import type { Fault } from '../../app/sdk/orrery.d.ts'
 import {
   formatFaultAsCode,
   formatFaultListAsCode,
-} from '../../renderer/run-settings/format-fault-as-code.ts'
+} from '../../renderer/workspace/run-settings/format-fault-as-code.ts'
 
 const name = fc.oneof(
   fc.constantFrom('order', 'server#2', '*', 'broker', "o'brien", 'a\\b', 'a"b', 'a\nb', '$x'),

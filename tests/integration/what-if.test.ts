@@ -6,8 +6,8 @@ import {
   listWhatIfOptions,
   type WhatIfContext,
   type WhatIfOption,
-} from '../../renderer/run-history/what-if-options.ts'
-import { formatFaultDescription } from '../../renderer/run-settings/fault-descriptions.ts'
+} from '../../renderer/workspace/run-history/what-if-options.ts'
+import { formatFaultDescription } from '../../renderer/workspace/run-settings/fault-descriptions.ts'
 import { runTestSimulation, type TestRunResult, type TestRunSetup } from '../engine/harness.ts'
 import { crash, drop, partition, pause } from '../engine/lab-builders.ts'
 

@@ -3,8 +3,11 @@ import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
 import { getQuestionText } from '../../app/note/prediction-questions.ts'
-import { layOutDiagram, narrowLessonColumnWidthPx } from '../../renderer/note/diagram/layout.ts'
-import { parseMermaidDiagram } from '../../renderer/note/diagram/parse.ts'
+import {
+  layOutDiagram,
+  narrowLessonColumnWidthPx,
+} from '../../renderer/panes/lesson/diagram/layout.ts'
+import { parseMermaidDiagram } from '../../renderer/panes/lesson/diagram/parse.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 

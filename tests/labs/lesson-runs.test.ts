@@ -12,15 +12,15 @@ import {
 import type { LabDescription } from '../../app/protocol/lab-description.ts'
 import { createSupervisor } from '../../app/supervisor/supervisor.ts'
 import { LabRepository } from '../../main/labs/lab-repository.ts'
-import type { RunState } from '../../renderer/current-run/run-state.ts'
-import { resolveLessonRun, setSliderValue } from '../../renderer/note/lesson-sliders.ts'
-import { getMatchingRun, isExactLessonRun } from '../../renderer/note/match-lesson-run.ts'
-import { labStore } from '../../renderer/store/lab.ts'
+import { labStore } from '../../renderer/base/store/lab.ts'
 import {
   createRunRequest,
   resetSettingsForLab,
   setKnob,
-} from '../../renderer/store/run-settings.ts'
+} from '../../renderer/base/store/run-settings.ts'
+import { resolveLessonRun, setSliderValue } from '../../renderer/panes/lesson/lesson-sliders.ts'
+import { getMatchingRun, isExactLessonRun } from '../../renderer/panes/lesson/match-lesson-run.ts'
+import type { RunState } from '../../renderer/workspace/current-run/run-state.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 

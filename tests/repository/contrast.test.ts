@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 
 const tokenSource = readFileSync(
-  new URL('../../renderer/theme/tokens.css', import.meta.url),
+  new URL('../../renderer/base/theme/tokens.css', import.meta.url),
   'utf8',
 )
 

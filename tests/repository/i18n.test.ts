@@ -1,5 +1,5 @@
 /**
- * Checks that all UI strings are in `renderer/i18n`, that each call supplies the right
+ * Checks that all UI strings are in `renderer/base/i18n`, that each call supplies the right
  * placeholders, and that the translations are complete.
  */
 import { IntlMessageFormat } from 'intl-messageformat'
@@ -41,7 +41,7 @@ const allowedLiterals: readonly (readonly [why: string, text: RegExp])[] = [
 // ---- message files -------------------------------------------------------------------------
 
 const messageFiles = listRepositoryFiles('.json').filter((file) =>
-  /^renderer\/(i18n|figure\/kinds)\//.test(file),
+  /^renderer\/(base\/i18n|panes\/figure\/kinds)\//.test(file),
 )
 
 /** Reads the message files with a name into a map from `part.key` to the message. */
@@ -56,7 +56,7 @@ function readMessages(name: string): ReadonlyMap<string, string> {
 
 const english = readMessages('en.json')
 const translations = messageFiles.flatMap(
-  (file) => /^renderer\/i18n\/(?!en\.)(.+)/.exec(file)?.[1] ?? [],
+  (file) => /^renderer\/base\/i18n\/(?!en\.)(.+)/.exec(file)?.[1] ?? [],
 )
 
 type Piece = ReturnType<IntlMessageFormat['getAst']>[number]

@@ -50,7 +50,7 @@ test('the configured icons and folders exist', () => {
 })
 
 test('Chromium keeps its text for every language of the UI', () => {
-  const translations = readdirSync(path.join(repositoryRoot, 'renderer', 'i18n'))
+  const translations = readdirSync(path.join(repositoryRoot, 'renderer', 'base', 'i18n'))
     .filter((name) => name.endsWith('.json'))
     .map((name) => path.basename(name, '.json'))
   expect(configuration.electronLanguages, 'electronLanguages in electron-builder.yml').toEqual(

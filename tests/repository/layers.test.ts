@@ -289,7 +289,8 @@ test('files have no import cycles, except for type-only cycles in tests', () => 
 })
 
 test('the subfolders of app, workers, main, and renderer have no import cycles', () => {
-  const folderOf = (file: string) => /^((?:app|workers|main|renderer)\/[^/]+)\//.exec(file)?.[1]
+  const folderOf = (file: string) =>
+    /^((?:app|workers|main|renderer\/[^/]+)\/[^/]+)\//.exec(file)?.[1]
   const imports = new Map<string, string[]>()
   for (const file of repositorySourceFiles.filter((name) => !/\.test\.tsx?$/.test(name))) {
     const folder = folderOf(file)
@@ -302,6 +303,22 @@ test('the subfolders of app, workers, main, and renderer have no import cycles',
   }
   expect(imports.size).toBeGreaterThan(40)
   expect(findCycle(imports).join(' → ')).toBe('')
+})
+
+test('each layer of the renderer imports only from itself and the layers below it', () => {
+  const rendererLayers = ['base', 'workspace', 'panes', 'screens', 'shell']
+  const getFolder = (file: string) => /^renderer\/([^/]+)\//.exec(file)?.[1]
+  const getLevel = (file: string) => rendererLayers.indexOf(getFolder(file) ?? 'base')
+  const files = repositorySourceFiles.filter(
+    (file) => /^renderer\/(?!main\.tsx)/.test(file) && !/\.test\.tsx?$/.test(file),
+  )
+  expect(new Set(files.flatMap((file) => getFolder(file) ?? []))).toEqual(new Set(rendererLayers))
+  const upward = files.flatMap((file) =>
+    listImportedFiles(file)
+      .filter((imported) => !imported.endsWith('.json') && getLevel(imported) > getLevel(file))
+      .map((imported) => `${file} imports ${imported}`),
+  )
+  expect(upward).toEqual([])
 })
 
 test('detects an import cycle and returns its path', () => {

@@ -1,0 +1,44 @@
+/** Combines the English strings of the app with those of each kind of figure. */
+import boundaries from '../../panes/figure/kinds/boundaries/en.json' with { type: 'json' }
+import clocks from '../../panes/figure/kinds/clocks/en.json' with { type: 'json' }
+import copies from '../../panes/figure/kinds/copies/en.json' with { type: 'json' }
+import flow from '../../panes/figure/kinds/flow/en.json' with { type: 'json' }
+import gate from '../../panes/figure/kinds/gate/en.json' with { type: 'json' }
+import history from '../../panes/figure/kinds/history/en.json' with { type: 'json' }
+import logs from '../../panes/figure/kinds/logs/en.json' with { type: 'json' }
+import messages from '../../panes/figure/kinds/messages/en.json' with { type: 'json' }
+import pages from '../../panes/figure/kinds/pages/en.json' with { type: 'json' }
+import queues from '../../panes/figure/kinds/queues/en.json' with { type: 'json' }
+import replicas from '../../panes/figure/kinds/replicas/en.json' with { type: 'json' }
+import ring from '../../panes/figure/kinds/ring/en.json' with { type: 'json' }
+import shuffle from '../../panes/figure/kinds/shuffle/en.json' with { type: 'json' }
+import spans from '../../panes/figure/kinds/spans/en.json' with { type: 'json' }
+import split from '../../panes/figure/kinds/split/en.json' with { type: 'json' }
+import steps from '../../panes/figure/kinds/steps/en.json' with { type: 'json' }
+import tape from '../../panes/figure/kinds/tape/en.json' with { type: 'json' }
+import tiers from '../../panes/figure/kinds/tiers/en.json' with { type: 'json' }
+import windows from '../../panes/figure/kinds/windows/en.json' with { type: 'json' }
+import app from './en.json' with { type: 'json' }
+
+export const english = {
+  ...app,
+  ...boundaries,
+  ...clocks,
+  ...copies,
+  ...flow,
+  ...gate,
+  ...history,
+  ...logs,
+  ...messages,
+  ...pages,
+  ...queues,
+  ...replicas,
+  ...ring,
+  ...shuffle,
+  ...spans,
+  ...split,
+  ...steps,
+  ...tape,
+  ...tiers,
+  ...windows,
+}

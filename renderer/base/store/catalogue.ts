@@ -1,0 +1,50 @@
+/** Holds the list of labs and applies changes of their summaries. */
+import type { LabCatalogue, LabSummary } from '../../../app/contract/api.ts'
+import { createStore } from '../../create-store.ts'
+import { isLabOpen, labStore } from './lab.ts'
+import { getRpcClient } from './rpc-client-and-notices.ts'
+import { labSupportsSettings, resetSettingsForLab } from './run-settings.ts'
+import { getWorkspace } from './workspace-kinds.ts'
+
+/** The catalogue, or the error that prevented it from loading. */
+export const catalogueStore = createStore<{
+  catalogue: LabCatalogue | null
+  problem: string | null
+}>({
+  catalogue: null,
+  problem: null,
+})
+
+/** Loads the catalogue and subscribes to changes of its labs. */
+export async function loadCatalogue(): Promise<void> {
+  getRpcClient().on('labChanged', replaceSummary)
+  try {
+    catalogueStore.set({ catalogue: await getRpcClient().catalogue(), problem: null })
+  } catch (error) {
+    catalogueStore.set({ problem: error instanceof Error ? error.message : String(error) })
+  }
+}
+
+function replaceSummary(summary: LabSummary): void {
+  catalogueStore.set(({ catalogue }) =>
+    catalogue
+      ? {
+          catalogue: {
+            ...catalogue,
+            labs: catalogue.labs.map((lab) => (lab.id === summary.id ? summary : lab)),
+          },
+        }
+      : {},
+  )
+  const state = labStore.get()
+  if (!isLabOpen(state) || state.contents.summary.id !== summary.id) return
+  const shown = getWorkspace(state).mergeSummary(summary)
+  labStore.set({ contents: { ...state.contents, summary: shown } })
+  const { description } = summary
+  if (
+    description !== null &&
+    description === shown.description &&
+    !labSupportsSettings(description)
+  )
+    resetSettingsForLab(description, { lab: summary.id })
+}

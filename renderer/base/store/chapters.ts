@@ -1,0 +1,34 @@
+import type { LabCatalogue, LabSummary } from '../../../app/contract/api.ts'
+import { t } from '../i18n/translate.ts'
+
+/** A chapter with its labs in reading order. */
+export interface ChapterWithLabs {
+  readonly title: string
+  readonly labs: readonly LabSummary[]
+  /** The number of passed labs. */
+  readonly done: number
+}
+
+/** Returns the chapters that have at least one lab. */
+export function listChaptersWithLabs(catalogue: LabCatalogue): ChapterWithLabs[] {
+  const byId = new Map(catalogue.labs.map((lab) => [lab.id, lab]))
+  return catalogue.chapters.flatMap(({ title, labs: ids }) => {
+    const labs = ids.flatMap((id) => byId.get(id) ?? [])
+    const done = labs.filter(({ progress }) => progress === 'passed').length
+    return labs.length > 0 ? [{ title, labs, done }] : []
+  })
+}
+
+/** Returns the design challenge that a lab ID belongs to, if any. */
+export const findChallenge = (catalogue: LabCatalogue | null, id: string | null) =>
+  catalogue?.challenges?.find(({ lab }) => lab === id)
+
+export function findChapterTitle(catalogue: LabCatalogue, id: string): string | undefined {
+  if (findChallenge(catalogue, id)) return t('challenge.chapter')
+  return catalogue.chapters.find(({ labs }) => labs.includes(id))?.title
+}
+
+/** Falls back to the ID if the lab is not in the catalogue. */
+export function getLabTitle(catalogue: LabCatalogue | null, id: string): string {
+  return (catalogue?.labs.find((lab) => lab.id === id) ?? findChallenge(catalogue, id))?.title ?? id
+}

@@ -1,0 +1,173 @@
+import { beforeEach, expect, test, vi } from 'vitest'
+import type { LabContents } from '../../../app/contract/api.ts'
+import type { ApiClient } from '../../../app/contract/client.ts'
+import { replaceLabContents, showLabFile } from './displayed-code.ts'
+import { canEditCurrentFile, editFile } from './edit-code.ts'
+import { labStore } from './lab.ts'
+import { openLab } from './open-lab.ts'
+import { resetUserEdits, undoUserEditsReset } from './reset-edits.ts'
+import { setRpcClient } from './rpc-client-and-notices.ts'
+import { createRunRequest, runSettingsStore } from './run-settings.ts'
+import { flushPendingCodeEdits } from './save-code.ts'
+import {
+  copyVariantAsEdits,
+  getDefaultComparisonVariant,
+  getVariantFileText,
+  inferBaseVariant,
+  listDifferingFiles,
+  listLabVariants,
+  listServiceFiles,
+} from './variant-files.ts'
+
+const contents = {
+  summary: {
+    id: 'outbox',
+    own: false,
+    description: { services: ['order', 'relay'], scenarios: [{ id: 'calm', variant: 'naive' }] },
+  },
+  variants: {
+    pattern: { 'relay.ts': 'relay', 'order.ts': 'order' },
+    naive: { 'relay.ts': 'relay', 'order.ts': 'naive order' },
+  },
+  differs: { pattern: [], naive: ['order.ts'] },
+  definition: { 'lab.ts': 'lab', 'checks.ts': 'checks' },
+  edits: {},
+  unsaved: [],
+} as unknown as LabContents
+
+const disk = new Map<string, string>()
+let isDiskFull = false
+
+beforeEach(async () => {
+  vi.useFakeTimers()
+  isDiskFull = false
+  setRpcClient({
+    openLab: async () => ({ ...contents, edits: Object.fromEntries(disk) }),
+    saveFile: async ({ lab, file, text }: { lab: string; file: string; text: string }) => {
+      if (isDiskFull) throw new Error('disk full')
+      if (lab !== 'outbox') throw new Error(`${lab} has no ${file}`)
+      disk.set(file, text)
+      return {}
+    },
+    resetFile: async ({ file }: { file?: string }) => {
+      const removed = Object.fromEntries([...disk].filter(([name]) => !file || name === file))
+      for (const name of Object.keys(removed)) disk.delete(name)
+      return { removed }
+    },
+    markProgress: async () => ({ progress: 'opened' }),
+    savePreferences: async () => ({}),
+  } as unknown as ApiClient)
+  await flushPendingCodeEdits()
+  disk.clear()
+  await openLab({ lab: 'outbox' })
+})
+
+test("orders files by service and lists the user's variant last", () => {
+  expect(listServiceFiles(contents)).toEqual(['order.ts', 'relay.ts'])
+  expect(listLabVariants(contents)).toEqual(['naive', 'pattern', 'mine'])
+  expect(getVariantFileText(contents, { 'order.ts': 'x' }, 'mine', 'order.ts')).toBe('x')
+  expect(getVariantFileText(contents, {}, 'mine', 'order.ts')).toBe('order')
+  expect(listDifferingFiles(contents, {}, 'naive', 'pattern')).toEqual(['order.ts'])
+  expect(copyVariantAsEdits(contents, 'naive')).toEqual({ 'order.ts': 'naive order' })
+  // Code that started from `naive` is still attributed to it after further edits.
+  expect(inferBaseVariant(contents, { 'order.ts': 'naive order\nand more' })).toBe('naive')
+  expect(inferBaseVariant(contents, {})).toBe('pattern')
+  expect([
+    getDefaultComparisonVariant(contents, 'pattern'),
+    getDefaultComparisonVariant(contents, 'mine'),
+  ]).toEqual(['naive', 'pattern'])
+})
+
+test("opens the first scenario's variant, or the user's variant if there are edits", async () => {
+  expect(labStore.get()).toMatchObject({ variant: 'naive', file: 'order.ts' })
+  disk.set('order.ts', 'mine')
+  await openLab({ lab: 'outbox' })
+  expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'mine' } })
+})
+
+test('copies a built-in variant on the first edit and saves after typing pauses', async () => {
+  editFile('relay.ts', 'relay!')
+  expect(labStore.get()).toMatchObject({
+    variant: 'mine',
+    edits: { 'order.ts': 'naive order', 'relay.ts': 'relay!' },
+    saving: 'saving',
+  })
+  await vi.advanceTimersByTimeAsync(150)
+  expect([...disk]).toEqual([
+    ['order.ts', 'naive order'],
+    ['relay.ts', 'relay!'],
+  ])
+  expect(labStore.get().saving).toBe('saved')
+})
+
+test('makes built-in variants read-only once the user has edits', () => {
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
+  editFile('order.ts', 'x')
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
+  expect(canEditCurrentFile({ ...labStore.get(), variant: 'naive' })).toBe(false)
+  expect(canEditCurrentFile({ ...labStore.get(), file: 'lab.ts' })).toBe(false)
+})
+
+test('retains and retries an edit that failed to save', async () => {
+  isDiskFull = true
+  editFile('order.ts', 'x')
+  await vi.advanceTimersByTimeAsync(150)
+  expect(labStore.get().saving).toBe('failed')
+  isDiskFull = false
+  await flushPendingCodeEdits()
+  expect(disk.get('order.ts')).toBe('x')
+  expect(labStore.get().saving).toBe('saved')
+})
+
+test('never saves a failed edit into the next lab', async () => {
+  isDiskFull = true
+  editFile('order.ts', 'x')
+  await openLab({ lab: 'saga' })
+  isDiskFull = false
+  await flushPendingCodeEdits()
+  expect([disk.get('order.ts'), labStore.get().saving]).toEqual(['x', 'saved'])
+})
+
+test('resets one file and can undo the reset', async () => {
+  editFile('order.ts', 'x')
+  await flushPendingCodeEdits()
+  await resetUserEdits('order.ts')
+  expect(labStore.get().edits).toEqual({})
+  expect(disk.size).toBe(0)
+  undoUserEditsReset()
+  await vi.advanceTimersByTimeAsync(0)
+  expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'x' } })
+  expect(disk.get('order.ts')).toBe('x')
+})
+
+test('edits, saves, and runs lab.ts of a custom lab like a service file', async () => {
+  const savedFiles = new Map<string, string | null>()
+  setRpcClient({
+    openLab: async () => ({ ...contents, summary: { ...contents.summary, own: true } }),
+    saveLabFile: async ({ file, text }: { file: string; text: string | null }) => {
+      savedFiles.set(file, text)
+      return {}
+    },
+    markProgress: async () => ({ progress: 'opened' }),
+  } as unknown as ApiClient)
+  await openLab({ lab: 'outbox' })
+  showLabFile('lab.ts')
+  expect(canEditCurrentFile(labStore.get())).toBe(true)
+  editFile('lab.ts', 'another lab')
+  const params = createRunRequest('outbox', 'naive', {}, runSettingsStore.get())
+  expect(params.definition).toEqual({ 'lab.ts': 'another lab', 'checks.ts': 'checks' })
+  expect(labStore.get()).toMatchObject({ variant: 'naive', edits: {}, saving: 'saving' })
+  await flushPendingCodeEdits()
+  expect([[...savedFiles], labStore.get().saving]).toEqual([[['lab.ts', 'another lab']], 'saved'])
+  expect(createRunRequest('retry', 'naive', {}, runSettingsStore.get()).definition).toBeUndefined()
+})
+
+test('switches files only if the displayed file was removed', () => {
+  const without = { ...contents, variants: { pattern: { 'order.ts': 'order' } } }
+  showLabFile('relay.ts')
+  replaceLabContents(without)
+  expect(labStore.get().file).toBe('order.ts')
+  showLabFile('lab.ts')
+  replaceLabContents(without)
+  expect(labStore.get().file).toBe('lab.ts')
+})

@@ -1,0 +1,119 @@
+/** Loads a lab, or one of its revisions, into the store. */
+import type { LabContents } from '../../../app/contract/api.ts'
+import { findExercise } from '../../../app/exercise/exercise-task.ts'
+import { closedLabState, getNextLabRevision, labNoticeTopic, labStore } from './lab.ts'
+import { labLayoutStore, showLabLayout } from './lab-layout.ts'
+import { getLabRevisionKey, isRevisionDisplayed, labRevisionStore } from './lab-revision.ts'
+import { preferencesStore, updatePreferences } from './preferences.ts'
+import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
+import { customLabDefinitionStore, resetSettingsForLab } from './run-settings.ts'
+import { codeDrafts, flushPendingCodeEdits, getFileDraftKey } from './save-code.ts'
+import { type LabUrlState, resolveLabLayout } from './url-state.ts'
+import { flushPendingUserNotes, noteDrafts } from './user-note.ts'
+import { listCodeFiles, listLabVariants, patternVariantName, userVariant } from './variant-files.ts'
+import { panesStore } from './visible-panes.ts'
+import { getWorkspace } from './workspace-kinds.ts'
+import { selectWorkspace } from './workspaces.ts'
+
+/** The workspace that was active when the user left each revision of a lab. */
+const lastWorkspaces = new Map<string, string | null>()
+
+/**
+ * Opens the lab that a URL specifies. Missing settings default to those of the lab's first
+ * scenario.
+ */
+export async function openLab(address: LabUrlState): Promise<void> {
+  const { lab, layout, seed: _, event: __, exercise, ...selection } = address
+  const left = labStore.get()
+  if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.exercise)
+  if (lab === null) {
+    labRevisionStore.set({ lab, revisions: undefined })
+    return labStore.set(closedLabState)
+  }
+  await Promise.all([flushPendingCodeEdits(), flushPendingUserNotes()])
+  // A save that is still in flight would keep the loaded text from becoming the base of new edits.
+  await Promise.all([codeDrafts.settled(), noteDrafts.settled()])
+  if (labStore.get().id !== lab) dismissNoticesByTopic(labNoticeTopic)
+  labStore.set({ ...closedLabState, id: lab })
+  // A lab that is loaded again, such as in another revision, stays in its layout.
+  if (layout !== undefined || left.id !== lab) showLayoutOf(address)
+  let contents: LabContents
+  try {
+    contents = await getRpcClient().openLab({
+      lab,
+      ...(exercise === undefined ? selection : { revision: selection.revision }),
+    })
+  } catch (error) {
+    if (labStore.get().id === lab) labStore.set({ problem: (error as Error).message })
+    return
+  }
+  // Another lab may have been requested in the meantime.
+  if (labStore.get().id !== lab) return
+  if (contents.challenge) {
+    showLabLayout('explore')
+    panesStore.set({ showsAllPanes: false })
+  }
+  showRevision(lab, contents)
+  acceptAsBase(lab, contents)
+  // An address that names a variant describes the view completely.
+  // Read never shows the answer to an exercise.
+  const isInRead = labLayoutStore.get().layout === 'read'
+  const lastWorkspace =
+    address.variant || isInRead ? null : lastWorkspaces.get(getLabRevisionKey(lab))
+  const named = findExercise(contents.summary.description?.exercises ?? [], exercise)
+  const workspace = selectWorkspace(contents, named?.id ?? exercise ?? lastWorkspace)
+  const scenario = resetSettingsForLab(contents.summary.description, {
+    ...address,
+    exercise: workspace.exercise ?? undefined,
+  })
+  if (contents.summary.own) customLabDefinitionStore.set({ lab, files: contents.definition })
+  const edited = workspace.exercise !== null || Object.keys(contents.edits).length > 0
+  const defaultVariant = edited ? userVariant : (scenario?.variant ?? patternVariantName)
+  const requested = address.variant ?? defaultVariant
+  const { fallbackVariant, getDefaultFile } = getWorkspace({ ...workspace, variant: requested })
+  labStore.set({
+    ...workspace,
+    saving: contents.unsaved.length > 0 ? 'failed' : 'saved',
+    revision: getNextLabRevision(),
+    variant: listLabVariants(workspace.contents).includes(requested) ? requested : fallbackVariant,
+    file: getDefaultFile(),
+  })
+  updatePreferences({ lastLab: lab })
+  getRpcClient().markProgress({ lab, progress: 'opened' }).catch(showError)
+}
+
+/** Shows the layout that an address opens. */
+export function showLayoutOf(address: LabUrlState): void {
+  const { opensInExplore, lessonInExplore } = preferencesStore.get()
+  showLabLayout(resolveLabLayout(address, opensInExplore))
+  panesStore.set({ showsAllPanes: !lessonInExplore, instrument: null })
+}
+
+/** Opens a revision of a lab, unless it is already displayed. */
+export async function openLabRevision(lab: string, revision: number | 'current'): Promise<void> {
+  const isOpen = labStore.get().contents?.summary.id === lab
+  if (!isOpen || !isRevisionDisplayed(revision)) await openLab({ lab, revision })
+}
+
+function showRevision(lab: string, { revisions }: LabContents): void {
+  const before = labRevisionStore.get()
+  labRevisionStore.set({ lab, revisions })
+  if (before.lab !== lab || before.revisions?.revision === revisions?.revision) return
+  // Other stores reset when the lab's ID changes, and another revision needs the same reset.
+  dismissNoticesByTopic(labNoticeTopic)
+  labStore.set(closedLabState)
+  labStore.set({ id: lab })
+}
+
+/** Records the loaded texts as the versions that later edits start from. */
+function acceptAsBase(lab: string, contents: LabContents): void {
+  for (const workspace of [null, ...(contents.exerciseCode ?? []).map((code) => code.exercise)]) {
+    const { contents: shown, edits } = selectWorkspace(contents, workspace)
+    for (const file of listCodeFiles(shown, edits, userVariant))
+      codeDrafts.accept(getFileDraftKey(lab, file, workspace), edits[file])
+  }
+  for (const [file, text] of Object.entries(contents.definition)) {
+    codeDrafts.accept(getFileDraftKey(lab, file), text)
+  }
+  noteDrafts.accept(lab, contents.ownNote || null)
+}

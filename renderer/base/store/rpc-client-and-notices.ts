@@ -1,0 +1,65 @@
+/** Holds the window's RPC client and its notices. */
+import type { ApiClient } from '../../../app/contract/client.ts'
+import { OrreryError } from '../../../app/contract/errors.ts'
+import { createStore } from '../../create-store.ts'
+import { t } from '../i18n/translate.ts'
+
+let current: ApiClient | null = null
+
+/** Called once at startup, or by a test page. */
+export function setRpcClient(client: ApiClient): void {
+  current = client
+}
+
+/** Throws if the client has not been set. */
+export function getRpcClient(): ApiClient {
+  if (!current) throw new Error('the window has no client yet')
+  return current
+}
+
+/** A message at the bottom of the window. */
+export interface UserNotice {
+  readonly message: string
+  readonly detail: string
+  /**
+   * If true, the notice stays until it is closed, and other notices do not replace it. If false, it
+   * uses the short timeout even if it has a button.
+   */
+  readonly isPersistent?: boolean
+  /** A button next to the message, such as Undo. */
+  readonly action?: { readonly label: string; readonly run: () => void }
+  /** Groups notices for `dismissNoticesByTopic`. */
+  readonly topic?: string
+}
+/** The visible notices, oldest first. */
+export const noticeStore = createStore<{ notices: readonly UserNotice[] }>({ notices: [] })
+
+/** More notices would cover the panes. */
+const maxNotices = 3
+
+export function showNotice(
+  message: string,
+  options: Partial<Omit<UserNotice, 'message'>> = {},
+): void {
+  noticeStore.set(({ notices }) => {
+    const persistent = notices.filter(
+      (other) => other.isPersistent === true && other.message !== message,
+    )
+    return { notices: [...persistent, { message, detail: '', ...options }].slice(-maxNotices) }
+  })
+}
+
+/** Shows a persistent notice for a failed call. */
+export function showError(error: unknown, topic = ''): void {
+  const options = { isPersistent: true, topic }
+  if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
+  else showNotice(t('store.internalError'), { detail: String(error), ...options })
+}
+
+export function closeNotice(notice: UserNotice): void {
+  noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other !== notice) }))
+}
+
+export function dismissNoticesByTopic(topic: string): void {
+  noticeStore.set(({ notices }) => ({ notices: notices.filter((other) => other.topic !== topic) }))
+}

@@ -1,0 +1,178 @@
+/** Holds the settings of the next run: its scenario, knobs, faults, and seed. */
+
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { isServiceCode, labDefinitionFiles } from '../../../app/lab/lab-files.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { isRealTimeHost, type RunHost } from '../../../app/protocol/run-types.ts'
+import type { Fault } from '../../../app/sdk/orrery.d.ts'
+import { createStore } from '../../create-store.ts'
+import { forgetChosenSettings, recordChosenKnobValue, recordChosenSeed } from './chosen-settings.ts'
+import { getRevisionParam } from './lab-revision.ts'
+import type { LabUrlState } from './url-state.ts'
+import { type FileTextsByName, patternVariantName, userVariant } from './variant-files.ts'
+
+export type ScenarioDescription = LabDescription['scenarios'][number]
+export type KnobDescription = LabDescription['knobs'][number]
+/** Values by knob ID. */
+export type KnobValues = Readonly<Record<string, number | string>>
+
+export interface NextRunSettings {
+  scenario: string
+  seed: number
+  /** Only the values that the user, a lesson, or an exercise has set. */
+  knobs: KnobValues
+  /** Faults that add to or replace the scenario's faults. */
+  faults: readonly Fault[]
+  /** If true, the scenario's faults are omitted, and `faults` contains any that should remain. */
+  withoutScenarioFaults: boolean
+  /** Defaults to `'simulation'`. */
+  host?: RunHost
+}
+
+export const runSettingsStore = createStore<NextRunSettings>({
+  scenario: '',
+  seed: 1,
+  knobs: {},
+  faults: [],
+  withoutScenarioFaults: false,
+})
+
+/** The files of the open custom lab. Runs use these texts even if they are unsaved. */
+export const customLabDefinitionStore = createStore<{ lab: string; files: FileTextsByName }>({
+  lab: '',
+  files: {},
+})
+
+/** Returns true if the lab has the selected scenario and all knobs that are set. */
+export function labSupportsSettings({ scenarios, knobs }: LabDescription): boolean {
+  const chosen = runSettingsStore.get()
+  const hasKnob = (id: string) => knobs.some((knob) => knob.id === id)
+  return (
+    scenarios.some(({ id }) => id === chosen.scenario) && Object.keys(chosen.knobs).every(hasKnob)
+  )
+}
+
+/** Resets the settings for a newly opened lab and returns the selected scenario. */
+export function resetSettingsForLab(
+  description: LabDescription | null,
+  address: LabUrlState,
+): ScenarioDescription | undefined {
+  const all = description?.scenarios ?? []
+  const exercise = description?.exercises?.find(({ id }) => id === address.exercise)
+  const scenario = all.find(({ id }) => id === (address.scenario ?? exercise?.scenario)) ?? all[0]
+  const preset = exercise?.scenario === scenario?.id ? exercise : undefined
+  forgetChosenSettings()
+  runSettingsStore.set({
+    scenario: scenario?.id ?? '',
+    seed: address.seed ?? preset?.seed ?? scenario?.seed ?? 1,
+    knobs: preset?.knobs ?? {},
+    faults: [],
+    withoutScenarioFaults: false,
+    host: 'simulation',
+  })
+  return scenario
+}
+
+/**
+ * Switches from the scenario `before` to another one. The user's seed, knobs, and faults are
+ * preserved, but values that came from the previous scenario are not.
+ */
+export function setScenario(
+  { id, seed }: ScenarioDescription,
+  before: ScenarioDescription | undefined,
+): void {
+  runSettingsStore.set(({ seed: chosen, faults, withoutScenarioFaults }) => ({
+    scenario: id,
+    seed: chosen === before?.seed ? seed : chosen,
+    faults: withoutScenarioFaults ? [] : faults,
+    withoutScenarioFaults: false,
+  }))
+}
+
+/** Sets a knob. Undefined restores the scenario's value. */
+export function setKnob(id: string, value: number | string | undefined): void {
+  if (value !== undefined) recordChosenKnobValue(id, value)
+  runSettingsStore.set(({ knobs }) => {
+    const rest = Object.entries(knobs).filter(([name]) => name !== id)
+    return { knobs: Object.fromEntries(value === undefined ? rest : [...rest, [id, value]]) }
+  })
+}
+
+/** Returns the user's value, or else the scenario's value, or else the lab's default. */
+export function resolveKnobValue(
+  knob: KnobDescription,
+  scenario: ScenarioDescription | undefined,
+  overrides: KnobValues,
+): number | string {
+  return overrides[knob.id] ?? scenario?.knobs[knob.id] ?? knob.default
+}
+
+export function setSeed(seed: number): void {
+  recordChosenSeed(seed)
+  runSettingsStore.set({ seed })
+}
+
+/** Picks a random seed. Six digits give enough variety and are easy to share. */
+export function randomizeSeed(): void {
+  setSeed(Math.floor(Math.random() * 1_000_000))
+}
+
+/** Omits the lesson, the cards, and the patches, which do not affect a run. */
+function selectRunnableCode(files: FileTextsByName): Record<string, string> {
+  const isCode = (path: string) =>
+    isServiceCode(path) || labDefinitionFiles.some((file) => file === path)
+  return Object.fromEntries(Object.entries(files).filter(([path]) => isCode(path)))
+}
+
+/** Builds the request that runs a variant with the given settings. */
+export function createRunRequest(
+  lab: string,
+  variant: string,
+  edits: FileTextsByName,
+  settings: NextRunSettings,
+): ApiParams<'startRun'> {
+  const definition = customLabDefinitionStore.get()
+  return {
+    lab,
+    ...getRevisionParam(lab),
+    variant,
+    scenario: settings.scenario,
+    seed: settings.seed,
+    knobs: { ...settings.knobs },
+    faults: [...settings.faults],
+    ...(settings.withoutScenarioFaults ? { withoutScenarioFaults: true } : {}),
+    ...(isRealTimeHost(settings.host) ? { host: settings.host } : {}),
+    history: true,
+    // Runs use the code in the editor, even if it is unsaved.
+    ...(variant === userVariant ? { code: { ...edits } } : {}),
+    ...(definition.lab === lab ? { definition: selectRunnableCode(definition.files) } : {}),
+  }
+}
+
+/**
+ * Serializes a run's settings and code. Equal keys produce identical simulated runs, so a cached
+ * run can be reused.
+ */
+export function getRunCacheKey(params: ApiParams<'startRun'>): string {
+  const sorted = (record: Readonly<Record<string, unknown>>) =>
+    Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1))
+  const { lab, variant, scenario, seed, knobs, faults, code, definition } = params
+  const omitsScenarioFaults = params.withoutScenarioFaults === true
+  const keyParts: unknown[] = [
+    lab,
+    variant,
+    scenario,
+    seed,
+    sorted(knobs),
+    faults,
+    sorted(code ?? {}),
+  ]
+  if (definition !== undefined) keyParts.push(sorted(definition))
+  if (params.revision !== undefined) keyParts.push(params.revision)
+  if ((params.base ?? patternVariantName) !== patternVariantName)
+    keyParts.push({ base: params.base })
+  if (isRealTimeHost(params.host)) keyParts.push('measured', params.host)
+  return JSON.stringify(
+    omitsScenarioFaults ? [...keyParts, 'without the scenario’s faults'] : keyParts,
+  )
+}

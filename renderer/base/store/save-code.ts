@@ -1,0 +1,105 @@
+/** Sends changed code to the main process shortly after the last keystroke. */
+import type { LabContents } from '../../../app/contract/api.ts'
+import { withLabFiles } from './custom-lab-files.ts'
+import { FileDraftTracker } from './file-drafts.ts'
+import { type LabState, labStore, type OpenLabState } from './lab.ts'
+import { getLabRevisionKey } from './lab-revision.ts'
+import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
+import { customLabDefinitionStore } from './run-settings.ts'
+import { type FileTextsByName, listCodeFiles, userVariant } from './variant-files.ts'
+import { getWorkspace } from './workspace-kinds.ts'
+
+/** The topic of save errors, which are dismissed when a later save succeeds. */
+const saveNoticeTopic = 'save'
+
+/** The unsaved code of all labs, because the user can leave a lab before its files are saved. */
+export const codeDrafts = new FileDraftTracker()
+
+/** Identifies a file in {@link codeDrafts}. */
+export function getFileDraftKey(lab: string, file: string, exercise: string | null = null): string {
+  return JSON.stringify([getLabRevisionKey(lab), exercise, file])
+}
+
+let saveTimer: ReturnType<typeof setTimeout> | undefined
+const saveAfterMs = 150
+function saveSoon(): void {
+  clearTimeout(saveTimer)
+  saveTimer = setTimeout(() => void flushPendingCodeEdits(), saveAfterMs)
+}
+
+/** Records edits of the active workspace. Returns the state that shows them. */
+export function queueEdits(state: OpenLabState, files: FileTextsByName): Partial<LabState> {
+  const { address } = getWorkspace(state)
+  for (const [file, text] of Object.entries(files)) {
+    codeDrafts.edit(getFileDraftKey(address.lab, file, address.exercise), text, (baseHash) =>
+      getRpcClient().saveFile({ ...address, file, text, baseHash }),
+    )
+  }
+  saveSoon()
+  const edits = { ...state.edits, ...files }
+  return { edits, variant: userVariant, removed: null, saving: 'saving' }
+}
+
+/**
+ * Records changes to the files of the open custom lab, by path. Null deletes a file. Returns the
+ * state that shows the changes.
+ */
+export function queueLabFiles(
+  contents: LabContents,
+  changes: Readonly<Record<string, string | null>>,
+): Partial<LabState> {
+  const lab = contents.summary.id
+  const definition = { ...contents.definition }
+  for (const [file, text] of Object.entries(changes)) {
+    if (text === null) delete definition[file]
+    else definition[file] = text
+    codeDrafts.edit(getFileDraftKey(lab, file), text, (baseHash) =>
+      getRpcClient().saveLabFile({ lab, file, text, baseHash }),
+    )
+  }
+  customLabDefinitionStore.set({ lab, files: definition })
+  saveSoon()
+  return { contents: withLabFiles(contents, definition), saving: 'saving' }
+}
+
+/**
+ * Drops the unsaved edits of services that a custom lab no longer has. Saving them can never
+ * succeed, so every later save would be reported as failed.
+ */
+export function discardDraftsOfRemovedServices(): void {
+  const { contents, edits, exercise } = labStore.get()
+  if (!contents) return
+  const files = listCodeFiles(contents, edits, userVariant)
+  const keys = Object.keys(edits)
+    .filter((file) => !files.includes(file))
+    .map((file) => getFileDraftKey(contents.summary.id, file, exercise))
+    .filter((key) => codeDrafts.hasUnsent(key))
+  discardDrafts(keys)
+}
+
+/** Drops unsaved edits, so that they are not sent again. */
+export function discardDrafts(keys: readonly string[]): void {
+  for (const key of keys) codeDrafts.discard(key)
+  if (keys.length > 0) markSavedIfComplete()
+}
+
+function markSavedIfComplete(): void {
+  if (codeDrafts.hasUnsent()) return
+  labStore.set({ saving: 'saved' })
+  dismissNoticesByTopic(saveNoticeTopic)
+}
+
+/** Sends all unsaved edits. */
+export async function flushPendingCodeEdits(): Promise<void> {
+  clearTimeout(saveTimer)
+  if (!codeDrafts.hasUnsent()) return
+  try {
+    await codeDrafts.flush()
+    markSavedIfComplete()
+  } catch (error) {
+    // The failed text is retried on the next edit or manual save, unless newer text replaces it.
+    labStore.set({ saving: 'failed' })
+    showError(error, saveNoticeTopic)
+    discardDraftsOfRemovedServices()
+  }
+}

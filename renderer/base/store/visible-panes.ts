@@ -1,0 +1,88 @@
+/** Tracks which views and panels are shown below the map. */
+import { createStore } from '../../create-store.ts'
+import { labLayoutStore, showLabLayout } from './lab-layout.ts'
+
+/** The views in tab order. */
+export const runViewIds = [
+  'code',
+  'sequence',
+  'tables',
+  'charts',
+  'checks',
+  'trace',
+  'log',
+  'compare',
+] as const
+/** The map is a tab only in small windows. Otherwise, it has its own pane. */
+export type RunView = (typeof runViewIds)[number] | 'map'
+/** A panel that can replace the views. */
+export type ToolPanelId = 'experiment' | 'history'
+
+export const panesStore = createStore<{
+  /** The selected views, most recent first. In each tab group, the most recent one is active. */
+  recent: readonly RunView[]
+  tool: ToolPanelId | null
+  /** The view that replaces the figure in Read, and whether a link in the lesson opened it. */
+  instrument: { readonly view: RunView; readonly isLinked: boolean } | null
+  /** True if Explore hides the lesson and gives its space to the panes. */
+  showsAllPanes: boolean
+  /** True if Explore shows the figure in the place of the map. */
+  showsFigure: boolean
+  /** True if the editor takes the space of the map and the timeline. */
+  isCodeMaximized: boolean
+  /** True if the details of the event at the cursor appear next to the sequence. */
+  detail: boolean
+  /** The chart that the lesson refers to. Setting a new object repeats the request. */
+  chart: { readonly name: string } | null
+}>({
+  recent: [],
+  tool: null,
+  instrument: null,
+  showsAllPanes: false,
+  showsFigure: false,
+  isCodeMaximized: false,
+  detail: false,
+  chart: null,
+})
+
+// Each layout opens with its figure, and so does the editor of an excerpt.
+labLayoutStore.subscribe(() => showFigure())
+
+/** Closes the view that replaces the figure in Read. */
+export function showFigure(): void {
+  panesStore.set({ instrument: null })
+}
+
+/** Makes a view visible. It switches to Explore unless the layout has a place for that view. */
+function revealView(view: RunView): void {
+  const { layout, editedExcerpt } = labLayoutStore.get()
+  if (view === 'code' && (layout === 'solve' || editedExcerpt !== null)) return
+  if (layout !== 'read' || view === 'compare') showLabLayout('explore')
+  else panesStore.set({ instrument: { view, isLinked: false } })
+}
+
+/** Activates a view, in another layout if the current one lacks it. */
+export function showRunView(view: RunView): void {
+  revealView(view)
+  panesStore.set(({ recent }) => ({
+    recent: [view, ...recent.filter((other) => other !== view)],
+    tool: null,
+  }))
+}
+
+/** Activates a view for the lesson and resets all other tab groups to their defaults. */
+export function showOnlyRunView(view: RunView, chart: string | null = null): void {
+  if (labLayoutStore.get().layout === 'read' && view !== 'code')
+    panesStore.set({ instrument: { view, isLinked: true } })
+  panesStore.set({ recent: [view], tool: null, chart: chart === null ? null : { name: chart } })
+}
+
+/** Returns the most recently selected view in a tab group, or else its first view. */
+export function getActiveRunView(recent: readonly RunView[], among: readonly RunView[]): RunView {
+  return recent.find((view) => among.includes(view)) ?? among[0]!
+}
+
+/** Opens or closes a panel below the map. */
+export function toggleToolPanel(tool: ToolPanelId): void {
+  panesStore.set((state) => ({ tool: state.tool === tool ? null : tool }))
+}

@@ -1,9 +1,0 @@
-import { setComparedVariant } from '../store/displayed-code.ts'
-import { labStore } from '../store/lab.ts'
-import { runComparison } from './comparison-store.ts'
-
-/** Ends the comparison of runs, and the comparison of code, which would start it again. */
-export function endComparison(): void {
-  if (labStore.get().comparedVariant !== null) setComparedVariant(null)
-  runComparison.choose(null)
-}

@@ -1,0 +1,165 @@
+import { type KeyboardEvent, useEffect, useRef } from 'react'
+import type { LabContents } from '../../../app/contract/api.ts'
+import { runCommand, useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { IconButton } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { showLabFile } from '../../base/store/displayed-code.ts'
+import { canEditCurrentFile } from '../../base/store/edit-code.ts'
+import type { LabState } from '../../base/store/lab.ts'
+import { isCodeLocked } from '../../base/store/locked-variant.ts'
+import {
+  getServiceNameForFile,
+  isUserAddedModule,
+  listCodeFiles,
+  listDefinitionFiles,
+  listDifferingFiles,
+  userVariant,
+} from '../../base/store/variant-files.ts'
+import { getServiceColorByName } from '../../base/theme/colours.ts'
+
+interface FileTab {
+  readonly file: string
+  /** The color of the service, or null for any other file. */
+  readonly color: string | null
+  readonly change: 'added' | 'edited' | null
+  readonly isReadOnly: boolean
+  /** True if the file differs between the two variants that are being compared. */
+  readonly differs: boolean
+}
+
+/** Lists the services, modules, and definition files. A patch has a tab while it is open. */
+function listFileTabs(state: LabState, contents: LabContents): FileTab[] {
+  const { edits, variant, comparedVariant } = state
+  const services = contents.summary.description?.services ?? []
+  const code = listCodeFiles(contents, edits, variant, comparedVariant ?? variant)
+  const differing =
+    comparedVariant === null ? [] : listDifferingFiles(contents, edits, comparedVariant, variant)
+  const files = new Set([...code, ...listDefinitionFiles(contents), state.file])
+  return [...files].map((file) => {
+    // The tab of a design's file has a color only if exactly one service runs it.
+    const isService = contents.challenge
+      ? services.includes(getServiceNameForFile(file))
+      : code.includes(file) && !file.includes('/')
+    // Every file of a design belongs to the user.
+    const isEdited = variant === userVariant && file in edits && !contents.challenge
+    return {
+      file,
+      color: isService ? getServiceColorByName(services, getServiceNameForFile(file)) : null,
+      change: !isEdited ? null : isUserAddedModule(contents, edits, file) ? 'added' : 'edited',
+      isReadOnly: !canEditCurrentFile({ ...state, file }),
+      differs: differing.includes(file),
+    }
+  })
+}
+
+function describeMarks({ change, isReadOnly, differs }: FileTab): string {
+  const marks = [
+    change && t(`editor.${change}`),
+    isReadOnly && t('editor.readOnly'),
+    differs && t('editor.differs'),
+  ]
+  return marks.filter(Boolean).join(', ')
+}
+
+/** The tabs of the lab's files. They scroll if they do not fit, and a menu lists all of them. */
+export function FileTabs({ state, contents }: { state: LabState; contents: LabContents }) {
+  const tabs = listFileTabs(state, contents)
+  const selected = tabs.findIndex(({ file }) => file === state.file)
+  const select = (index: number) => showLabFile(tabs.at(index % tabs.length)!.file)
+  useCommandHandlers({
+    'next-file': () => select(selected + 1),
+    'previous-file': () => select(selected - 1),
+  })
+  const list = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const element = list.current!
+    const tab = element.children[selected] as HTMLElement
+    if (element.contains(document.activeElement)) tab.focus()
+    // The observer also reports the initial size, and the moment when a hidden pane appears.
+    const observer = new ResizeObserver(() => scrollTabIntoView(element, tab))
+    observer.observe(element)
+    return () => observer.disconnect()
+  }, [selected])
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const index = { ArrowRight: selected + 1, ArrowLeft: selected - 1, Home: 0, End: -1 }[event.key]
+    if (index === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+    event.preventDefault()
+    select(index)
+  }
+  return (
+    <div className="file-tabs">
+      <div
+        ref={list}
+        className="tabs"
+        role="tablist"
+        aria-label={t('editor.files')}
+        onKeyDown={handleKeyDown}
+        onWheel={({ currentTarget, deltaY }) => currentTarget.scrollBy({ left: deltaY })}
+      >
+        {tabs.map((tab, index) => (
+          <Tab key={tab.file} tab={tab} isSelected={index === selected} />
+        ))}
+      </div>
+      <FileMenu tabs={tabs} state={state} />
+    </div>
+  )
+}
+
+/** Leaves part of the adjacent tabs visible, which shows that the list continues. */
+function scrollTabIntoView(list: HTMLElement, tab: HTMLElement): void {
+  const marginPx = 40
+  const min = tab.offsetLeft + tab.offsetWidth + marginPx - list.clientWidth
+  list.scrollLeft = Math.min(Math.max(list.scrollLeft, min), tab.offsetLeft - marginPx)
+}
+
+function Tab({ tab, isSelected }: { tab: FileTab; isSelected: boolean }) {
+  const marks = describeMarks(tab)
+  const label = marks === '' ? tab.file : `${tab.file} (${marks})`
+  return (
+    <button
+      type="button"
+      role="tab"
+      className="tab"
+      aria-selected={isSelected}
+      aria-label={label}
+      title={label}
+      tabIndex={isSelected ? 0 : -1}
+      data-active={isSelected ? '' : undefined}
+      onClick={() => showLabFile(tab.file)}
+    >
+      {tab.color && <i className="swatch" style={{ background: tab.color }} />}
+      {tab.file}
+      {tab.change && <Icon name="pencil" size={12} />}
+      {tab.isReadOnly && <Icon name="lock" size={12} />}
+      {tab.differs && <Icon name="compare" size={12} />}
+    </button>
+  )
+}
+
+function FileMenu({ tabs, state }: { tabs: readonly FileTab[]; state: LabState }) {
+  const options = tabs.map((tab) => ({
+    value: tab.file,
+    label: (
+      <>
+        {tab.file} <small className="dim">{describeMarks(tab)}</small>
+      </>
+    ),
+  }))
+  return (
+    <Menu
+      align="end"
+      trigger={<IconButton icon="down" size={14} label={t('editor.file', { file: state.file })} />}
+    >
+      <MenuRadioGroup value={state.file} onChange={showLabFile} options={options} />
+      <MenuSeparator />
+      <MenuItem disabled={isCodeLocked(state)} onSelect={() => runCommand('new-file')}>
+        {t('editor.newFileMenuItem')}
+      </MenuItem>
+      {state.contents?.summary.own && (
+        <MenuItem onSelect={() => runCommand('own-lab')}>{t('own.manageLab')}</MenuItem>
+      )}
+    </Menu>
+  )
+}

@@ -1,0 +1,236 @@
+import { cleanPastedCode } from '../../../app/formats/clean-pasted-code.ts'
+import { t } from '../../base/i18n/translate.ts'
+import {
+  type EditorLineMark,
+  findExecutingLineAnnotation,
+  type LocatedProblem,
+} from './decorations.ts'
+import { LineAnnotation } from './line-annotation.ts'
+import { editorOptions, monaco } from './monaco.ts'
+import {
+  type FileRevision,
+  getEditorModel,
+  getEditorViewState,
+  replaceEditorModelText,
+  saveEditorViewState,
+  setEditorModelRevision,
+} from './monaco-models.ts'
+
+export interface DisplayedFile extends FileRevision {
+  /** The reason that the file is read-only, or null if it is editable. */
+  readonly readOnly: string | null
+  /** True for built-in code. Typing in it edits the user's copy and leaves this text unchanged. */
+  readonly isShipped: boolean
+  readonly marks: readonly EditorLineMark[]
+  readonly problems: readonly LocatedProblem[]
+}
+
+export interface CodeViewListener {
+  /** Returns the store revision after the edit. */
+  onEdit(variant: string, file: string, text: string): number
+  onCursorMove(line: number, column: number): void
+  onFocusChange(focused: boolean): void
+  /** Called when the user clicks the footnote marker on a line. */
+  onFootnoteClick(line: number): void
+}
+
+const owner = 'orrery'
+
+/** Wraps a Monaco editor. It displays file models and reports edits and cursor movement. */
+export class MonacoCodeView {
+  readonly #editor: monaco.editor.IStandaloneCodeEditor
+  readonly #marks: monaco.editor.IEditorDecorationsCollection
+  readonly #note: LineAnnotation
+  readonly #listener: CodeViewListener
+  #shown: DisplayedFile | null = null
+  /** The built-in file from which the user's copy was last started. */
+  #forkedFrom: DisplayedFile | null = null
+
+  constructor(element: HTMLElement, listener: CodeViewListener) {
+    this.#listener = listener
+    this.#editor = monaco.editor.create(element, { ...editorOptions, model: null })
+    this.#marks = this.#editor.createDecorationsCollection()
+    this.#note = new LineAnnotation(this.#editor)
+    this.#editor.onDidChangeCursorPosition(({ position }) => {
+      listener.onCursorMove(position.lineNumber, position.column)
+    })
+    this.#editor.onDidFocusEditorText(() => listener.onFocusChange(true))
+    this.#editor.onDidBlurEditorText(() => {
+      listener.onFocusChange(false)
+      this.#editor.updateOptions({ tabFocusMode: false })
+    })
+    this.#editor.onMouseDown(({ target }) => this.#onMouseDown(target))
+    this.#editor.onDidChangeModelContent((event) => this.#onContentChanged(event))
+    this.#enableTabEscape()
+    element.addEventListener('paste', (event) => this.#paste(event), { capture: true })
+  }
+
+  /** Displays a file. The model and options are updated only if they changed. */
+  show(shown: DisplayedFile): void {
+    const before = this.#shown
+    this.#shown = shown
+    const model = getEditorModel(shown)
+    if (this.#editor.getModel() !== model) {
+      const old = this.#editor.getModel()
+      const hadFocus = this.#editor.hasTextFocus()
+      if (old) saveEditorViewState(old, this.#editor.saveViewState())
+      this.#editor.setModel(model)
+      this.#editor.restoreViewState(getEditorViewState(model))
+      // Monaco reports no cursor movement for a file that opens at its first character.
+      this.#listener.onCursorMove(this.line, this.#editor.getPosition()?.column ?? 1)
+      if (hadFocus) this.#editor.focus()
+    }
+    if (before?.readOnly !== shown.readOnly || before.file !== shown.file) {
+      this.#editor.updateOptions({
+        readOnly: shown.readOnly !== null,
+        ...(shown.readOnly === null ? {} : { readOnlyMessage: { value: shown.readOnly } }),
+        ariaLabel: t('editor.accessibleName', { file: shown.file, variant: shown.variant }),
+      })
+    }
+    this.#marks.set(shown.marks.flatMap(toMonacoDecorations))
+    this.#note.show(findExecutingLineAnnotation(shown.marks))
+    monaco.editor.setModelMarkers(model, owner, shown.problems.map(toMarker))
+  }
+
+  /**
+   * Scrolls to a line and moves the caret there, so that keyboard users continue from that line.
+   */
+  reveal(line: number, focus: boolean): void {
+    const model = this.#editor.getModel()
+    const lineNumber = Math.min(line, model?.getLineCount() ?? 1)
+    const column = model?.getLineFirstNonWhitespaceColumn(lineNumber) || 1
+    this.#editor.setPosition({ lineNumber, column })
+    if (focus) this.#editor.focus()
+    // An editor that was hidden until now has not measured its size yet.
+    this.#editor.layout()
+    this.#editor.revealLineInCenterIfOutsideViewport(lineNumber)
+  }
+
+  /** Formats the file if it is editable. */
+  format(): void {
+    void this.#editor.getAction('editor.action.formatDocument')?.run()
+  }
+
+  /** The line that contains the cursor. */
+  get line(): number {
+    return this.#editor.getPosition()?.lineNumber ?? 1
+  }
+
+  focus(): void {
+    this.#editor.focus()
+  }
+
+  dispose(): void {
+    const model = this.#editor.getModel()
+    if (model) saveEditorViewState(model, this.#editor.saveViewState())
+    this.#editor.dispose()
+    this.#listener.onFocusChange(false)
+  }
+
+  #onContentChanged(event: monaco.editor.IModelContentChangedEvent): void {
+    const shown = this.#shown
+    const model = this.#editor.getModel()
+    if (!shown || !model || event.isFlush) return
+    const text = model.getValue()
+    if (shown.isShipped) {
+      if (text === shown.text) return
+      this.#forkToUserVariant(shown, model, event)
+    }
+    const edited = shown.isShipped ? 'mine' : shown.variant
+    setEditorModelRevision(
+      edited,
+      shown.file,
+      this.#listener.onEdit(shown.variant, shown.file, text),
+    )
+  }
+
+  /** Moves an edit of built-in code to the user's copy and restores the built-in text. */
+  #forkToUserVariant(
+    shown: DisplayedFile,
+    model: monaco.editor.ITextModel,
+    { changes }: monaco.editor.IModelContentChangedEvent,
+  ): void {
+    const isFirst = this.#forkedFrom !== shown
+    this.#forkedFrom = shown
+    // A paste reports its indentation in a second event, which must not be applied to the built-in
+    // text.
+    const text = isFirst ? shown.text : model.getValue()
+    const userModel = getEditorModel({ ...shown, variant: 'mine', text })
+    replaceEditorModelText(userModel, text)
+    if (isFirst) userModel.pushEditOperations([], [...changes], () => null)
+    saveEditorViewState(userModel, this.#editor.saveViewState())
+    // Deferred because Monaco is still notifying other listeners of this change.
+    queueMicrotask(() => model.setValue(shown.text))
+  }
+
+  #onMouseDown(target: monaco.editor.IMouseTarget): void {
+    const gutter = target.type === monaco.editor.MouseTargetType.GUTTER_GLYPH_MARGIN
+    const line = target.position?.lineNumber
+    if (!gutter || line === undefined) return
+    const marked = this.#shown?.marks.some((mark) => mark.kind === 'footnote' && mark.line === line)
+    if (marked) this.#listener.onFootnoteClick(line)
+  }
+
+  /**
+   * Cleans pasted code before Monaco handles it, because invisible characters cause errors that are
+   * hard to find.
+   */
+  #paste(event: ClipboardEvent): void {
+    const copied = event.clipboardData?.getData('text/plain') ?? ''
+    const text = cleanPastedCode(copied)
+    if (text === copied || !this.#editor.hasTextFocus()) return
+    event.preventDefault()
+    event.stopPropagation()
+    this.#editor.trigger('keyboard', 'paste', { text, pasteOnNewLine: false })
+  }
+
+  /**
+   * Tab normally indents. After Escape, it moves the focus instead, so that the editor is not a
+   * keyboard trap.
+   */
+  #enableTabEscape(): void {
+    this.#editor.onKeyDown(({ keyCode }) => {
+      const { KeyCode } = monaco
+      if (keyCode === KeyCode.Tab || keyCode === KeyCode.Shift) return
+      this.#editor.updateOptions({ tabFocusMode: keyCode === KeyCode.Escape })
+    })
+  }
+}
+
+/**
+ * Converts a mark to Monaco decorations. Whole-line decorations cover every row of a wrapped line.
+ */
+export function toMonacoDecorations({
+  line,
+  kind,
+  hover,
+  colour,
+}: EditorLineMark): monaco.editor.IModelDeltaDecoration[] {
+  const range = new monaco.Range(line, 1, line, 1)
+  const toDecorations = (...all: monaco.editor.IModelDecorationOptions[]) =>
+    all.map((options) => ({ range, options }))
+  if (kind === 'footnote') {
+    const glyphMarginHoverMessage = { value: hover! }
+    return toDecorations({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
+  }
+  if (kind === 'changed')
+    return toDecorations({ isWholeLine: true, marginClassName: 'mark-changed' })
+  const ran = { isWholeLine: true, linesDecorationsClassName: `mark-ran ${colour}` }
+  if (kind === 'ran') return toDecorations(ran)
+  return toDecorations(
+    { ...ran, className: `mark-line ${colour}`, zIndex: 10 },
+    { glyphMarginClassName: `mark-arrow ${colour}`, zIndex: 10 },
+  )
+}
+
+function toMarker({ line, column, message, isWarning }: LocatedProblem): monaco.editor.IMarkerData {
+  return {
+    severity: isWarning ? monaco.MarkerSeverity.Info : monaco.MarkerSeverity.Error,
+    startLineNumber: line,
+    startColumn: column,
+    endLineNumber: line,
+    endColumn: column + 200,
+    message,
+    source: 'run',
+  }
+}

@@ -1,0 +1,80 @@
+/** Collects problems from the type checker and from the last run. */
+import { useMemo } from 'react'
+import { analyzeSystem, toDesignFile } from '../../../app/challenge/design-workspace.ts'
+import { systemFile } from '../../../app/challenge/parse-system.ts'
+import type { RunProblem } from '../../../app/protocol/run-types.ts'
+import { getDesignFiles } from '../../base/store/design-files.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { type FileTextsByName, listCodeFiles } from '../../base/store/variant-files.ts'
+import { createStore, useStore } from '../../create-store.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { type LocatedProblem, locateProblems } from './decorations.ts'
+import { runMatchesFile } from './execution-position.ts'
+
+/** The latest type errors in the displayed variant. */
+export const typeProblemStore = createStore<{ problems: readonly LocatedProblem[] }>({
+  problems: [],
+})
+
+const none: readonly LocatedProblem[] = []
+
+/**
+ * Guesses the line of a definition error that has no location, by searching for the text that its
+ * message quotes.
+ */
+function guessLine({ file = '', message }: RunProblem, definition: FileTextsByName): number {
+  const [, quoted] = /'([^']+)'/.exec(message) ?? []
+  const lines = definition[file.split('/').at(-1)!]?.split('\n') ?? []
+  return quoted === undefined ? 1 : lines.findIndex((line) => line.includes(quoted)) + 1 || 1
+}
+
+/** Attributes a problem in a shard to the file that all shards of the service share. */
+function toDesignProblem<Problem extends { file?: string; message: string }>(
+  problem: Problem,
+): Problem {
+  const { file, message } = problem
+  if (file === undefined) return problem
+  const source = toDesignFile(file)
+  return { ...problem, file: source, message: message.replaceAll(file, source) }
+}
+
+/**
+ * Returns the problem in the lab definition, followed by the last run's problems if that run used
+ * the displayed code.
+ */
+export function useRunProblems(): readonly LocatedProblem[] {
+  const contents = useStore(labStore, (state) => state.contents)
+  const variant = useStore(labStore, (state) => state.variant)
+  const edits = useStore(labStore, (state) => state.edits)
+  const spec = useRun((run) => run.refused?.spec ?? run.spec)
+  const problem = useRun((run) => run.refused?.problem ?? run.problem)
+  const uncaught = useRun((run) => (run.refused ? undefined : run.result?.uncaught))
+  const warnings = useRun((run) => (run.refused ? undefined : run.result?.remarks))
+  return useMemo(() => {
+    if (!contents) return none
+    const { challenge } = contents
+    const source = challenge && getDesignFiles(contents, edits, variant)[systemFile]
+    const labProblem = challenge
+      ? analyzeSystem(source ?? '', challenge.spec).problem
+      : contents.summary.problem
+    const known =
+      labProblem === null
+        ? []
+        : [{ line: guessLine(labProblem, contents.definition), ...labProblem }]
+    const labProblems = locateProblems(
+      known,
+      challenge ? [systemFile] : Object.keys(contents.definition),
+    )
+    if (!spec) return labProblems
+    const codeFiles = listCodeFiles(contents, edits, variant)
+    const files = codeFiles.filter((file) => runMatchesFile(spec, contents, edits, variant, file))
+    // A change to another file, such as a new module, can fix a failed import.
+    const isOutdated = problem?.code === 'import' && files.length < codeFiles.length
+    const all = [
+      ...(problem && !isOutdated ? [problem] : []),
+      ...(uncaught ?? []),
+      ...(warnings ?? []),
+    ]
+    return [...labProblems, ...locateProblems(challenge ? all.map(toDesignProblem) : all, files)]
+  }, [contents, edits, variant, spec, problem, uncaught, warnings])
+}

@@ -1,0 +1,18 @@
+/** Sets up the editor's TypeScript support. */
+import * as monaco from 'monaco-editor/editor'
+import * as ts from 'monaco-editor/languages/features/typescript/register'
+import { sdkDeclarations } from '../../../../app/sdk/declarations.ts'
+import { compilerOptions } from './compiler-options.ts'
+import { startTypeChecking } from './diagnostics.ts'
+import { importCompletionProvider } from './import-completions.ts'
+
+export function configureTypeScript(): void {
+  const defaults = ts.typescriptDefaults
+  defaults.setCompilerOptions(compilerOptions)
+  defaults.setEagerModelSync(true)
+  defaults.setModeConfiguration({ ...defaults.modeConfiguration, diagnostics: false })
+  for (const [name, text] of Object.entries(sdkDeclarations))
+    defaults.addExtraLib(text, `file:///node_modules/orrery/${name.replace('orrery', 'index')}`)
+  monaco.languages.registerCompletionItemProvider('typescript', importCompletionProvider)
+  startTypeChecking()
+}

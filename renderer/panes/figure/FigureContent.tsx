@@ -1,0 +1,98 @@
+import type { ReactNode } from 'react'
+import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
+import { useElementSize } from '../../base/controls/use-element-size.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { FigureDrawing } from './FigureDrawing.tsx'
+import { FigureTransport } from './FigureTransport.tsx'
+import { clamp, createFrame, drawingSize, type Frame } from './frame.ts'
+import { getFigureCaption } from './plan-figure.ts'
+import type { Figure } from './use-figure.ts'
+import './figure.css'
+
+/** At this scale, labels are 12 px. A pane that is smaller still scrolls. */
+const minReadableScale = 0.93
+/** In Explore, the figure is one instrument among several, and an overview is more useful. */
+const minOverviewScale = 0.6
+
+interface FigureContentProps {
+  readonly figure: Figure
+  /** The line above the caption. */
+  readonly name: ReactNode
+  /** Omits the play control and shrinks the drawing to fit, beside a timeline of the whole run. */
+  readonly isOverview?: boolean
+}
+
+/** The caption, the drawing, and the play control inside a `<figure>`. */
+export function FigureContent({ figure, name, isOverview = false }: FigureContentProps) {
+  const { plan, isOutdated } = figure
+  const { ref, widthPx, heightPx } = useElementSize<HTMLDivElement>()
+  const fit = Math.min(1, widthPx / drawingSize.minWidth, heightPx / drawingSize.minHeight)
+  const scale = Math.max(isOverview ? minOverviewScale : minReadableScale, fit)
+  const frame = getFrame(figure, widthPx / scale, heightPx / scale, isOverview)
+  const caption = getFigureCaption(plan, frame)
+  const width = frame.width * scale
+  const moments = [...(plan.view?.data.moments ?? plan.view?.captions ?? [])].map(
+    ({ event }) => event,
+  )
+  return (
+    <>
+      <figcaption className="figure-caption" style={{ maxWidth: width }} data-overview={isOverview}>
+        {name}
+        <span className="figure-sentence" title={caption}>
+          {caption}
+        </span>
+      </figcaption>
+      <div
+        ref={ref}
+        className="figure-body"
+        data-outdated={isOutdated}
+        tabIndex={fit < scale ? 0 : undefined}
+      >
+        {widthPx > 0 && (
+          <ErrorBoundary name={t('figure.choose')} resetKey={plan}>
+            <FigureDrawing
+              kind={plan.kind}
+              data={plan.data}
+              frame={frame}
+              caption={caption}
+              scale={scale}
+            />
+          </ErrorBoundary>
+        )}
+      </div>
+      {plan.notes.length > 0 && (
+        <p className="figure-notes" style={{ maxWidth: width }}>
+          {plan.notes.join(' ')}
+        </p>
+      )}
+      {!isOverview && (
+        <FigureTransport
+          frame={frame}
+          scale={Math.min(scale, widthPx / frame.width)}
+          moments={moments}
+        />
+      )}
+    </>
+  )
+}
+
+/** Outside Explore, a playhead beyond the period shows the nearest end of the period. */
+function getFrame(figure: Figure, width: number, height: number, isOverview: boolean): Frame {
+  const { state, run, period, cue } = figure
+  const { minWidth, maxWidth, minHeight, maxHeight } = drawingSize
+  const coverRow = state.cover?.row ?? null
+  const playheadMs = state.nowUs / 1_000
+  const nowMs = isOverview ? playheadMs : clamp(playheadMs, period.fromMs, period.toMs)
+  const row = nowMs === playheadMs ? state.cursorRow : run.reader.rowAt(nowMs * 1_000)
+  return createFrame({
+    run,
+    period,
+    width: clamp(Math.floor(width), minWidth, maxWidth),
+    height: clamp(Math.floor(height), minHeight, maxHeight),
+    nowMs,
+    row: Math.min(row, coverRow ?? row),
+    coverRow,
+    focusEvent: cue?.row ?? 0,
+    part: cue?.part ?? null,
+  })
+}

@@ -1,0 +1,71 @@
+import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { Select } from '../../base/controls/Select.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
+import { getRunCacheKey } from '../../base/store/run-settings.ts'
+import { useStore } from '../../create-store.ts'
+import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { ExportViewMenu } from '../export/ExportMenu.tsx'
+import { FigureContent } from './FigureContent.tsx'
+import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
+import { type Figure, useFigure } from './use-figure.ts'
+
+/** Shows the displayed run as a `<figure>` with a caption and a play control. */
+export function FigurePane() {
+  const figure = useFigure()
+  const isOverview = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
+  const isIdle = useRun(({ phase }) => phase !== 'starting' && phase !== 'running')
+  // A lesson computes its runs in the background.
+  const isLessonLeading = useStore(lessonFollowModeStore, ({ isLeading }) => isLeading)
+  return (
+    <figure
+      className="figure-pane"
+      data-pictured="lab-view"
+      data-run={figure?.state.runRequest ? getRunCacheKey(figure.state.runRequest) : undefined}
+      aria-busy={!isIdle}
+    >
+      {figure === null ? (
+        <div className="figure-body">
+          <EmptyState>
+            {isIdle && !isLessonLeading ? t('figure.noRun') : t('figure.running')}
+          </EmptyState>
+        </div>
+      ) : (
+        <FigureContent figure={figure} name={<RunName figure={figure} />} isOverview={isOverview} />
+      )}
+    </figure>
+  )
+}
+
+/** Names the variant and the scenario, and offers the run's other figures. */
+function RunName({ figure: { state, isOutdated } }: { figure: Figure }) {
+  const description = useStore(labStore, ({ contents }) => contents?.summary.description)
+  const displayed = useDisplayedView()
+  const { variant = '', scenario, code = {} } = state.runRequest ?? {}
+  const titles = state.views.map(({ title }) => title)
+  const isEdited = Object.keys(code).length > 0
+  return (
+    <span className="figure-run">
+      <span className="cut">
+        <b>{isEdited ? t('figure.yourCode') : (displayed?.variants[variant] ?? variant)}</b>
+        {' · '}
+        {description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario}
+        {isOutdated && ` · ${t('figure.outdated')}`}
+      </span>
+      <span className="figure-tools" data-picture="none">
+        {titles.length > 1 && (
+          <Select
+            quiet
+            label={t('figure.choose')}
+            value={displayed?.title ?? titles[0]!}
+            options={titles.map((value) => ({ value, label: value }))}
+            onChange={(title) => chosenViewStore.set({ title })}
+          />
+        )}
+        <ExportViewMenu view="lab-view" />
+      </span>
+    </span>
+  )
+}

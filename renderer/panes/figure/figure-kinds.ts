@@ -1,0 +1,43 @@
+import type { DrawnDataByKind } from '../../../app/protocol/lab-views.ts'
+import type { FigureKind } from './frame.ts'
+import { boundaries } from './kinds/boundaries/boundaries.tsx'
+import { clocks } from './kinds/clocks/clocks.tsx'
+import { copies } from './kinds/copies/copies.tsx'
+import { gate } from './kinds/gate/gate.tsx'
+import { history } from './kinds/history/history.tsx'
+import { logs } from './kinds/logs/logs.tsx'
+import { messages } from './kinds/messages/messages.tsx'
+import { pages } from './kinds/pages/pages.tsx'
+import { queues } from './kinds/queues/queues.tsx'
+import { replicas } from './kinds/replicas/replicas.tsx'
+import { ring } from './kinds/ring/ring.tsx'
+import { shuffle } from './kinds/shuffle/shuffle.tsx'
+import { spans } from './kinds/spans/spans.tsx'
+import { split } from './kinds/split/split.tsx'
+import { steps } from './kinds/steps/steps.tsx'
+import { tape } from './kinds/tape/tape.tsx'
+import { tiers } from './kinds/tiers/tiers.tsx'
+import { windows } from './kinds/windows/windows.tsx'
+
+export const figureKinds: {
+  readonly [Kind in keyof DrawnDataByKind]: FigureKind<DrawnDataByKind[Kind]>
+} = {
+  boundaries,
+  clocks,
+  copies,
+  gate,
+  history,
+  logs,
+  messages,
+  pages,
+  queues,
+  replicas,
+  ring,
+  shuffle,
+  spans,
+  split,
+  steps,
+  tape,
+  tiers,
+  windows,
+}

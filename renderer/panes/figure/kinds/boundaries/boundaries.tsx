@@ -1,0 +1,307 @@
+/** Labeled requests travel to services, which list how they answered, above a lane per client. */
+import { useMemo } from 'react'
+import type { BoundariesData, BoundaryRequest } from '../../../../../app/sdk/orrery.d.ts'
+import { formatCount } from '../../../../../app/trace/text/format-value.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { axisLeftPx, clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { fitDotGrid, getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
+import { Cell, ClientPill, InstanceBox, MessagePill, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { getDotStyle, groupOutcomes, listEnded } from './boundaries-state.ts'
+import {
+  listFrames,
+  type PlacedNode,
+  type Places,
+  placeNodes,
+  routeWire,
+} from './lay-out-boundaries.ts'
+import { OwnershipMap } from './OwnershipMap.tsx'
+
+const lanePx = 24
+/** With more requests, only the one in focus has a label while it travels. */
+const maxLabeled = 12
+
+export const boundaries: FigureKind<BoundariesData> = {
+  Drawing: BoundariesDrawing,
+  describe(data, frame) {
+    const ended = listEnded(data, frame)
+    const count = (verdict: string) => ended.filter((it) => it.verdict === verdict).length
+    return t('boundariesFigure.summary', {
+      count: ended.length,
+      blocked: count('blocked'),
+      failed: count('failed'),
+      violations: count('violation'),
+    })
+  },
+}
+
+type PartProps = DrawingProps<BoundariesData> & {
+  places: Places
+  ended: readonly BoundaryRequest[]
+}
+
+function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
+  const senders = useMemo(
+    () =>
+      data.nodes
+        .filter(({ name }) => data.requests.some(({ path }) => path[0] === name))
+        .slice(0, 4),
+    [data],
+  )
+  const lanesTop = frame.height - axisHeightPx - Math.max(data.map ? 2 : 3, senders.length) * lanePx
+  const places = placeNodes(data.map ? [] : data.nodes, frame.width, {
+    top: 48,
+    bottom: lanesTop - 22,
+  })
+  const ended = listEnded(data, frame)
+  const props = { data, frame, places, ended }
+  const { verdict, label } = data.tally
+  const tally = data.map?.countsCrossings
+    ? data.map.crossings.filter(({ event }) => frame.has(event))
+    : ended.filter((request) => verdict === undefined || request.verdict === verdict)
+  return (
+    <>
+      <BigNumber
+        x={marginPx}
+        y={30}
+        value={formatCount(tally.length)}
+        label={label}
+        isFailure={tally.length > 0 && (verdict === 'violation' || verdict === 'failed')}
+      />
+      {listFrames(places).map(({ title, ...box }) => (
+        <g key={title}>
+          <Cell {...box} radius={12} tone="context" state="missing" />
+          <Label x={box.x + 12} y={box.y + 18} maxWidth={box.width - 20}>
+            {title}
+          </Label>
+        </g>
+      ))}
+      {data.map ? (
+        <OwnershipMap map={data.map} frame={frame} lanesTop={lanesTop} />
+      ) : (
+        <Wires {...props} />
+      )}
+      {[...places.values()].map((node) =>
+        node.isClient ? (
+          <Client key={node.name} {...props} node={node} />
+        ) : (
+          <Service key={node.name} {...props} node={node} />
+        ),
+      )}
+      <Travelers {...props} />
+      {senders.map(({ name }, i) => {
+        const y = lanesTop + (i + 0.5) * lanePx
+        return (
+          <g key={name}>
+            <TrackLabel y={y} title={name} />
+            <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
+            {ended.map(
+              (request) =>
+                request.path[0] === name &&
+                frame.run.getMs(request.endEvent) >= frame.period.fromMs && (
+                  <RequestDot
+                    key={request.event}
+                    x={frame.getX(frame.run.getMs(request.endEvent))}
+                    y={y}
+                    radius={data.requests.length > maxLabeled ? 4.5 : 7}
+                    {...getDotStyle(request)}
+                    isFocus={frame.isFocus(request.event)}
+                  />
+                ),
+            )}
+          </g>
+        )
+      })}
+      <TimeAxis frame={frame} top={lanesTop} />
+    </>
+  )
+}
+
+/** Returns the points of each hop of a request, or nothing if its path has an unknown node. */
+function listHops({ path }: BoundaryRequest, places: Places) {
+  const nodes = path.flatMap((name) => places.get(name) ?? [])
+  if (nodes.length < path.length) return []
+  return nodes.slice(1).map((to, i) => routeWire(nodes[i]!, to, places))
+}
+
+/** A wire appears with its first request, widens with its traffic, and is red after a violation. */
+function Wires({ data, frame, places }: PartProps) {
+  const wires = new Map<
+    string,
+    { request: BoundaryRequest; hop: number; count: number; isHarm: boolean }
+  >()
+  for (const request of data.requests) {
+    const { path, event, endEvent, verdict } = request
+    if (frame.approach(event, path.length - 1) === 0) continue
+    for (let hop = 0; hop < path.length - 1; hop++) {
+      const id = `${path[hop]} ${path[hop + 1]}`
+      const wire = wires.get(id) ?? { request, hop, count: 0, isHarm: false }
+      wire.count += 1
+      wire.isHarm ||= verdict === 'violation' && frame.has(endEvent)
+      wires.set(id, wire)
+    }
+  }
+  return [...wires].map(([id, { request, hop, count, isHarm }]) => {
+    const points = listHops(request, places)[hop] ?? []
+    return (
+      <path
+        key={id}
+        d={points
+          .slice(1)
+          .map((point, i) => getCurvePath(points[i]!, point))
+          .join('')}
+        stroke={tones[isHarm ? 'failure' : request.isContrasted ? 'other' : 'subject'].line}
+        strokeWidth={clamp(1 + Math.sqrt(count), 2, 8)}
+        strokeLinecap="butt"
+        opacity={isHarm ? 0.9 : 0.4}
+      />
+    )
+  })
+}
+
+function Client({ data, node, ended }: PartProps & { node: PlacedNode }) {
+  const { name, x, y, width, height } = node
+  const isContrasted = data.requests.find(({ path }) => path[0] === name)?.isContrasted
+  const slowestMs = ended.reduce(
+    (max, { path, latencyMs = 0 }) => (path[0] === name ? Math.max(max, latencyMs) : max),
+    0,
+  )
+  return (
+    <>
+      <ClientPill {...{ name, x, y, width, height }} tone={isContrasted ? 'other' : 'subject'} />
+      {slowestMs > 0 && (
+        <Label x={x + width / 2} y={y + height + 19} anchor="middle" isBold>
+          {t('boundariesFigure.slowest', { latency: formatMs(Math.round(slowestMs)) })}
+        </Label>
+      )}
+    </>
+  )
+}
+
+function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode }) {
+  const { name, instance = name, x, y, width, height } = node
+  const linePx = clamp(height / 5, 19, 26)
+  const size = height > 120 ? 14 : 13
+  const lines = Math.max(0, Math.floor((height - 29) / linePx))
+  const contents = (node.contents ?? []).slice(0, lines)
+  const { shown, omitted } = groupOutcomes(ended, name, lines - contents.length)
+  const getY = (line: number) => y + 23 + (line + 1) * linePx
+  const busy = (data.work ?? []).filter(
+    (work) => work.node === name && frame.has(work.event) && !frame.has(work.endEvent),
+  )
+  const lastLine = contents.length + shown.length
+  const free = { width: width - 24, height: y + height - getY(lastLine) - 12 }
+  const queue = busy.length > 3 && free.height > 12 ? busy : []
+  const grid = fitDotGrid(free, queue.length, 20)
+  return (
+    <InstanceBox
+      {...{ x, y, width, height, frame }}
+      name={instance}
+      title={name.replace('#', ' ')}
+      note={busy.length > 3 ? t('boundariesFigure.busy', { count: busy.length }) : undefined}
+    >
+      {contents.map((text, line) => (
+        <Label key={text} x={x + 12} y={getY(line)} maxWidth={width - 20}>
+          {text}
+        </Label>
+      ))}
+      {shown.map(({ id, requests }, i) => {
+        const first = requests[0]!
+        const baseline = getY(contents.length + i)
+        const isHarm = first.verdict === 'violation' || first.verdict === 'failed'
+        const label = requests.length > 1 ? `${requests.length} × ${first.label}` : first.label
+        const status =
+          first.path.at(-1) === name ? (first.status ?? '') : t('boundariesFigure.passed')
+        const statusWidth = Math.min(width / 2, measureText(status, { isBold: true, size }))
+        return (
+          <g key={id}>
+            <RequestDot x={x + 17} y={baseline - 4.5} radius={5.5} {...getDotStyle(first)} />
+            <Label
+              x={x + 29}
+              y={baseline}
+              size={size}
+              ink={isHarm ? 'failure' : 'strong'}
+              maxWidth={width - 42 - statusWidth}
+            >
+              {label}
+            </Label>
+            <Label
+              x={x + width - 10}
+              y={baseline}
+              size={size}
+              anchor="end"
+              isBold
+              ink={isHarm ? 'failure' : 'strong'}
+              maxWidth={width / 2}
+            >
+              {status}
+            </Label>
+          </g>
+        )
+      })}
+      {queue.slice(0, grid.capacity).map(({ event }, i) => (
+        <RequestDot
+          key={event}
+          x={x + 12 + ((i % grid.columns) + 0.5) * grid.pitch}
+          y={y + height - 10 - (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
+          radius={grid.radius}
+          tone="cost"
+        />
+      ))}
+      {omitted > 0 && lastLine < lines && (
+        <Label x={x + 29} y={getY(lastLine)} ink="faint">
+          {t('boundariesFigure.more', { count: omitted })}
+        </Label>
+      )}
+    </InstanceBox>
+  )
+}
+
+/** A request rests at its last node until its outcome, and a barrier shows that it was blocked. */
+function Travelers({ data, frame, places }: PartProps) {
+  const moving = data.requests.filter(
+    ({ event, endEvent = event, path }) =>
+      frame.approach(event, path.length - 1) > 0 && frame.depart(endEvent, 0.6) < 1,
+  )
+  const isLabeled = (request: BoundaryRequest) =>
+    data.requests.length <= maxLabeled ||
+    (frame.row === frame.focusEvent && frame.isFocus(request.event))
+  const labeled = moving.findLast(isLabeled)
+  return [...moving.filter((it) => it !== labeled), ...(labeled ? [labeled] : [])].map(
+    (request) => {
+      const { event, endEvent, label, forwardedLabel = label, verdict } = request
+      const hops = listHops(request, places)
+      if (hops.length === 0) return null
+      const position = frame.approach(event, hops.length) * hops.length
+      const hop = Math.min(hops.length - 1, Math.floor(position))
+      const points = hops[hop]!
+      const [start, end] = [points[0]!, points.at(-1)!]
+      const point = getRoutePoint(points, position - hop)
+      const text = hop === 0 ? label : forwardedLabel
+      const inset = request === labeled ? measureText(text, { isMono: true }) / 2 + 20 : 12
+      const [left, right] = [Math.min(start.x, end.x) + inset - 8, Math.max(start.x, end.x) - inset]
+      const x = left < right ? clamp(point.x, left, right) : Math.max(right, point.x - inset)
+      const hasEnded = frame.has(endEvent)
+      const { tone, state } = getDotStyle(request)
+      return (
+        <g key={event}>
+          {hasEnded && verdict === 'blocked' && (
+            <rect x={end.x - 7} y={end.y - 16} width={6} height={32} rx={2} fill="var(--ink)" />
+          )}
+          {request === labeled ? (
+            <MessagePill
+              x={x}
+              y={point.y}
+              text={text}
+              tone={hasEnded && verdict === 'violation' ? 'failure' : tone}
+            />
+          ) : (
+            <RequestDot x={x} y={point.y} tone={tone} state={hasEnded ? state : 'normal'} />
+          )}
+        </g>
+      )
+    },
+  )
+}

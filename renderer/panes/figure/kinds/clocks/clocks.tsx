@@ -1,0 +1,140 @@
+/** Two IDs are compared field by field, above a chart of every ID's timestamp against true time. */
+import type { ClocksData } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
+import type { Tone } from '../../parts/colors.ts'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { BigNumber, Label } from '../../parts/text.tsx'
+import { ClockChart, formatName } from './ClockChart.tsx'
+import {
+  choosePair,
+  compareIds,
+  type IssuedId,
+  isAhead,
+  isMisordered,
+  listIssuedIds,
+} from './clocks-state.ts'
+
+const cardWidth = 228
+const cardGap = 48
+const headerHeight = 112
+
+const listIds = (data: ClocksData, frame: Frame) =>
+  listIssuedIds(data, frame.row, (event) => frame.run.getMs(event))
+
+function measureHarm({ measure }: ClocksData, ids: readonly IssuedId[]): number {
+  if (measure === 'duplicates') return ids.filter(({ original }) => original).length
+  if (measure === 'order') return ids.filter(isMisordered).length
+  return Math.round(ids.reduce((max, id) => Math.max(max, id.timestampMs - id.atMs), 0))
+}
+
+export const clocks: FigureKind<ClocksData> = {
+  Drawing: ClocksDrawing,
+  describe(data, frame) {
+    const ids = listIds(data, frame)
+    const count = measureHarm(data, ids)
+    return t('clocksFigure.summary', { measure: data.measure, issued: ids.length, count })
+  },
+}
+
+function ClocksDrawing({ data, frame }: DrawingProps<ClocksData>) {
+  const ids = listIds(data, frame)
+  const count = measureHarm(data, ids)
+  const pair = choosePair(ids, data.clocks[0]?.name, frame.isFocus)
+  const [earlier, later] = pair
+  const order = earlier && later ? compareIds(earlier, later) : -1
+  const left = frame.width - marginPx - 2 * cardWidth - cardGap
+  const isReply = later?.question !== undefined && later.question === earlier
+  return (
+    <>
+      <BigNumber
+        x={marginPx}
+        y={58}
+        value={data.measure === 'lead' ? `${count} ms` : String(count)}
+        label=""
+        isFailure={count > (data.measure === 'lead' ? 1_000 : 0)}
+      />
+      <Label x={marginPx} y={80} size={14} maxWidth={left - marginPx - 12}>
+        {t('clocksFigure.harm', { measure: data.measure, count })}
+      </Label>
+      {pair.map(
+        (id, i) =>
+          id && (
+            <IdCard
+              key={i}
+              id={id}
+              subject={isReply ? ['question', 'reply'][i]! : 'id'}
+              x={left + i * (cardWidth + cardGap)}
+              tone={order >= 0 ? 'failure' : isAhead(id) ? 'other' : 'subject'}
+            />
+          ),
+      )}
+      {later && (
+        <Label
+          x={left + cardWidth + cardGap / 2}
+          y={61}
+          anchor="middle"
+          size={30}
+          isBold
+          ink={order >= 0 ? 'failure' : 'strong'}
+        >
+          {['<', '=', '>'][order + 1]!}
+        </Label>
+      )}
+      <Highlight
+        frame={frame}
+        part="ids"
+        x={left - 10}
+        y={2}
+        width={2 * cardWidth + cardGap + 20}
+        height={headerHeight - 12}
+      />
+      <ClockChart data={data} frame={frame} ids={ids} pair={pair} top={headerHeight} />
+    </>
+  )
+}
+
+function IdCard({
+  id,
+  subject,
+  x,
+  tone,
+}: {
+  id: IssuedId
+  subject: string
+  x: number
+  tone: Tone
+}) {
+  const fields = [
+    { name: t('clocksFigure.timestamp'), value: id.timestampMs, left: 0, width: 102 },
+    { name: t('clocksFigure.counter'), value: id.counter, left: 104, width: 66 },
+    { name: t('clocksFigure.node'), value: id.node, left: 172, width: 56 },
+  ]
+  const values = { role: subject, name: formatName(id.clock), ms: Math.floor(id.atMs) }
+  return (
+    <>
+      <Label x={x} y={21} isBold maxWidth={cardWidth + 16}>
+        {t('clocksFigure.issued', values)}
+      </Label>
+      {fields.map(({ name, value, left, width }) => (
+        <g key={left}>
+          <Cell x={x + left} y={30} width={width} height={42} tone={tone} />
+          <Label
+            x={x + left + width / 2}
+            y={57}
+            anchor="middle"
+            size={17}
+            isBold
+            isMono
+            maxWidth={width - 4}
+          >
+            {String(value)}
+          </Label>
+          <Label x={x + left + width / 2} y={90} anchor="middle">
+            {name}
+          </Label>
+        </g>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+/** The parts that the layouts of copies share. */
+import type { CopiesData, CopyChange, CopyRead } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { clamp, type DrawingProps, type Frame } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { formatMs } from '../../parts/TimeAxis.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+import { getTone, type Histories, hasBegun, hasValue, type Span } from './copies-state.ts'
+
+export interface LayoutProps extends DrawingProps<CopiesData> {
+  readonly histories: Histories
+}
+
+export const formatWholeMs = (ms: number): string => formatMs(Math.max(0, Math.round(ms)))
+
+/** Returns the time since the TTL of a copy started. */
+export function getAgeMs({ event, expiresMs, ttlMs }: CopyChange, frame: Frame): number {
+  const hasTtl = expiresMs !== undefined && ttlMs !== undefined
+  return Math.max(0, frame.nowMs - (hasTtl ? expiresMs - ttlMs : frame.run.getMs(event)))
+}
+
+/** A bar that drains until the copy expires. */
+export function TtlBar({ copy, frame, ...box }: Box & { copy: CopyChange; frame: Frame }) {
+  if (copy.expiresMs === undefined || !copy.ttlMs) return null
+  const share = clamp((copy.expiresMs - frame.nowMs) / copy.ttlMs, 0, 1)
+  return (
+    <>
+      <rect {...box} rx={box.height / 2} fill="var(--line2)" opacity={0.35} />
+      <rect {...box} width={box.width * share} rx={box.height / 2} fill="var(--ink2)" />
+    </>
+  )
+}
+
+export function EntryCell({ span, ...box }: Box & { span: Span | undefined; radius?: number }) {
+  if (span?.status === 'reserved') return <Cell {...box} tone="cost" state="missing" />
+  if (!span || !hasValue(span))
+    return <Cell {...box} tone={span?.isLostWrite ? 'failure' : 'context'} state="missing" />
+  const state = span.status === 'stale' ? 'violation' : 'normal'
+  return <Cell {...box} tone={getTone(span.copy.version)} state={state} />
+}
+
+/** The values that a copy has had, as a band along the time axis. */
+export function CopyBand(props: {
+  spans: readonly Span[]
+  frame: Frame
+  y: number
+  height: number
+}) {
+  const { spans, frame, y, height } = props
+  // A copy that stays stale through several writes is one bar.
+  const isSame = (a: Span | undefined, b: Span) => a?.copy === b.copy && a.status === b.status
+  return spans.map((span, i) => {
+    if (!hasBegun(span, frame) || !hasValue(span) || isSame(spans[i - 1], span)) return null
+    let last = i
+    while (isSame(spans[last + 1], span)) last++
+    const extent = getExtent(span.fromMs, spans[last]!.toMs, frame)
+    if (extent.width <= 0) return null
+    const { value = '' } = span.copy
+    const texts =
+      span.status === 'stale' ? [`${value} ${t('copiesFigure.staleValue')}`, value] : [value]
+    const text = texts.find((it) => measureText(it, { isMono: true }) + 10 < extent.width)
+    return (
+      <g key={`${span.event} ${span.fromMs}`}>
+        <EntryCell span={span} {...extent} y={y} height={height} />
+        {text && (
+          <Label x={extent.x + 6} y={y + height / 2 + 4.5} isMono ink="strong">
+            {text}
+          </Label>
+        )}
+      </g>
+    )
+  })
+}
+
+/** An equals sign between a copy and its original, which is crossed out if they differ. */
+export function Comparison({ x, y, span, size }: Point & { span: Span | undefined; size: number }) {
+  if (!span || !hasValue(span)) return null
+  const gap = size * 0.35
+  const equals = `M${x - size} ${y - gap}h${2 * size}M${x - size} ${y + gap}h${2 * size}`
+  const slash = `M${x - size / 2} ${y + size}l${size} ${-2 * size}`
+  return (
+    <path
+      d={span.status === 'fresh' ? equals : equals + slash}
+      stroke={span.status === 'stale' ? tones.failure.line : 'var(--ink2)'}
+      strokeWidth={size / 8 + (span.status === 'fresh' ? 0.6 : 1.2)}
+    />
+  )
+}
+
+/** A read is hollow unless it is a hit, and it turns red when a wrong outcome arrives. */
+export function ReadDot(props: Point & { read: CopyRead; frame: Frame; radius: number }) {
+  const { x, y, read, frame, radius } = props
+  const harm = read.isFailure ? 'failed' : read.isStale ? 'wrong' : undefined
+  const usual = read.result === 'hit' ? 'normal' : 'hollow'
+  const state = (frame.has(read.endEvent) && harm) || usual
+  return (
+    <RequestDot
+      x={x}
+      y={y}
+      radius={state === 'wrong' ? radius + 1 : radius}
+      state={state}
+      tone={getTone(read.version)}
+      isFocus={frame.isFocus(read.event)}
+    />
+  )
+}
+
+export const isInPeriod = (event: number, frame: Frame): boolean =>
+  frame.has(event) && frame.run.getMs(event) >= frame.period.fromMs
+
+/** Returns the horizontal extent of a period, up to the playhead. */
+export function getExtent(fromMs: number, toMs: number, frame: Frame) {
+  const x = frame.getX(fromMs)
+  return { x, width: frame.getX(Math.min(toMs, frame.nowMs)) - x }
+}

@@ -1,0 +1,360 @@
+/** A client reads the cache's entries, and its misses wait in the queue of the source. */
+import type { CopiesData } from '../../../../../app/sdk/orrery.d.ts'
+import { formatCount } from '../../../../../app/trace/text/format-value.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import {
+  ArrowHead,
+  type Box,
+  BusyRing,
+  Cell,
+  Highlight,
+  InstanceBox,
+  RequestDot,
+} from '../../parts/shapes.tsx'
+import { BigNumber, Label } from '../../parts/text.tsx'
+import {
+  Comparison,
+  EntryCell,
+  formatWholeMs,
+  getAgeMs,
+  type LayoutProps,
+  TtlBar,
+} from './CopyParts.tsx'
+import {
+  countReads,
+  getCurrentRead,
+  getSpan,
+  getTone,
+  hasValue,
+  isSlow,
+  type Span,
+} from './copies-state.ts'
+import { maxRows, ReadHistory } from './ReadHistory.tsx'
+
+const hops = 0.18
+const gridColumns = 8
+
+function layOut({ width, height }: Frame, { keys, originals }: CopiesData) {
+  const keyCount = keys.length
+  const bottom = keyCount <= 2 ? 236 : clamp(height * 0.55, 262, 330)
+  const cache = { x: width * 0.31, y: 6, width: width * 0.4, height: bottom - 64 }
+  const sourceX = cache.x + cache.width + 30
+  const top = originals ? 6 : bottom - 72
+  const source = { x: sourceX, y: top, width: width - marginPx - sourceX, height: bottom - top }
+  const client = { x: marginPx, y: Math.max(90, cache.height / 2 - 20), width: 146, height: 86 }
+  const columns = keyCount > maxRows ? gridColumns : 1
+  const pitchY = Math.min(48, (cache.height - 36) / Math.ceil(Math.max(1, keyCount) / columns))
+  const getRow = (holder: Box, index: number): Box => {
+    const pitchX = (holder.width - 17) / columns
+    return {
+      x: holder.x + 10 + (index % columns) * pitchX,
+      y: holder.y + 32 + Math.floor(index / columns) * pitchY,
+      width: pitchX - 3,
+      height: pitchY - (pitchY > 26 ? 5 : 2),
+    }
+  }
+  return { cache, source, client, getRow, bottom, laneY: bottom - 20, isGrid: columns > 1 }
+}
+type Props = LayoutProps & { readonly layout: ReturnType<typeof layOut> }
+
+export function EntriesLayout(props: LayoutProps) {
+  const { data, frame, histories } = props
+  const layout = layOut(frame, data)
+  const { cache, source, getRow, isGrid } = layout
+  const counts = countReads(data, frame)
+  const spans = data.keys.map((key) => getSpan(histories.get(key), frame))
+  const harm = counts.stale > 0 ? 'stale' : counts.failed > 0 ? 'failed' : 'slow'
+  return (
+    <>
+      <BigNumber
+        x={marginPx}
+        y={34}
+        value={formatCount(counts.queries)}
+        label={t('copiesFigure.queries', { count: counts.queries })}
+      />
+      {counts[harm] > 0 && (
+        <BigNumber
+          x={marginPx}
+          y={74}
+          value={formatCount(counts[harm])}
+          label={t(`copiesFigure.${harm}Reads`, { count: counts[harm] })}
+          isFailure
+        />
+      )}
+      {data.cache ? (
+        <InstanceBox
+          {...cache}
+          frame={frame}
+          name={data.cache.name}
+          title={data.cache.title ?? data.cache.name}
+          note={data.cache.note ?? ''}
+        />
+      ) : (
+        frame.coverRow === null && (
+          <>
+            <Cell {...cache} radius={8} tone="context" state="missing" />
+            <Label x={cache.x + cache.width / 2} y={cache.height / 2 + 10} anchor="middle">
+              {t('copiesFigure.noCache')}
+            </Label>
+          </>
+        )
+      )}
+      <InstanceBox {...source} frame={frame} name={data.source.name} />
+      {data.keys.map((key, i) => {
+        const [row, span] = [getRow(source, i), spans[i]]
+        const original = histories.get(key)?.originals.findLast(({ event }) => frame.has(event))
+        const y = row.y + row.height / 2
+        const cell = getRow(cache, i)
+        return (
+          <g key={key}>
+            {data.cache && data.copies && (
+              <Entry box={cell} name={key} span={span} frame={frame} isSmall={isGrid} />
+            )}
+            {original && <Cell {...row} tone={getTone(original.version)} />}
+            {original && !isGrid && (
+              <>
+                <KeyAndValue box={row} name={key} value={original.value} />
+                <Comparison x={source.x - 15} y={y} span={span} size={7} />
+              </>
+            )}
+            {span?.status === 'stale' && <Highlight frame={frame} part="stale" {...pad(cell)} />}
+          </g>
+        )
+      })}
+      <Client {...props} layout={layout} />
+      <Queue {...props} layout={layout} />
+      <Highlight
+        frame={frame}
+        part="ttl"
+        x={cache.x + cache.width / 2 - 8}
+        y={cache.y + 29}
+        width={cache.width / 2 + 2}
+        height={cache.height - 33}
+      />
+      <ReadHistory {...props} top={layout.bottom + 20} />
+    </>
+  )
+}
+
+const pad = ({ x, y, width, height }: Box): Box => ({
+  x: x - 4,
+  y: y - 4,
+  width: width + 8,
+  height: height + 8,
+})
+
+function KeyAndValue({ box, name, value }: { box: Box; name: string; value: string }) {
+  const y = box.y + box.height / 2 + 4.5
+  return (
+    <>
+      <Label x={box.x + 8} y={y} isMono maxWidth={48}>
+        {name}
+      </Label>
+      <Label x={box.x + 62} y={y} size={14} isMono isBold maxWidth={84}>
+        {value}
+      </Label>
+    </>
+  )
+}
+
+function Entry(props: {
+  box: Box
+  name: string
+  span: Span | undefined
+  frame: Frame
+  isSmall: boolean
+}) {
+  const { box, name, span, frame, isSmall } = props
+  const y = box.y + box.height / 2
+  const right = box.x + box.width - 8
+  if (isSmall) {
+    return (
+      <>
+        <EntryCell {...box} span={span} />
+        {hasValue(span) && (
+          <Label x={box.x + box.width / 2} y={y + 4.5} anchor="middle" isMono maxWidth={box.width}>
+            {name}
+          </Label>
+        )}
+      </>
+    )
+  }
+  const isHeld = span !== undefined && hasValue(span)
+  const state = span?.isLostWrite ? 'lostWrite' : (span?.copy.removal ?? span?.status ?? 'absent')
+  const hasTtl = isHeld && span.copy.expiresMs !== undefined
+  const barX = box.x + box.width / 2
+  return (
+    <>
+      <EntryCell {...box} span={span} />
+      <KeyAndValue box={box} name={name} value={isHeld ? span.copy.value! : ''} />
+      {hasTtl && (
+        <TtlBar
+          x={barX}
+          y={y - 3}
+          width={right - barX - 82}
+          height={6}
+          copy={span.copy}
+          frame={frame}
+        />
+      )}
+      <Label x={right} y={y + 4.5} anchor="end" ink={span?.isLostWrite ? 'failure' : 'normal'}>
+        {hasTtl
+          ? t('copiesFigure.age', { age: formatWholeMs(getAgeMs(span.copy, frame)) })
+          : t('copiesFigure.state', { state })}
+      </Label>
+    </>
+  )
+}
+
+/** The client shows its latest response, and an arrow to the entry that it has just looked up. */
+function Client({ data, frame, histories, layout }: Props) {
+  const { client, cache, getRow, isGrid } = layout
+  const from = { x: client.x + client.width, y: client.y + client.height / 2 }
+  const getTarget = (key: string) => {
+    const row = getRow(cache, Math.max(0, data.keys.indexOf(key)))
+    return { x: cache.x - 8, y: row.y + row.height / 2 }
+  }
+  const current = getCurrentRead(data.reads, frame)
+  const answered = data.reads.filter(({ endEvent }) => frame.has(endEvent))
+  // Without lookups, the current read is always waiting, so the last response says more.
+  const shown = current?.result ? current : getCurrentRead(answered, frame)
+  const hasEnded = frame.has(shown?.endEvent)
+  const isHarmful = hasEnded && (shown?.isStale || shown?.isFailure)
+  const value = hasEnded || shown?.result === 'hit' ? shown?.value : '…'
+  // A hit no longer describes an entry that has changed since.
+  const changeEvent = getSpan(histories.get(current?.key ?? ''), frame)?.event ?? 0
+  const isOutdated = current?.result === 'hit' && changeEvent > current.event
+  const target = current?.result && !isOutdated && getTarget(current.key)
+  const tone = current?.result === 'hit' ? getTone(current.version) : 'context'
+  return (
+    <>
+      <InstanceBox {...client} frame={frame} name={data.client} />
+      {data.cache &&
+        data.keys
+          .filter((_, i) => !isGrid || i % gridColumns === 0)
+          .map((key) => (
+            <path key={key} d={`${getCurvePath(from, getTarget(key))}h8`} stroke="var(--line)" />
+          ))}
+      {shown && (
+        <>
+          <Label
+            x={client.x + 12}
+            y={client.y + 51}
+            size={15}
+            isMono
+            isBold
+            ink={isHarmful ? 'failure' : 'strong'}
+            maxWidth={client.width - 18}
+          >
+            {`${shown.key} ${value ?? t('copiesFigure.error')}`}
+          </Label>
+          <Label
+            x={client.x + 12}
+            y={client.y + 73}
+            maxWidth={client.width - 16}
+            ink={hasEnded && isSlow(shown, data) ? 'failure' : 'normal'}
+          >
+            {hasEnded
+              ? t('copiesFigure.readIn', { latency: formatWholeMs(shown.latencyMs ?? 0) })
+              : t('copiesFigure.pending', { result: shown.result ?? 'miss' })}
+          </Label>
+        </>
+      )}
+      {data.reads.map(({ event, key, result }) => {
+        const share = result ? frame.approach(event, hops) : 0
+        if (share === 0 || share === 1) return null
+        const point = getCurvePoint(from, getTarget(key), share)
+        return <RequestDot key={event} {...point} radius={3.5} tone="context" />
+      })}
+      {target && (
+        <>
+          <path d={getCurvePath(from, target)} stroke={tones[tone].line} strokeWidth={2} />
+          <ArrowHead x={cache.x} y={target.y} tone={tone} />
+          <Label x={cache.x - 10} y={target.y - 10} anchor="end" size={14} isBold hasHalo>
+            {t(`copiesFigure.${current.result!}`)}
+          </Label>
+          {!isGrid && (
+            <Highlight
+              frame={frame}
+              part={current.result!}
+              {...pad(getRow(cache, Math.max(0, data.keys.indexOf(current.key))))}
+            />
+          )}
+        </>
+      )}
+    </>
+  )
+}
+
+/** Queries pass below the cache, because the client sends them. They wait for the source's core. */
+function Queue({ data, frame, layout }: Props) {
+  const { client, cache, source, laneY } = layout
+  const { run, nowMs } = frame
+  const crash = run
+    .listOutages(data.source.name)
+    .findLast(({ kind, from }) => kind === 'crash' && frame.has(from))
+  const present = data.queries.filter(
+    ({ event, finishedEvent }) =>
+      frame.has(event) && !frame.has(finishedEvent) && event > (crash?.from ?? 0),
+  )
+  const waiting = present.filter(({ servedMs = Number.POSITIVE_INFINITY }) => servedMs > nowMs)
+  const served = present.find((query) => !waiting.includes(query))
+  const progress =
+    served &&
+    (nowMs - served.servedMs!) / Math.max(0.001, run.getMs(served.finishedEvent) - served.servedMs!)
+  const startX = client.x + client.width / 2
+  const width = source.x - cache.x
+  const rows = waiting.length * 11 > width - 8 ? 2 : 1
+  const shown = waiting.slice(0, rows * Math.floor((width - 8) / 11))
+  return (
+    <>
+      <path
+        d={`M${startX} ${client.y + client.height}V${laneY - 16}q0 16 16 16H${cache.x - 8}`}
+        stroke={tones.cost.line}
+        strokeWidth={1.5}
+      />
+      <ArrowHead x={cache.x} y={laneY} tone="cost" />
+      <Label x={startX + 20} y={laneY - 11}>
+        {t('copiesFigure.query')}
+      </Label>
+      <path
+        d={`M${cache.x} ${laneY - 13}h${width}M${cache.x} ${laneY + 13}h${width}`}
+        stroke="var(--line2)"
+      />
+      <Label x={cache.x} y={laneY - 19} isBold={waiting.length > 0}>
+        {t('copiesFigure.waiting', { count: waiting.length })}
+      </Label>
+      {data.queries.map(({ event }) => {
+        const share = frame.approach(event, hops)
+        if (share === 0 || share === 1) return null
+        const x = interpolate(startX + 16, cache.x, share)
+        return <RequestDot key={event} x={x} y={laneY} radius={3.5} tone="cost" />
+      })}
+      {shown.map(({ event }, i) => (
+        <RequestDot
+          key={event}
+          x={source.x - 9 - Math.floor(i / rows) * 11}
+          y={laneY + ((i % rows) - (rows - 1) / 2) * 11}
+          radius={4.5}
+          tone="cost"
+          isFocus={frame.isFocus(event)}
+        />
+      ))}
+      <BusyRing x={source.x + 24} y={laneY} progress={progress ?? null} tone="cost" />
+      <Label x={source.x + 44} y={laneY + 4.5} maxWidth={source.width - 48}>
+        {data.source.capacity ?? ''}
+      </Label>
+      <Highlight
+        frame={frame}
+        part="queue"
+        x={cache.x - 8}
+        y={laneY - 35}
+        width={width + 8}
+        height={53}
+      />
+    </>
+  )
+}

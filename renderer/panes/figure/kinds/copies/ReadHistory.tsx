@@ -1,0 +1,125 @@
+/** The reads of each key on the lifetimes of its entries, above the latency of all reads. */
+import type { CopyRead } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { axisLeftPx, clamp, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label } from '../../parts/text.tsx'
+import {
+  EntryCell,
+  formatWholeMs,
+  getExtent,
+  isInPeriod,
+  type LayoutProps,
+  ReadDot,
+} from './CopyParts.tsx'
+import { countReads, hasBegun, hasValue, isSlow } from './copies-state.ts'
+
+/** With more keys than this, the entries form a grid, and the lanes no longer separate keys. */
+export const maxRows = 8
+
+export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top: number }) {
+  const axisY = frame.height - axisHeightPx
+  const isByKey = data.keys.length > 1 && data.keys.length <= maxRows
+  const lanes = isByKey
+    ? data.keys
+    : [t('copiesFigure.hit'), t('copiesFigure.miss'), t('copiesFigure.query')]
+  const pitch = Math.min(28, ((axisY - top) * 0.6) / lanes.length)
+  const getY = (lane: number) => top + (lane + 0.5) * pitch
+  const getLane = ({ key, result }: CopyRead) =>
+    isByKey ? data.keys.indexOf(key) : Number(result !== 'hit')
+  const getX = (event: number | undefined) => frame.getX(frame.run.getMs(event))
+
+  const reads = data.reads.filter(({ event }) => isInPeriod(event, frame))
+  const ended = reads.filter(({ endEvent }) => frame.has(endEvent))
+  const counts = countReads(data, frame)
+  const slowestMs = Math.max(0, ...ended.map(({ latencyMs = 0 }) => latencyMs))
+  const scaleMs = Math.max(data.latencyScaleMs ?? 1_000, roundUp(slowestMs))
+  const latencyTop = top + lanes.length * pitch + 8
+  const radius = isByKey ? clamp(pitch * 0.24, 3, 4.5) : 3
+  const getBars = (subset: readonly CopyRead[]) =>
+    subset
+      .map(({ event, latencyMs = 0 }) => {
+        const height = Math.max(1, (latencyMs / scaleMs) * (axisY - latencyTop))
+        return `M${getX(event)} ${axisY}v${-height}`
+      })
+      .join('')
+  const legend = [
+    { state: 'normal', text: t('copiesFigure.hits', { count: counts.hits }) },
+    { state: 'hollow', text: t('copiesFigure.misses', { count: counts.misses }) },
+  ] as const
+  return (
+    <>
+      <Label x={marginPx} y={top + 14} size={14} isBold>
+        {t('copiesFigure.reads')}
+      </Label>
+      {data.cache &&
+        legend.map(({ state, text }, i) => (
+          <g key={state}>
+            <RequestDot x={marginPx + 5} y={top + 31 + 19 * i} state={state} radius={4.5} />
+            <Label x={marginPx + 16} y={top + 35 + 19 * i} maxWidth={96}>
+              {text}
+            </Label>
+          </g>
+        ))}
+      {lanes.map((name, lane) => (
+        <g key={name}>
+          <path d={`M${axisLeftPx} ${getY(lane)}H${frame.width - marginPx}`} stroke="var(--line)" />
+          {pitch >= 17 && (
+            <Label
+              x={axisLeftPx - 5}
+              y={getY(lane) + 4.5}
+              anchor="end"
+              isMono
+              maxWidth={isByKey ? 40 : 56}
+            >
+              {name}
+            </Label>
+          )}
+          {histories
+            .get(name)
+            ?.spans.filter((span) => hasValue(span) && hasBegun(span, frame))
+            // The instant between a commit and its invalidation is too short to draw.
+            .filter(({ fromMs, toMs }) => frame.getX(toMs) - frame.getX(fromMs) >= 1)
+            .map((span) => (
+              <EntryCell
+                key={span.event}
+                {...getExtent(span.fromMs, span.toMs, frame)}
+                y={getY(lane) - pitch * 0.39}
+                height={pitch * 0.78}
+                span={span}
+              />
+            ))}
+        </g>
+      ))}
+      {!isByKey &&
+        data.queries
+          .filter(({ event }) => isInPeriod(event, frame))
+          .map(({ event }) => (
+            <RequestDot key={event} x={getX(event)} y={getY(2)} radius={radius} tone="cost" />
+          ))}
+      {reads.map((read) => (
+        <ReadDot
+          key={read.event}
+          x={getX(read.event)}
+          y={getY(getLane(read))}
+          read={read}
+          frame={frame}
+          radius={radius}
+        />
+      ))}
+      <Label x={marginPx} y={axisY - 26} size={14} isBold>
+        {t('copiesFigure.latency')}
+      </Label>
+      <Label x={marginPx} y={axisY - 7} maxWidth={axisLeftPx - marginPx}>
+        {slowestMs > 0 ? t('copiesFigure.slowest', { latency: formatWholeMs(slowestMs) }) : ''}
+      </Label>
+      <g strokeWidth={2} strokeLinecap="butt">
+        <path d={getBars(ended)} stroke={tones.context.line} />
+        <path d={getBars(ended.filter((read) => isSlow(read, data)))} stroke={tones.failure.line} />
+      </g>
+      <TimeAxis frame={frame} top={top - 2} />
+    </>
+  )
+}

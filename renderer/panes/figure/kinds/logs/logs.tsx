@@ -1,0 +1,231 @@
+/** The logs of several replicas, aligned by index, above the history of leaders and requests. */
+import type { LogsData } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { sortNames } from '../../../../workspace/current-run/view-records.ts'
+import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+import { LogCell, ReplicaRow } from './LogRows.tsx'
+import { LogsHistory } from './LogsHistory.tsx'
+import { Messages, Partitions } from './LogsNetwork.tsx'
+import {
+  formatName,
+  getTermTone,
+  type LogsProps,
+  layOutLogs,
+  listReplicaNames,
+} from './lay-out-logs.ts'
+import { computeLogsState, findWrite, getOutcome, isConfirmed, listHolders } from './logs-state.ts'
+import { readbackLayout } from './ReadbackLayout.tsx'
+import { topicLayout } from './TopicLayout.tsx'
+
+export const logs: FigureKind<LogsData> = {
+  Drawing(props) {
+    const { Drawing } = chooseLayout(props.data)
+    return <Drawing {...props} />
+  },
+  describe: (data, frame) => chooseLayout(data).describe(data, frame),
+  choosePeriod: (data, run, focusEvent) => chooseLayout(data).choosePeriod?.(data, run, focusEvent),
+}
+
+const chooseLayout = (data: LogsData): FigureKind<LogsData> =>
+  data.topic ? topicLayout : data.readback ? readbackLayout : alignedLayout
+
+const alignedLayout: FigureKind<LogsData> = {
+  Drawing: LogsDrawing,
+  describe(data, frame) {
+    const { replicas, lost } = computeLogsState(data, listReplicaNames(data), frame.row)
+    const leaders = replicas
+      .filter(({ status }) => status.isLeader && frame.getOutage(status.replica) !== 'crash')
+      .map(({ status }) => formatName(status.replica))
+    return t('logsFigure.summary', {
+      leaders: leaders.length,
+      names: leaders.join(', '),
+      entries: Math.max(0, ...replicas.map(({ entries }) => entries.size)),
+      lost: lost.length,
+    })
+  },
+}
+
+function LogsDrawing({ data, frame }: DrawingProps<LogsData>) {
+  const layout = layOutLogs(data, frame)
+  const { state, names, replicaX, replicaWidth, logX, right, rowsTop, rowsBottom } = layout
+  const props = { data, frame, layout }
+  const lastIndex = Math.max(1, ...state.replicas.map((log) => log.lastIndex ?? 0))
+  const usedPx = Math.min(right, layout.getX(lastIndex + 1)) - logX
+  const rows = { y: rowsTop, height: rowsBottom - rowsTop }
+  return (
+    <>
+      <Highlight frame={frame} part="term" {...rows} x={replicaX - 6} width={replicaWidth + 12} />
+      <Highlight frame={frame} part="commit" {...rows} x={logX - 6} width={usedPx + 8} />
+      <Header {...props} />
+      <Partitions {...props} />
+      {state.replicas.slice(0, names.length).map((log) => (
+        <ReplicaRow key={log.status.replica} {...props} log={log} />
+      ))}
+      <Messages {...props} />
+      <Copies {...props} />
+      <Erased {...props} />
+      <LogsHistory {...props} />
+    </>
+  )
+}
+
+/** The legend of filled and hollow cells, and the indexes. */
+function Header({ data, layout }: LogsProps) {
+  const { indexes, cellPx, getX, state, names } = layout
+  const step = Math.ceil((measureText(String(indexes.at(-1))) + 8) / cellPx)
+  const lastIndex = Math.max(0, ...state.replicas.map((log) => log.lastIndex ?? 0))
+  const has = (key: 'applied' | 'committed') => data.replicas?.some((item) => key in item)
+  const [filled, hollow] = has('applied')
+    ? [t('logsFigure.applied'), t('logsFigure.notApplied')]
+    : [t('logsFigure.committed'), t('logsFigure.notCommitted')]
+  const hollowX = marginPx + measureText(filled) + 28
+  const swatch = { y: 7, width: 12, height: 12, rx: 2, stroke: tones.subject.line }
+  const hiddenCount = state.replicas.length - names.length
+  return (
+    <>
+      {(has('applied') || has('committed')) && (
+        <>
+          <rect {...swatch} x={marginPx} fill={tones.subject.line} />
+          <Label x={marginPx + 18} y={18}>
+            {filled}
+          </Label>
+          <rect {...swatch} x={hollowX} />
+          <Label x={hollowX + 18} y={18} maxWidth={layout.logX - hollowX - 12}>
+            {hollow}
+          </Label>
+        </>
+      )}
+      {indexes
+        .filter((index) => index % step === 0 && index <= lastIndex)
+        .map((index) => (
+          <Label key={index} x={getX(index) + cellPx / 2 - 2} y={18} anchor="middle" ink="faint">
+            {String(index)}
+          </Label>
+        ))}
+      {layout.isRoomy && cellPx < 50 && data.entries[0]?.term !== undefined && (
+        <Label x={marginPx} y={layout.historyTop - 7} ink="faint" maxWidth={146}>
+          {t('logsFigure.digits', { termName: data.termName ?? 'term' })}
+        </Label>
+      )}
+      {hiddenCount > 0 && (
+        <Label x={layout.right} y={layout.rowsBottom + 10} anchor="end" ink="faint">
+          {t('logsFigure.hidden', { count: hiddenCount })}
+        </Label>
+      )}
+    </>
+  )
+}
+
+/** Counts the copies of each entry of the leader's log, or of the longest one, as a row of dots. */
+function Copies({ data: { majority }, frame, layout }: LogsProps) {
+  if (majority === undefined) return null
+  const { state, indexes, cellPx, getX, copiesY: y, logX, right } = layout
+  const total = state.replicas.length
+  const log =
+    state.leader ?? state.replicas.toSorted((a, b) => b.entries.size - a.entries.size).at(0)
+  const dotPx = Math.min(12, (cellPx - 6) / total)
+  const title = t('logsFigure.copies')
+  const detailX = marginPx + measureText(title, { size: 14, isBold: true }) + 8
+  return (
+    <>
+      <Highlight frame={frame} part="majority" x={12} y={y - 14} width={right - 6} height={28} />
+      <Label x={marginPx} y={y + 5} size={14} isBold>
+        {title}
+      </Label>
+      <Label x={detailX} y={y + 5} maxWidth={logX - detailX}>
+        {t('logsFigure.majority', { majority, total })}
+      </Label>
+      {indexes.map((index) => {
+        const entry = log?.entries.get(index)
+        if (entry === undefined) return null
+        const count = listHolders(state, entry).length
+        const { line } = tones[getTermTone(entry.term)]
+        const left = getX(index) + (cellPx - 4 - total * dotPx) / 2
+        return (
+          <g key={index}>
+            {state.replicas.map(({ status }, i) => (
+              <circle
+                key={status.replica}
+                cx={left + (i + 0.5) * dotPx}
+                cy={y - 2}
+                r={dotPx * 0.36}
+                fill={i < count ? line : 'var(--paper)'}
+                stroke={i < count ? line : tones.context.line}
+              />
+            ))}
+            <path
+              d={`M${left} ${y + 4}v4h${majority * dotPx}v-4`}
+              stroke={count >= majority ? line : tones.context.line}
+              strokeWidth={count >= majority ? 1.75 : 1}
+            />
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+/** The entries that replicas have removed, in their former columns. */
+function Erased({ data, frame, layout }: LogsProps) {
+  const { state, indexes, getX, erasedY: y, logX, right } = layout
+  const { erased, lost } = state
+  if (erased.length === 0) return null
+  const visible = new Map(
+    [...erased, ...lost].flatMap((entry) =>
+      indexes.includes(entry.index) ? [[entry.index, entry] as const] : [],
+    ),
+  )
+  const names = sortNames(erased.map(({ replica }) => formatName(replica))).join(', ')
+  const writes = erased.flatMap((entry) => findWrite(data, entry, frame.row) ?? [])
+  const write = writes.find((item) => isConfirmed(item, frame.row)) ?? writes.at(-1)
+  const lostWrites = lost.filter((entry) =>
+    isConfirmed(findWrite(data, entry, frame.row), frame.row),
+  ).length
+  const verdict =
+    lost.length > 0
+      ? t(lostWrites > 0 ? 'logsFigure.lostWrites' : 'logsFigure.lost', {
+          count: lostWrites || lost.length,
+        })
+      : write && !isConfirmed(write, frame.row) && t('logsFigure.neverConfirmed')
+  const title = t('logsFigure.erased')
+  const detailX = marginPx + measureText(title, { size: 14, isBold: true }) + 8
+  const after = visible.size > 0 ? getX(Math.max(...visible.keys()) + 1) + 8 : logX
+  const before = visible.size > 0 ? getX(Math.min(...visible.keys())) - 10 : logX
+  const note =
+    right - after >= before - logX
+      ? { x: after, maxWidth: right - after }
+      : { x: before, maxWidth: before - logX, anchor: 'end' as const }
+  const ink = lost.length > 0 ? 'failure' : undefined
+  const height = Math.min(38, layout.cellHeight)
+  return (
+    <>
+      <Highlight frame={frame} part="conflict" x={12} y={y - 22} width={right - 6} height={44} />
+      <Label x={marginPx} y={y + 5} size={14} isBold ink={ink}>
+        {title}
+      </Label>
+      <Label x={detailX} y={y + 5} maxWidth={logX - detailX - 8}>
+        {t('logsFigure.erasedFrom', { names })}
+      </Label>
+      {[...visible.values()].map((entry) => (
+        <LogCell
+          key={entry.index}
+          {...{ data, layout, entry, y, height }}
+          look={lost.includes(entry) ? 'lost' : 'erased'}
+        />
+      ))}
+      {verdict && note.maxWidth > 90 && (
+        <Label {...note} y={write ? y - 3 : y + 5} size={14} isBold ink={ink}>
+          {verdict}
+        </Label>
+      )}
+      {write && note.maxWidth > 140 && (
+        <Label {...note} y={y + 15} ink={ink}>
+          {t('logsFigure.client', { outcome: getOutcome(write, frame.row) })}
+        </Label>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,178 @@
+/** One routing key above the bindings of an exchange, word by word, with the result of each. */
+import type { MessageRouting, MessagesData } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { type Frame, interpolate } from '../../frame.ts'
+import { type Tone, tones } from '../../parts/colors.ts'
+import { ArrowHead, type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
+import { Label } from '../../parts/text.tsx'
+import { alignWords, limitWords } from './align-words.ts'
+import { hops, type PlaceProps } from './MessagePlaces.tsx'
+
+const keyHeight = 80
+
+/** Shows the newest message, the one in focus up to its event, and the featured one at the end. */
+function chooseRouting({ routings = [], featured }: MessagesData, frame: Frame) {
+  const past = routings.filter(({ event }) => frame.has(event))
+  const isAtFocus = frame.nowMs <= frame.run.getMs(frame.focusEvent) + 1
+  const focus = isAtFocus ? past.find(({ event }) => frame.isFocus(event)) : undefined
+  const last = past.length === routings.length ? past.find(({ id }) => id === featured) : undefined
+  return focus ?? last ?? past.at(-1)
+}
+
+function Word(props: Box & { text: string; tone: Tone; isMissing?: boolean }) {
+  const { text, tone, isMissing, ...box } = props
+  return (
+    <>
+      <rect {...box} rx={6} fill="var(--raised)" />
+      <Cell {...box} tone={tone} radius={6} state={isMissing ? 'missing' : 'normal'} />
+      <Label
+        x={box.x + box.width / 2}
+        y={box.y + box.height / 2 + 5}
+        anchor="middle"
+        size={isMissing || box.width < 100 ? 13 : 16}
+        ink={tone === 'failure' ? 'failure' : 'strong'}
+        isMono={!isMissing}
+        maxWidth={box.width - 6}
+      >
+        {text || t('messagesFigure.emptyWord')}
+      </Label>
+    </>
+  )
+}
+
+export function MessageExchange(props: PlaceProps) {
+  const { data, frame, place } = props
+  const { area, name, title = name } = place
+  const routing = chooseRouting(data, frame)
+  const words = limitWords(routing?.words ?? [])
+  const queues = (routing ?? data.routings?.[0])?.queues ?? []
+  const lengths = queues.flatMap(({ bindings }) => bindings.map((own) => limitWords(own).length))
+  // A key that is not divided into words, such as a set of headers, uses the whole width.
+  const count = Math.max(words.length, ...lengths)
+  const columns = count === 1 ? 1 : Math.max(3, count)
+  const pitch = (area.width - 18) / columns
+  const getColumn = (column: number, span = 1) => ({
+    x: area.x + 12 + column * pitch,
+    width: span * pitch - 6,
+  })
+  const box = { ...area, y: area.y + keyHeight, height: area.height - keyHeight }
+  return (
+    <>
+      <rect {...box} rx={8} fill="var(--raised)" stroke="var(--line2)" />
+      <Label x={area.x + 12} y={box.y + 22} size={14} isBold maxWidth={area.width - 24}>
+        {routing?.exchange ?? title}
+      </Label>
+      <Label x={area.x + 12} y={area.y + 16} size={14} isBold maxWidth={area.width}>
+        {routing?.title ?? ''}
+      </Label>
+      {words.map((text, i) => {
+        const { x, width } = getColumn(i)
+        return (
+          <g key={x}>
+            <Word {...{ x, width, text }} y={area.y + 25} height={34} tone="subject" />
+            <path d={`M${x + width / 2} ${area.y + 59}v14`} stroke="var(--line2)" />
+            <ArrowHead x={x + width / 2} y={box.y} angle={90} />
+            <path
+              d={`M${x + width / 2} ${box.y + 32}V${box.y + box.height - 8}`}
+              stroke="var(--line2)"
+              strokeDasharray="1 5"
+            />
+          </g>
+        )
+      })}
+      {queues.map((queue) => (
+        <Bindings key={queue.place} {...props} {...{ queue, routing, getColumn }} />
+      ))}
+    </>
+  )
+}
+
+function Bindings(
+  props: PlaceProps & {
+    queue: MessageRouting['queues'][number]
+    routing: MessageRouting | undefined
+    getColumn: (column: number, span?: number) => { x: number; width: number }
+  },
+) {
+  const { data, frame, places, place, queue, routing, getColumn } = props
+  const target = places.get(queue.place)?.area
+  if (target === undefined) return null
+  // The first binding stays clear of the exchange's title.
+  const y = Math.max(target.y + target.height / 2, place.area.y + keyHeight + 66)
+  const result = frame.has(routing?.endEvent) ? queue.result : undefined
+  const keyLength = result === undefined ? 0 : limitWords(routing!.words).length
+  const tone = result === 'copied' ? 'subject' : result === 'missed' ? 'failure' : 'context'
+  const bindings = queue.bindings.slice(0, 2).map(limitWords)
+  const height = bindings.length > 1 ? 24 : 34
+  const top = y - (bindings.length * (height + 3) - 3) / 2
+  const left = place.area.x + place.area.width
+  const middle = (left + target.x) / 2
+  const next = data.routings?.find(({ endEvent }) => !frame.has(endEvent))
+  const isNextCopied = next?.queues.some(
+    (own) => own.place === queue.place && own.result === 'copied',
+  )
+  const share = isNextCopied && result === 'copied' ? frame.approach(next?.endEvent, hops) : 0
+  return (
+    <>
+      <Label x={place.area.x + 12} y={top - 6} maxWidth={place.area.width - 24} hasHalo>
+        {t('messagesFigure.binding', {
+          pattern: queue.bindings.map((own) => own.join('.')).join(', '),
+        })}
+      </Label>
+      {bindings.map((binding, line) => {
+        const row = { y: top + line * (height + 3), height }
+        const spare = binding.includes('#') ? 0 : keyLength - binding.length
+        return (
+          <g key={row.y}>
+            {alignWords(binding, keyLength).map(({ word, column, span }) => (
+              <Word
+                key={column}
+                {...row}
+                {...getColumn(column, span)}
+                text={word}
+                tone={result === 'copied' && bindings.length === 1 ? 'subject' : 'context'}
+              />
+            ))}
+            {spare > 0 && result !== 'copied' && (
+              <Word
+                {...row}
+                {...getColumn(binding.length, spare)}
+                text={t('messagesFigure.noWord')}
+                tone={tone}
+                isMissing
+              />
+            )}
+          </g>
+        )
+      })}
+      <path
+        d={`M${left} ${y}H${result === 'copied' || !result ? target.x - 6 : middle}`}
+        stroke={tones[tone].line}
+        strokeWidth={result === 'copied' ? 2 : 1.25}
+      />
+      {(result === 'copied' || !result) && <ArrowHead x={target.x} y={y} tone={tone} />}
+      {result === 'missed' && <RequestDot x={middle} y={y} radius={7} state="failed" />}
+      {result === 'skipped' && <RequestDot x={middle} y={y} radius={7} state="hollow" />}
+      {share > 0 && (
+        <Cell
+          x={interpolate(left, target.x - 26, share)}
+          y={y - 6}
+          width={18}
+          height={12}
+          radius={6}
+        />
+      )}
+      {result && (
+        <Label
+          x={middle}
+          y={y - 14}
+          anchor="middle"
+          ink={result === 'missed' ? 'failure' : 'normal'}
+          isBold={result === 'missed'}
+        >
+          {t(result === 'copied' ? 'messagesFigure.match' : 'messagesFigure.noMatch')}
+        </Label>
+      )}
+    </>
+  )
+}

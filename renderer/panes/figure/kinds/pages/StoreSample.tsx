@@ -1,0 +1,102 @@
+/** A few rows of a store. An outline surrounds the values that are stored together. */
+import type { PageSample } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { tones } from '../../parts/colors.ts'
+import { type Box, Cell, getStripes } from '../../parts/shapes.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+
+const fills = { needed: tones.subject.fill, read: tones.cost.fill, stale: getStripes('failure') }
+
+export function StoreSample({ sample, area }: { sample: PageSample; area: Box }) {
+  const { title, columns, rows, isColumnar } = sample
+  const unit =
+    area.width /
+    Math.max(
+      1,
+      columns.reduce((sum, { weight = 1 }) => sum + weight, 0),
+    )
+  let right = area.x
+  const spans = columns.map(({ weight = 1 }) => {
+    right += weight * unit
+    return { x: right - weight * unit, width: weight * unit - (isColumnar ? 10 : 0) }
+  })
+  const top = area.y + 38
+  const pitch = (area.height - 58) / Math.max(4, rows.length)
+  const height = isColumnar ? pitch : pitch - 3
+  const legend = {
+    needed: t('pagesFigure.needed'),
+    read: t('pagesFigure.notNeeded'),
+    stale: t('pagesFigure.stale'),
+  }
+  const uses = (['needed', 'read', 'stale'] as const).filter((use) =>
+    rows.flat().some((cell) => cell.use === use),
+  )
+  const outlines = isColumnar
+    ? spans.map((span) => ({ ...span, y: top, height: pitch * rows.length }))
+    : rows.map((_, i) => ({ x: area.x, width: area.width, y: top + i * pitch, height }))
+  const cells = rows.flatMap((row, i) =>
+    row.slice(0, spans.length).map((cell, n) => ({
+      ...cell,
+      key: `${i}/${n}`,
+      box: { ...spans[n]!, y: top + i * pitch, height },
+    })),
+  )
+  return (
+    <>
+      <Label x={area.x} y={area.y + 13} isBold maxWidth={area.width}>
+        {title}
+      </Label>
+      {columns.map(({ name }, i) => (
+        <Label key={name} x={spans[i]!.x + 5} y={top - 6} ink="faint" maxWidth={spans[i]!.width}>
+          {name}
+        </Label>
+      ))}
+      {cells.map(({ key, box, text, use }) => (
+        <g key={key}>
+          {use && <rect {...box} fill={fills[use]} />}
+          <Label
+            x={box.x + 5}
+            y={box.y + height / 2 + 4.5}
+            isMono
+            isBold={use === 'needed'}
+            ink={use === 'stale' ? 'failure' : 'strong'}
+            maxWidth={box.width - 6}
+          >
+            {text}
+          </Label>
+        </g>
+      ))}
+      {rows.length === 0 ? (
+        <Cell {...area} y={top} height={4 * pitch} tone="context" state="missing" />
+      ) : (
+        outlines.map((box) => (
+          <rect key={`${box.x}/${box.y}`} {...box} rx={2} stroke={tones.context.line} />
+        ))
+      )}
+      {uses.map((use, i) => {
+        const x = uses.slice(0, i).reduce((sum, it) => sum + measureText(legend[it]) + 30, area.x)
+        const y = area.y + area.height
+        return (
+          <g key={use}>
+            <rect
+              x={x}
+              y={y - 13}
+              width={12}
+              height={12}
+              fill={fills[use]}
+              stroke={tones.context.line}
+            />
+            <Label
+              x={x + 17}
+              y={y - 2}
+              ink={use === 'stale' ? 'failure' : 'normal'}
+              maxWidth={area.x + area.width - x - 17}
+            >
+              {legend[use]}
+            </Label>
+          </g>
+        )
+      })}
+    </>
+  )
+}

@@ -1,0 +1,94 @@
+import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+
+const maxPlottedRequests = 800
+
+/** Each request lands on the chart when it ends, above the time at which it was sent. */
+export function QueueLatencies(
+  props: DrawingProps<QueuesData> & { top: number; hasTotal?: boolean },
+) {
+  const { data, frame, top, hasTotal = true } = props
+  const { run } = frame
+  const requests: readonly Omit<QueueVisit, 'station'>[] =
+    data.layout === 'pool' ? data.visits : data.requests
+  const ended = requests
+    .filter(({ endEvent }) => frame.has(endEvent))
+    .map((request) => ({ ...request, ms: run.getMs(request.endEvent) - run.getMs(request.event) }))
+  const failed = ended.filter(({ isFailure }) => isFailure).length
+  const maxMs = data.timeoutMs ?? roundUp(ended.reduce((max, { ms }) => Math.max(max, ms), 1))
+  const [ceiling, floor] = [top + 40, frame.height - axisHeightPx - 4]
+  const right = frame.width - marginPx
+  const step = Math.ceil(requests.length / maxPlottedRequests)
+  const marks = data.marks?.filter(({ event }) => frame.has(event)).slice(-3) ?? []
+  return (
+    <>
+      <Label x={marginPx} y={top + 22} size={14} isBold>
+        {t('queuesFigure.latency')}
+      </Label>
+      {hasTotal && (
+        <Label
+          x={right}
+          y={top + 22}
+          size={16}
+          isBold
+          anchor="end"
+          ink={failed > 0 ? 'failure' : 'strong'}
+        >
+          {t('queuesFigure.failed', { count: failed })}
+        </Label>
+      )}
+      <path d={`M${axisLeftPx} ${ceiling}H${right}`} stroke="var(--line2)" strokeDasharray="4 3" />
+      <Label x={axisLeftPx - 10} y={ceiling + 4} anchor="end">
+        {data.timeoutMs ? t('queuesFigure.timeout', { time: formatMs(maxMs) }) : formatMs(maxMs)}
+      </Label>
+      <Label x={axisLeftPx - 10} y={floor + 4} anchor="end">
+        0
+      </Label>
+      {ended.map(
+        ({ event, ms, isFailure, isRejected }, i) =>
+          i % step === 0 && (
+            <RequestDot
+              key={event}
+              x={frame.getX(run.getMs(event))}
+              y={floor - (floor - ceiling) * Math.min(1, ms / maxMs)}
+              radius={isFailure || isRejected ? 4 : 2.5}
+              state={isFailure ? 'failed' : isRejected ? 'hollow' : 'normal'}
+              isFocus={frame.isFocus(event)}
+            />
+          ),
+      )}
+      {marks.map(({ event, text }, i) => {
+        const x = frame.getX(run.getMs(event))
+        const y = ceiling + 22 + 17 * i
+        const isLeft = x + measureText(text) + 8 > right
+        return (
+          <g key={event}>
+            <path d={`M${x} ${y - 11}V${floor + 4}`} stroke="var(--line2)" />
+            <Label
+              x={x + (isLeft ? -6 : 6)}
+              y={y}
+              anchor={isLeft ? 'end' : 'start'}
+              hasHalo
+              maxWidth={300}
+            >
+              {text}
+            </Label>
+          </g>
+        )
+      })}
+      <Highlight
+        frame={frame}
+        part="latency"
+        x={marginPx - 8}
+        y={top + 2}
+        width={right - marginPx + 16}
+        height={floor - top + 4}
+      />
+      <TimeAxis frame={frame} top={ceiling + 12} />
+    </>
+  )
+}

@@ -1,0 +1,95 @@
+/** The z-score of each test as observations arrive, against the threshold for significance. */
+import type { SplitData, SplitScore } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { clamp, type DrawingProps, interpolate, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { Label } from '../../parts/text.tsx'
+
+const threshold = 1.96
+const maxScore = 4
+const left = 150
+
+export function TestsLayout({ data: { scores = [] }, frame }: DrawingProps<SplitData>) {
+  const right = frame.width - marginPx - 10
+  const [top, bottom] = [74, frame.height - 28]
+  const maxSize = scores.reduce((max, { size }) => Math.max(max, size), 1)
+  const getX = (size: number) => interpolate(left, right, size / maxSize)
+  const getY = (score: number) =>
+    interpolate(bottom, top, (clamp(score, -maxScore, maxScore) + maxScore) / (2 * maxScore))
+  const tests = new Map<number, SplitScore[]>()
+  for (const point of scores.filter(({ event }) => frame.has(event)))
+    tests.set(point.test, [...(tests.get(point.test) ?? []), point])
+  const getRank = (points: SplitScore[]) =>
+    points[0]!.test === 0 ? 2 : Number(points.at(-1)!.hasWinner === true)
+  const styles = [
+    { tone: 'context', width: 1, opacity: 0.28, text: t('splitFigure.sameDesigns') },
+    { tone: 'failure', width: 1.25, opacity: 0.6, text: t('splitFigure.falseWinner') },
+    { tone: 'other', width: 3, opacity: 1, text: t('splitFigure.differentDesigns') },
+  ] as const
+  return (
+    <>
+      <rect
+        x={left}
+        y={getY(threshold)}
+        width={right - left}
+        height={getY(-threshold) - getY(threshold)}
+        fill="var(--raised)"
+      />
+      {[1, -1].map((sign) => (
+        <g key={sign}>
+          <path d={`M${left} ${getY(sign * threshold)}H${right}`} stroke="var(--ink2)" />
+          <Label x={left - 8} y={getY(sign * threshold) + 4} anchor="end">
+            {t('splitFigure.score', { score: sign * threshold })}
+          </Label>
+          <Label x={marginPx} y={getY(sign * 3) + 4} isBold>
+            {t('splitFigure.ahead', { name: sign > 0 ? 'B' : 'A' })}
+          </Label>
+        </g>
+      ))}
+      <Label x={marginPx} y={getY(0) + 4} isBold>
+        {t('splitFigure.notSignificant')}
+      </Label>
+      {[...tests.values()]
+        .sort((a, b) => getRank(a) - getRank(b))
+        .map((points) => {
+          const { tone, width, opacity } = styles[getRank(points)]!
+          const { test, size, score, hasWinner } = points.at(-1)!
+          const path = points.map((point) => `L${getX(point.size)} ${getY(point.score)}`).join('')
+          return (
+            <g key={test}>
+              <path
+                d={`M${left} ${getY(0)}${path}`}
+                stroke={tones[tone].line}
+                strokeWidth={width}
+                opacity={opacity}
+              />
+              {hasWinner && (
+                <RequestDot
+                  x={getX(size)}
+                  y={getY(score)}
+                  radius={6}
+                  tone="other"
+                  state={test === 0 ? 'normal' : 'wrong'}
+                />
+              )}
+            </g>
+          )
+        })}
+      {styles.map(({ tone, width, text }, i) => (
+        <g key={tone}>
+          <path d={`M${left + i * 210} 56h18`} stroke={tones[tone].line} strokeWidth={width + 1} />
+          <Label x={left + i * 210 + 25} y={60} maxWidth={180}>
+            {text}
+          </Label>
+        </g>
+      ))}
+      <path d={`M${left} ${bottom}H${right}`} stroke="var(--line2)" />
+      {(['start', 'middle', 'end'] as const).map((anchor, i) => (
+        <Label key={anchor} x={getX((maxSize * i) / 2)} y={bottom + 19} anchor={anchor} ink="faint">
+          {t('splitFigure.visitors', { count: Math.round((maxSize * i) / 2) })}
+        </Label>
+      ))}
+    </>
+  )
+}

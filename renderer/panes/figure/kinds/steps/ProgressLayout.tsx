@@ -1,0 +1,235 @@
+/** One row for each workflow, with its steps, its checkpoints, and the driver's record of it. */
+import type { StepsData, Workflow, WorkflowProgress } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { clamp, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { ArrowHead, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label } from '../../parts/text.tsx'
+import { StepMark } from './StepTrack.tsx'
+import { getStepState, type StepState } from './steps-state.ts'
+
+type ProgressProps = DrawingProps<StepsData> & { progress: WorkflowProgress }
+
+const maxRows = 6
+const stepsLeftPx = 84
+const storeWidthPx = 160
+const rowsTopPx = 100
+
+function listStates(data: StepsData, { name, steps }: Workflow, frame: Frame): StepState[] {
+  const attempts = data.attempts.filter(({ workflow }) => workflow === name)
+  return steps.map((_, i) => getStepState(attempts, i, false, frame))
+}
+
+export function describeProgress(data: StepsData, frame: Frame): string {
+  const started = data.workflows.filter(({ event }) => frame.has(event))
+  const done = started.filter((workflow) =>
+    listStates(data, workflow, frame).every(({ status }) => status === 'done'),
+  )
+  return t('stepsFigure.progressSummary', { started: started.length, done: done.length })
+}
+
+function layOut(frame: Frame, stepCount: number) {
+  const storeX = frame.width - marginPx - storeWidthPx
+  const pitch = (storeX - 8 - stepsLeftPx) / Math.max(1, stepCount)
+  return { storeX, pitch, getX: (step: number) => stepsLeftPx + (step + 0.5) * pitch }
+}
+
+export function ProgressLayout(props: ProgressProps) {
+  const { data, frame, progress } = props
+  const steps = data.workflows[0]?.steps ?? []
+  const { storeX, pitch, getX } = layOut(frame, steps.length)
+  const trackY = frame.height - axisHeightPx - 24
+  const rowsHeight = trackY - 10 - rowsTopPx
+  const boxWidth = (storeX - stepsLeftPx) / Math.max(1, progress.instances.length)
+  const outages = progress.instances
+    .flatMap((name) => frame.run.listOutages(name))
+    .filter(({ kind, from }) => (kind === 'crash' || kind === 'pause') && frame.has(from))
+  const hasCheckpoints = progress.states.some(({ checkpoints }) => checkpoints.length > 0)
+  const area = { y: 56, height: rowsTopPx + rowsHeight - 52 }
+  return (
+    <>
+      {progress.instances.map((name, i) => (
+        <InstanceBox
+          key={name}
+          frame={frame}
+          name={name}
+          note={t('stepsFigure.orchestrator')}
+          x={stepsLeftPx + i * boxWidth}
+          y={4}
+          width={boxWidth - 8}
+          height={34}
+        />
+      ))}
+      {steps.map(({ title, detail }, i) => (
+        <g key={title}>
+          <path d={`M${getX(i)} 38v12`} stroke={tones.context.line} strokeWidth={1.5} />
+          <ArrowHead x={getX(i)} y={56} angle={90} />
+          <Label x={getX(i)} y={73} anchor="middle" size={14} isBold maxWidth={pitch}>
+            {title}
+          </Label>
+          <Label x={getX(i)} y={90} anchor="middle" maxWidth={pitch + 8}>
+            {detail}
+          </Label>
+        </g>
+      ))}
+      <Label x={storeX} y={73} size={14} isBold maxWidth={storeWidthPx}>
+        {progress.store}
+      </Label>
+      {hasCheckpoints && (
+        <>
+          <Cell x={storeX} y={80} width={11} height={11} tone="other" state="normal" />
+          <Label x={storeX + 17} y={90} ink="other">
+            {t('stepsFigure.checkpoint')}
+          </Label>
+        </>
+      )}
+      {data.workflows
+        .slice(0, maxRows)
+        .map(
+          (workflow, i) =>
+            frame.has(workflow.event) && (
+              <Row
+                key={workflow.name}
+                {...props}
+                workflow={workflow}
+                y={rowsTopPx + 20 + (i * rowsHeight) / clamp(data.workflows.length, 4, maxRows)}
+              />
+            ),
+        )}
+      <Label x={marginPx} y={trackY + 15} size={14} isBold>
+        {t('stepsFigure.outages')}
+      </Label>
+      {outages.map(({ kind, from, to }) => {
+        const x = frame.getX(frame.run.getMs(from))
+        const width = frame.getX(Math.min(frame.nowMs, frame.run.getMs(to))) - x
+        return (
+          <g key={from}>
+            <Cell
+              x={x}
+              y={trackY}
+              width={Math.max(2, width)}
+              height={20}
+              tone="failure"
+              state="stale"
+            />
+            {width > 50 && (
+              <Label
+                x={x + width / 2}
+                y={trackY + 15}
+                anchor="middle"
+                isBold
+                ink="failure"
+                maxWidth={width}
+              >
+                {`${data.driver} ${kind === 'crash' ? t('figure.down') : t('figure.paused')}`}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      <TimeAxis frame={frame} top={trackY} />
+      <Highlight frame={frame} part="steps" {...area} x={marginPx - 8} width={storeX - marginPx} />
+      <Highlight frame={frame} part="data" {...area} x={storeX - 8} width={storeWidthPx + 16} />
+    </>
+  )
+}
+
+function Row({
+  data,
+  frame,
+  progress,
+  workflow,
+  y,
+}: ProgressProps & { workflow: Workflow; y: number }) {
+  const { storeX, pitch, getX } = layOut(frame, workflow.steps.length)
+  const isShown = (record: { workflow: string; event: number }) =>
+    record.workflow === workflow.name && frame.has(record.event)
+  const stored = progress.states.findLast(
+    (state) => isShown(state) && (!state.isLost || frame.coverRow === null),
+  )
+  const isLost = stored?.isLost === true
+  const states = listStates(data, workflow, frame)
+  return (
+    <>
+      <Label x={marginPx} y={y + 5} isMono ink="strong" maxWidth={stepsLeftPx}>
+        {workflow.name}
+      </Label>
+      {states.map((state, i) => {
+        const [left, x] = [i === 0 ? getX(0) - 36 : getX(i - 1) + 20, getX(i)]
+        const harm = progress.harms.findLast((it) => isShown(it) && it.step === i)
+        const isAbandoned = isLost && state.count === 0
+        const note = harm?.text ?? describeStep(state, isAbandoned)
+        return (
+          <g key={workflow.steps[i]!.title}>
+            <path d={`M${left} ${y}H${x - 14}`} stroke="var(--line2)" strokeDasharray="0.5 5" />
+            {state.progress > 0 && (
+              <path
+                d={`M${left} ${y}H${interpolate(left, x - 18, state.progress)}`}
+                stroke={tones.subject.line}
+                strokeWidth={2.5}
+              />
+            )}
+            {isAbandoned ? (
+              <circle
+                cx={x}
+                cy={y}
+                r={12}
+                stroke={tones.failure.line}
+                strokeWidth={1.5}
+                strokeDasharray="4 3"
+              />
+            ) : (
+              <g transform={`translate(${x} ${y}) scale(0.78)`}>
+                <StepMark x={0} y={0} state={state} />
+              </g>
+            )}
+            {stored?.checkpoints.includes(i) && (
+              <Cell x={x + 9} y={y - 18} width={11} height={11} tone="other" />
+            )}
+            {note && (
+              <Label
+                x={x}
+                y={y + 28}
+                anchor="middle"
+                isBold={harm !== undefined}
+                ink={harm || isAbandoned ? 'failure' : 'normal'}
+                maxWidth={pitch}
+              >
+                {note}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      {stored && (
+        <>
+          <Cell
+            x={storeX}
+            y={y - 14}
+            width={storeWidthPx}
+            height={28}
+            tone={isLost ? 'failure' : 'context'}
+            state={isLost ? 'missing' : 'normal'}
+          />
+          <Label
+            x={storeX + 8}
+            y={y + 5}
+            isMono
+            ink={isLost ? 'failure' : 'strong'}
+            maxWidth={storeWidthPx - 12}
+          >
+            {stored.text}
+          </Label>
+        </>
+      )}
+    </>
+  )
+}
+
+function describeStep({ status, count }: StepState, isAbandoned: boolean): string {
+  if (isAbandoned) return t('stepsFigure.neverCalled')
+  if (status === 'rejected') return t('stepsFigure.rejection')
+  if (count > 1) return t('stepsFigure.attempts', { count })
+  return status === 'failed' ? t('stepsFigure.noReply') : ''
+}

@@ -1,0 +1,132 @@
+/** The messages and locks of a transfer over time, with the outages that prolong them. */
+import type { TransferProtocol, Workflow } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
+
+interface Props {
+  readonly transfers: TransferProtocol
+  readonly workflow: Workflow
+  readonly frame: Frame
+}
+
+export function TransferHistory(props: Props & { driver: string; top: number }) {
+  const { transfers, workflow, frame, driver, top } = props
+  const [first = '', second = ''] = transfers.participants
+  const pitch = (frame.height - axisHeightPx - top - 6) / 3
+  return (
+    <>
+      <Highlight
+        frame={frame}
+        part="locks"
+        x={12}
+        y={top - 2}
+        width={frame.width - 24}
+        height={3 * pitch + 6}
+      />
+      {transfers.messages.map((message) => {
+        const { event, endEvent, participant, isFromParticipant, isSecondPhase } = message
+        if (message.workflow !== workflow.name || !frame.has(endEvent)) return null
+        const rows = [1, participant === first ? 0 : 2].map((row) => top + 1 + (row + 0.5) * pitch)
+        const [from, to] = isFromParticipant ? rows.reverse() : rows
+        const [left, right] = [event, endEvent].map((item) => frame.getX(frame.run.getMs(item)))
+        const { line } = tones[isSecondPhase ? 'other' : 'subject']
+        return (
+          <path key={event} d={`M${left} ${from}L${right} ${to}`} stroke={line} strokeWidth={1.5} />
+        )
+      })}
+      {[first, driver, second].map((name, i) => (
+        <Track key={name} {...props} name={name} y={top + 4 + i * pitch} height={pitch - 6} />
+      ))}
+      <TimeAxis frame={frame} top={top} />
+    </>
+  )
+}
+
+function Track(props: Props & { name: string; driver: string; y: number; height: number }) {
+  const { transfers, workflow, frame, name, driver, y, height } = props
+  const { run } = frame
+  const getEndMs = (event: number | undefined) => Math.min(frame.nowMs, run.getMs(event))
+  const getSpan = (from: number, to: number | undefined): Box => {
+    const x = frame.getX(run.getMs(from))
+    return { x, y, height, width: frame.getX(getEndMs(to)) - x }
+  }
+  const states = transfers.accounts.filter(
+    (state) =>
+      state.workflow === workflow.name && state.participant === name && frame.has(state.event),
+  )
+  const lock = states.find(({ isLocked }) => isLocked)
+  const release = states.find(({ event, isLocked }) => lock && event > lock.event && !isLocked)
+  const lockSpan = lock && getSpan(lock.event, release?.event)
+  const time = lock && formatMs(Math.round(getEndMs(release?.event) - run.getMs(lock.event)))
+  const requests = (transfers.requests ?? [])
+    .filter(({ participant, account }) => participant === name && account === states[0]?.account)
+    .filter(({ event }) => frame.has(event) && run.getMs(event) >= frame.period.fromMs)
+    .map((request) => ({ ...request, x: frame.getX(run.getMs(request.event)) }))
+  const labeled = requests.find(({ event }) => frame.isFocus(event)) ?? requests[0]
+  const textY = y + height / 2 + 4.5
+  const lockText = t('stepsFigure.lockedFor', { time: time ?? '' })
+  const outages = run
+    .listOutages(name)
+    .filter(
+      ({ kind, from }) =>
+        (kind === 'partition' ? name === driver : kind === 'crash') && frame.has(from),
+    )
+    .map((outage) => ({ ...outage, span: getSpan(outage.from, outage.to) }))
+    .filter(({ span }) => span.width > 0)
+  const isClear = outages.length === 0 && labeled === undefined
+  return (
+    <>
+      <TrackLabel y={y + height / 2} title={name.replace('#', ' ')} />
+      <path d={`M${axisLeftPx} ${y + height / 2}H${frame.width - marginPx}`} stroke="var(--line)" />
+      {lockSpan && lockSpan.width > 0 && <Cell {...lockSpan} tone="cost" />}
+      {lockSpan && isClear && measureText(lockText) + 10 < lockSpan.width && (
+        <Label x={lockSpan.x + 6} y={textY} ink="strong">
+          {lockText}
+        </Label>
+      )}
+      {outages.map(({ kind, from, peer, span }, i) => {
+        const text =
+          kind === 'crash'
+            ? t('figure.down')
+            : t('stepsFigure.cutOff', { name: peer.replace('#', ' ') })
+        return (
+          <g key={from}>
+            <Cell {...span} tone="failure" state="stale" />
+            {i === 0 && !labeled && measureText(text) + 16 < span.width && (
+              <Label x={span.x + 6} y={textY} isBold ink="failure">
+                {text}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      {requests.map(({ event, x, isRejected }) => (
+        <RequestDot
+          key={event}
+          x={x}
+          y={y + height / 2}
+          radius={6}
+          state={isRejected ? 'failed' : 'normal'}
+          isFocus={frame.isFocus(event)}
+        />
+      ))}
+      {labeled && (
+        <Label
+          x={labeled.x + (labeled.x > frame.width - 260 ? -14 : 14)}
+          y={textY}
+          anchor={labeled.x > frame.width - 260 ? 'end' : 'start'}
+          isBold
+          hasHalo
+          ink={labeled.isRejected ? 'failure' : 'strong'}
+          maxWidth={220}
+        >
+          {labeled.text}
+        </Label>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,227 @@
+/** A driver moves money between two participants, above the sum of their balances. */
+import type {
+  StepsData,
+  TransferAccount,
+  TransferProtocol,
+  Workflow,
+} from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { type Box, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { Label } from '../../parts/text.tsx'
+import { chooseWorkflow } from './steps-state.ts'
+import { TransferHistory } from './TransferHistory.tsx'
+import { TransferMessages } from './TransferMessages.tsx'
+
+const participantWidth = 164
+const driverWidth = 136
+
+interface Props {
+  readonly transfers: TransferProtocol
+  readonly workflow: Workflow
+  readonly frame: Frame
+}
+
+/** Returns the state of each participant's account. The first state also applies before it. */
+function listAccounts({ transfers, workflow, frame }: Props): TransferAccount[] {
+  return transfers.participants.flatMap((name) => {
+    const own = transfers.accounts.filter(
+      (state) => state.workflow === workflow.name && state.participant === name,
+    )
+    return own.findLast(({ event }) => frame.has(event)) ?? own[0] ?? []
+  })
+}
+
+export function describeTransfer(transfers: TransferProtocol, workflow: Workflow, frame: Frame) {
+  const accounts = listAccounts({ transfers, workflow, frame })
+  return t('stepsFigure.transferSummary', {
+    name: workflow.name,
+    committed: accounts.filter(({ committed }) => committed !== 0).length,
+    locked: accounts.filter(({ isLocked }) => isLocked).length,
+  })
+}
+
+const formatAmount = ({ unit }: TransferProtocol, amount: number): string =>
+  `${unit}${Math.abs(amount).toLocaleString('en-US')}`
+
+export function TransferLayout({ data, frame }: DrawingProps<StepsData>) {
+  const workflow = chooseWorkflow(data, frame.run, frame.focusEvent)
+  if (workflow === undefined) return null
+  const props = { transfers: data.transfers!, workflow, frame }
+  const accounts = listAccounts(props)
+  const historyTop = frame.height - clamp(frame.height * 0.25, 116, 150)
+  const height = clamp(historyTop - 128, 200, 290)
+  const xs = [marginPx, frame.width - marginPx - participantWidth]
+  const driver = { x: (frame.width - driverWidth) / 2, y: 8, width: driverWidth, height }
+  const sumY = (8 + height + historyTop) / 2 - 8
+  return (
+    <>
+      <Driver {...props} name={data.driver} box={driver} />
+      {accounts.map((account, side) => {
+        const box = { x: xs[side]!, y: 8, width: participantWidth, height }
+        const ends =
+          side === 0
+            ? { driverX: driver.x, participantX: box.x + box.width }
+            : { driverX: driver.x + driver.width, participantX: box.x }
+        return (
+          <g key={account.participant}>
+            <Participant {...props} account={account} box={box} />
+            <TransferMessages {...props} {...ends} name={account.participant} height={height} />
+          </g>
+        )
+      })}
+      <Highlight
+        frame={frame}
+        part="data"
+        x={12}
+        y={sumY - 40}
+        width={frame.width - 24}
+        height={86}
+      />
+      {accounts.length === 2 && <Sum {...props} accounts={accounts} y={sumY} />}
+      <TransferHistory {...props} driver={data.driver} top={historyTop} />
+    </>
+  )
+}
+
+function Driver({ transfers, workflow, frame, name, box }: Props & { name: string; box: Box }) {
+  const decision = transfers.decisions?.findLast(
+    (item) => item.workflow === workflow.name && frame.has(item.event),
+  )
+  const row = { x: box.x + 10, y: box.y + box.height - 62, width: box.width - 20, height: 50 }
+  const middle = { x: box.x + box.width / 2, anchor: 'middle', maxWidth: row.width - 4 } as const
+  return (
+    <InstanceBox {...box} frame={frame} name={name}>
+      {frame.getOutage(name) === 'crash' && (
+        <Label {...middle} y={box.y + 76} size={19} isBold ink="failure">
+          {t('figure.down')}
+        </Label>
+      )}
+      {transfers.decisions === undefined ? (
+        <Label {...middle} y={row.y + 30}>
+          {t('stepsFigure.noLog')}
+        </Label>
+      ) : (
+        <>
+          <Label {...middle} y={row.y - 9}>
+            {t('stepsFigure.decisionLog')}
+          </Label>
+          <Cell
+            {...row}
+            tone={decision ? 'other' : 'context'}
+            state={decision ? 'normal' : 'missing'}
+          />
+          <Label {...middle} y={row.y + 20} isMono>
+            {workflow.name}
+          </Label>
+          <Label {...middle} y={row.y + 39} size={14} isBold={decision !== undefined}>
+            {decision?.text ?? t('stepsFigure.empty')}
+          </Label>
+        </>
+      )}
+    </InstanceBox>
+  )
+}
+
+const statusTones = { prepared: 'subject', committed: 'other', aborted: 'context' } as const
+
+function Participant(props: Props & { account: TransferAccount; box: Box }) {
+  const { transfers, workflow, frame, box } = props
+  const { participant, account, balance, change, isLocked } = props.account
+  const row = { x: box.x + 10, y: box.y + box.height - 62, width: box.width - 20, height: 50 }
+  const middle = { x: box.x + box.width / 2, anchor: 'middle', maxWidth: row.width - 4 } as const
+  const y = (box.y + 30 + row.y) / 2
+  const sign = change && change.amount < 0 ? '−' : '+'
+  return (
+    <InstanceBox {...box} frame={frame} name={participant}>
+      <Label {...middle} y={y - 28}>
+        {account}
+      </Label>
+      <Label {...middle} y={y + 4} size={30} isBold>
+        {formatAmount(transfers, balance)}
+      </Label>
+      {isLocked && (
+        <>
+          <path
+            d={`M${middle.x - 36} ${y + 26}v-5a5.5 5.5 0 0 1 11 0v5`}
+            stroke="var(--cost)"
+            strokeWidth={2.5}
+          />
+          <rect x={middle.x - 40} y={y + 25} width={19} height={15} rx={3} fill="var(--cost)" />
+          <Label x={middle.x - 14} y={y + 37} size={14} isBold>
+            {t('stepsFigure.locked')}
+          </Label>
+        </>
+      )}
+      <Cell
+        {...row}
+        tone={change ? statusTones[change.status] : 'context'}
+        state={change ? 'normal' : 'missing'}
+      />
+      <Label {...middle} y={row.y + (change ? 20 : 30)} isMono={change !== undefined}>
+        {change
+          ? `${workflow.name} ${sign}${formatAmount(transfers, change.amount)}`
+          : t('stepsFigure.noRecord', { name: workflow.name })}
+      </Label>
+      {change && (
+        <Label {...middle} y={row.y + 39} size={14} isBold>
+          {t('stepsFigure.status', { status: change.status })}
+        </Label>
+      )}
+    </InstanceBox>
+  )
+}
+
+/** The balances fill a bar from both ends, so a debit without its credit leaves a gap. */
+function Sum({
+  transfers,
+  frame,
+  accounts,
+  y,
+}: Props & { accounts: TransferAccount[]; y: number }) {
+  const [left, right] = accounts as [TransferAccount, TransferAccount]
+  const total = left.balance + right.balance
+  const difference = left.committed + right.committed
+  const width = frame.width - 2 * marginPx
+  const scale = width / Math.max(1, total, total - difference)
+  const bar = { y: y - 2, height: 22 }
+  const gap = { x: marginPx + left.balance * scale, width: -difference * scale }
+  const format = (amount: number) => formatAmount(transfers, amount)
+  const problem = t(difference < 0 ? 'stepsFigure.missing' : 'stepsFigure.extra', {
+    amount: format(difference),
+  })
+  return (
+    <>
+      <Label
+        x={frame.width / 2}
+        y={y - 13}
+        anchor="middle"
+        size={20}
+        isBold
+        ink={difference === 0 ? 'strong' : 'failure'}
+      >
+        {`${format(left.balance)} + ${format(right.balance)} = ${format(total)}`}
+      </Label>
+      <Cell {...bar} x={marginPx} width={left.balance * scale - 1.5} tone="cost" />
+      <Cell
+        {...bar}
+        x={marginPx + width - right.balance * scale + 1.5}
+        width={right.balance * scale - 1.5}
+        tone="cost"
+      />
+      {difference < 0 && <rect {...bar} {...gap} rx={2} fill={tones.failure.fill} />}
+      {difference < 0 && <Cell {...bar} {...gap} tone="failure" state="missing" />}
+      <Label
+        x={clamp(gap.x + Math.max(0, gap.width) / 2, 100, frame.width - 100)}
+        y={y + 38}
+        anchor="middle"
+        size={14}
+        isBold={difference !== 0}
+        ink={difference === 0 ? 'normal' : 'failure'}
+      >
+        {difference === 0 ? t('stepsFigure.balanced') : problem}
+      </Label>
+    </>
+  )
+}

@@ -1,0 +1,320 @@
+/** The records of a dataset, aligned with the two views that cover them, above the served count. */
+import type { TapeLayers } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import {
+  axisLeftPx,
+  type DrawingProps,
+  ease,
+  type FigureKind,
+  type Frame,
+  interpolate,
+  marginPx,
+} from '../../frame.ts'
+import { type Tone, tones } from '../../parts/colors.ts'
+import { Cell, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+
+type Props = DrawingProps<TapeLayers>
+const bandHeight = 30
+
+function getState(data: TapeLayers, frame: Frame) {
+  const published = data.jobs.filter(
+    ({ endEvent, count }) => frame.has(endEvent) && count !== undefined,
+  )
+  const cutoff = Math.max(0, ...published.map((job) => job.cutoff))
+  const seen = data.recent.filter(({ event }) => frame.has(event))
+  const recent = seen.filter(({ removedEvent }) => !frame.has(removedEvent))
+  const covered = new Set(recent.map(({ position }) => position))
+  const gap = seen.filter(({ position }) => position > cutoff && !covered.has(position))
+  const job = data.jobs.findLast(({ event }) => frame.has(event))
+  const answer = data.answers.findLast(({ event }) => frame.has(event))
+  return { cutoff, recent, gap, answer, running: frame.has(job?.endEvent) ? undefined : job }
+}
+
+export const layers: FigureKind<TapeLayers> = {
+  Drawing: LayersDrawing,
+  describe(data, frame) {
+    const { cutoff, recent, answer } = getState(data, frame)
+    return t('tapeFigure.layers.summary', {
+      cutoff,
+      recent: recent.length,
+      count: answer?.count ?? 0,
+    })
+  },
+}
+
+function LayersDrawing({ data, frame }: Props) {
+  const { cutoff, gap, answer, running } = getState(data, frame)
+  const width = frame.width - axisLeftPx - marginPx
+  const pitch = width / Math.max(12, data.records.length)
+  const step = 66 + (frame.height - 460) / 7
+  const [datasetY, batchY, speedY, sumY] = [0, 1, 2, 3].map((i) => 36 + i * step) as [
+    number,
+    number,
+    number,
+    number,
+  ]
+  const getX = (position: number) => axisLeftPx + position * pitch
+  const box = (position: number, y: number) => ({
+    x: getX(position - 1) + 1,
+    width: pitch - 2,
+    y,
+    height: bandHeight,
+  })
+  /** Draws a copy of a record that drops into a view. */
+  const copy = (position: number, y: number, tone: Tone, way = 1) => (
+    <rect
+      key={position}
+      {...box(position, y - 20 * (1 - way))}
+      opacity={way}
+      rx={1.5}
+      stroke={tones[tone].line}
+      fill={data.records[position - 1]?.isValid ? tones[tone].line : 'var(--paper)'}
+    />
+  )
+  const isOutdated = data.jobs.some(
+    ({ endEvent = 0 }) => frame.has(endEvent) && endEvent > (answer?.event ?? 0),
+  )
+  const isDown = frame.getOutage(data.speedInstance) === 'crash'
+  const jobEndMs = Math.min(frame.run.getMs(running?.endEvent), frame.run.endMs)
+  const jobStartMs = frame.run.getMs(running?.event)
+  const legendX = axisLeftPx + measureText(data.nouns.valid) + 36
+  const band = { frame, x: marginPx - 10, width: frame.width - 2 * marginPx + 20 }
+  return (
+    <>
+      <Highlight {...band} part="rows" y={batchY - 10} height={step + bandHeight + 34} />
+      <Highlight {...band} part="totals" y={sumY - 6} height={50} />
+      <TrackLabel
+        y={datasetY + 15}
+        title={t('tapeFigure.layers.dataset')}
+        detail={`${data.records.filter(({ event }) => frame.has(event)).length} ${data.nouns.records}`}
+      />
+      <TrackLabel
+        y={batchY + 15}
+        title={t('tapeFigure.layers.batch')}
+        detail={t('tapeFigure.layers.exact')}
+      />
+      <TrackLabel
+        y={speedY + 15}
+        title={t('tapeFigure.layers.speed')}
+        detail={t('tapeFigure.layers.fresh')}
+      />
+      <TrackLabel
+        y={sumY + 19}
+        title={t('tapeFigure.layers.serving')}
+        detail={t('tapeFigure.layers.sum')}
+      />
+      {[data.nouns.valid, data.nouns.invalid].map((text, index) => (
+        <g key={text} transform={`translate(${index === 0 ? axisLeftPx : legendX} 22)`}>
+          <rect
+            x={1}
+            y={-12}
+            width={8}
+            height={14}
+            rx={1.5}
+            stroke="var(--line2)"
+            fill={index === 0 ? 'var(--line2)' : 'var(--paper)'}
+          />
+          <Label x={15} y={0}>
+            {text}
+          </Label>
+        </g>
+      ))}
+      {[batchY, speedY].map((y) => (
+        <rect
+          key={y}
+          x={axisLeftPx}
+          y={y}
+          width={width}
+          height={bandHeight}
+          fill={isDown && y === speedY ? getStripes('failure') : 'var(--raised)'}
+        />
+      ))}
+      {data.records.map(
+        ({ event }, index) => frame.has(event) && copy(index + 1, datasetY, 'context'),
+      )}
+      {data.records
+        .slice(0, cutoff)
+        .map(({ isValid }, index) => isValid && copy(index + 1, batchY, 'subject'))}
+      {cutoff > 0 && (
+        <Cutoff
+          x={getX(cutoff)}
+          from={datasetY - 4}
+          to={speedY + bandHeight + 4}
+          y={batchY - 14}
+          position={cutoff}
+        />
+      )}
+      {running && (
+        <>
+          <Cell
+            x={axisLeftPx}
+            y={batchY}
+            width={running.cutoff * pitch}
+            height={bandHeight}
+            state="missing"
+          />
+          <path
+            d={`M${axisLeftPx} ${batchY + bandHeight + 4}h${(running.cutoff * pitch * (frame.nowMs - jobStartMs)) / Math.max(1, jobEndMs - jobStartMs)}`}
+            stroke={tones.subject.line}
+            strokeWidth={4}
+          />
+          <Label x={axisLeftPx} y={batchY + bandHeight + 22} isBold ink="subject">
+            {frame.has(running.resultEvent)
+              ? t('tapeFigure.layers.result', { count: running.count ?? 0 })
+              : t('tapeFigure.layers.job')}
+          </Label>
+        </>
+      )}
+      <g opacity={isDown ? 0.25 : 1}>
+        {data.recent.map(({ event, position, removedEvent }) => {
+          const way = frame.has(data.records[position - 1]?.event)
+            ? ease(frame.approach(event, 0.4))
+            : 0
+          return way > 0 && !frame.has(removedEvent) && copy(position, speedY, 'other', way)
+        })}
+      </g>
+      {isDown && (
+        <Label x={axisLeftPx + 8} y={speedY + 20} isBold ink="failure" hasHalo>
+          {t('figure.down')}
+        </Label>
+      )}
+      {gap[0] && (
+        <Cell
+          {...box(gap[0].position, speedY)}
+          width={(gap.at(-1)!.position - gap[0].position + 1) * pitch - 2}
+          tone="failure"
+          state="missing"
+        />
+      )}
+      {gap[0] && (
+        <Label
+          x={Math.min(getX(gap[0].position - 1), frame.width - 150)}
+          y={speedY + bandHeight + 19}
+          isBold
+          ink="failure"
+        >
+          {t('tapeFigure.layers.gap', { count: gap.length })}
+        </Label>
+      )}
+      {answer && (
+        <g opacity={isOutdated ? 0.35 : 1}>
+          <Sum data={data} answer={answer} y={sumY} />
+        </g>
+      )}
+      <History data={data} frame={frame} top={sumY + 66} />
+    </>
+  )
+}
+
+function Cutoff({
+  x,
+  from,
+  to,
+  y,
+  position,
+}: Record<'x' | 'from' | 'to' | 'y' | 'position', number>) {
+  return (
+    <>
+      <path d={`M${x} ${from}V${to}`} stroke="var(--ink)" strokeWidth={1.5} />
+      <Label x={x - 6} y={y + 4} anchor="end" isBold>
+        {t('tapeFigure.layers.cutoff', { position })}
+      </Label>
+    </>
+  )
+}
+
+function Sum({
+  data,
+  answer,
+  y,
+}: Pick<Props, 'data'> & { answer: TapeLayers['answers'][number]; y: number }) {
+  const terms = [
+    {
+      tone: 'subject',
+      value: answer.batchCount,
+      name: t('tapeFigure.layers.batchView'),
+      sign: '+',
+    },
+    {
+      tone: 'other',
+      value: answer.count - answer.batchCount,
+      name: t('tapeFigure.layers.recentView'),
+      sign: '=',
+    },
+  ] as const
+  return (
+    <>
+      {terms.map(({ tone, value, name, sign }, index) => (
+        <g key={tone} transform={`translate(${axisLeftPx + index * 196} ${y})`}>
+          <Cell x={0} y={0} width={160} height={38} tone={tone} />
+          <Label x={12} y={26} size={20} isBold ink={tone}>
+            {String(value)}
+          </Label>
+          <Label x={150} y={24} anchor="end">
+            {name}
+          </Label>
+          <Label x={178} y={26} size={20} anchor="middle">
+            {sign}
+          </Label>
+        </g>
+      ))}
+      <BigNumber
+        x={axisLeftPx + 396}
+        y={y + 30}
+        value={String(answer.count)}
+        label={data.nouns.result}
+        isFailure={answer.isFailure === true}
+      />
+    </>
+  )
+}
+
+function History({ data, frame, top }: Props & { top: number }) {
+  const bottom = frame.height - axisHeightPx
+  const valid = data.records.filter(({ isValid }) => isValid)
+  const max = valid.length * 1.15 + 1
+  const getY = (count: number) => interpolate(bottom, top, Math.max(0, Math.min(1, count / max)))
+  const getX = (event: number) => frame.getX(frame.run.getMs(event))
+  const getPath = (points: readonly { event: number; count: number }[]) =>
+    `M${axisLeftPx} ${bottom}${points.map(({ event, count }) => (frame.has(event) ? `H${getX(event)}V${getY(count)}` : '')).join('')}H${frame.getX(frame.nowMs)}`
+  const series = [
+    {
+      name: t('tapeFigure.layers.reported'),
+      points: data.answers,
+      stroke: 'var(--ink)',
+      strokeWidth: 2,
+    },
+    {
+      name: t('tapeFigure.layers.actual'),
+      points: valid.map(({ event }, index) => ({ event, count: index + 1 })),
+      stroke: tones.third.line,
+      strokeWidth: 1.5,
+    },
+  ]
+  return (
+    <>
+      <TrackLabel y={top + 20} title={t('tapeFigure.layers.history')} />
+      {series.map(({ name, points, ...line }, index) => {
+        const count = points.findLast(({ event }) => frame.has(event))?.count ?? 0
+        return (
+          <g key={name}>
+            <path d={getPath(points)} {...line} />
+            <path d={`M${marginPx} ${top + 44 + 22 * index}h18`} {...line} />
+            <Label x={marginPx + 24} y={top + 48 + 22 * index}>{`${name}: ${count}`}</Label>
+          </g>
+        )
+      })}
+      <TimeAxis frame={frame} top={top} />
+      {data.answers.map(
+        ({ event, count, isFailure }, index) =>
+          isFailure &&
+          !data.answers[index - 1]?.isFailure &&
+          frame.has(event) && (
+            <RequestDot key={event} x={getX(event)} y={getY(count)} state="wrong" radius={7} />
+          ),
+      )}
+    </>
+  )
+}

@@ -1,0 +1,37 @@
+/** The marks that several layouts share. */
+import type { TapeSummary } from '../../../../../app/sdk/orrery.d.ts'
+import { type Frame, marginPx } from '../../frame.ts'
+import { type Tone, tones } from '../../parts/colors.ts'
+import { ArrowHead, type Point } from '../../parts/shapes.tsx'
+import { BigNumber } from '../../parts/text.tsx'
+
+export function Arrow({ from, to, tone = 'context' }: { from: Point; to: Point; tone?: Tone }) {
+  const angle = Math.atan2(to.y - from.y, to.x - from.x)
+  const end = `${to.x - 6 * Math.cos(angle)} ${to.y - 6 * Math.sin(angle)}`
+  return (
+    <>
+      <path d={`M${from.x} ${from.y}L${end}`} stroke={tones[tone].line} strokeWidth={1.5} />
+      <ArrowHead {...to} angle={(angle * 180) / Math.PI} tone={tone} />
+    </>
+  )
+}
+
+/** Crosses out a text that starts at a point of its baseline. */
+export function Strike({ x, y, width }: Point & { width: number }) {
+  return <path d={`M${x - 2} ${y - 4.5}h${width + 4}`} stroke="var(--ink3)" strokeWidth={1.25} />
+}
+
+/** The latest large numbers, side by side. */
+export function Summary(props: { summaries: readonly TapeSummary[]; frame: Frame; y: number }) {
+  const { summaries, frame, y } = props
+  const numbers = summaries.findLast(({ event }) => frame.has(event))?.numbers ?? []
+  return numbers.map(({ value, ...rest }, index) => (
+    <BigNumber
+      key={rest.label}
+      {...rest}
+      x={marginPx + index * frame.width * 0.56}
+      y={y}
+      value={String(value).replace('-', '−')}
+    />
+  ))
+}

@@ -1,0 +1,343 @@
+/** One lane for each core shows what it works on over time, above the throughput. */
+import type { TiersData } from '../../../../../app/sdk/orrery.d.ts'
+import { t } from '../../../../base/i18n/translate.ts'
+import {
+  axisLeftPx,
+  type DrawingProps,
+  type FigureKind,
+  type Frame,
+  marginPx,
+} from '../../frame.ts'
+import { tones } from '../../parts/colors.ts'
+import { type Box, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { getLoad, type Job, type Machine, type PoolLoad } from './collect-load.ts'
+import { splitOutcomes } from './GroupLatencies.tsx'
+import { isWaitingVisit } from './LinesLayout.tsx'
+import { isDown, listPhases } from './machine-phases.ts'
+
+const machineX = 64
+const machineWidth = axisLeftPx - machineX - 6
+
+const workGroups = new WeakMap<TiersData, Map<number, string>>()
+
+function getGroup(data: TiersData, { event, request }: Job): string | undefined {
+  if (!workGroups.has(data))
+    workGroups.set(data, new Map(data.work?.map(({ event, group }) => [event, group])))
+  return workGroups.get(data)!.get(event) ?? request?.group
+}
+
+/** Counts the served requests in equal intervals. `latest` is the last complete interval. */
+function measureThroughput(data: TiersData, frame: Frame) {
+  const { fromMs, toMs } = frame.period
+  const stepMs = roundUp((toMs - fromMs) / 8)
+  const first = Math.ceil(fromMs / stepMs)
+  const bars = Array.from({ length: Math.max(0, Math.floor(toMs / stepMs) - first) }, (_, i) => ({
+    fromMs: (first + i) * stepMs,
+    toMs: (first + i + 1) * stepMs,
+    rate: 0,
+  }))
+  for (const { endEvent } of splitOutcomes(data, frame).served) {
+    const bar = bars[Math.floor(frame.run.getMs(endEvent) / stepMs) - first]
+    if (bar) bar.rate += 1_000 / stepMs
+  }
+  // A playhead that stops at the last event of an interval is slightly before its end.
+  const latest = bars.findLast((bar) => bar.toMs <= frame.nowMs + stepMs / 20)
+  return { bars: bars.filter((bar) => bar.fromMs < frame.nowMs), latest }
+}
+
+export const coresLayout: FigureKind<TiersData> = {
+  Drawing: CoresDrawing,
+  describe(data, frame) {
+    const cores = getLoad(data, frame)
+      .pools[0]!.machines.filter(
+        ({ event, name }) => frame.has(event) && frame.getOutage(name) !== 'crash',
+      )
+      .reduce((sum, machine) => sum + machine.cores, 0)
+    const rate = Math.round(measureThroughput(data, frame).latest?.rate ?? 0)
+    return t('tiersFigure.coresSummary', { cores, rate })
+  },
+}
+
+function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
+  const [main, shared] = getLoad(data, frame).pools as [PoolLoad, PoolLoad?]
+  const { bars, latest } = measureThroughput(data, frame)
+  const [right, bottom] = [frame.width - marginPx, frame.height - axisHeightPx]
+  const chartTop = 74 + frame.height * 0.6
+  const lanesBottom = chartTop - (shared ? 46 : 10)
+  const cores = main.machines.reduce((sum, machine) => sum + machine.cores, 0)
+  const pitch = (lanesBottom - 48) / Math.max(8, cores)
+  let y = 48
+  const boxes = new Map(
+    main.machines.map(({ name, cores }) => {
+      y += cores * pitch
+      return [
+        name,
+        { x: machineX, y: y - cores * pitch, width: machineWidth, height: cores * pitch },
+      ]
+    }),
+  )
+  const { name, color } = data.groups[0]!
+  const maxRate = Math.max(data.scale ?? 1, ...bars.map(({ rate }) => rate))
+  const { failed } = splitOutcomes(data, frame)
+  const waiting = data.visits?.filter((visit) => isWaitingVisit(visit, frame)).length ?? 0
+  return (
+    <>
+      <BigNumber
+        x={marginPx}
+        y={32}
+        value={latest ? String(Math.round(latest.rate)) : '–'}
+        label={t('tiersFigure.perSecond', { name })}
+      />
+      <CpuShares
+        {...{ data, frame }}
+        load={main}
+        period={latest ?? { fromMs: 0, toMs: frame.nowMs }}
+      />
+      <Messages {...{ data, frame, boxes }} />
+      {main.machines.map((machine) => (
+        <Lanes
+          key={machine.name}
+          {...{ data, frame, machine }}
+          load={main}
+          box={boxes.get(machine.name)!}
+        />
+      ))}
+      {shared?.machines[0] && (
+        <>
+          <Lanes
+            {...{ data, frame }}
+            machine={shared.machines[0]}
+            load={shared}
+            box={{ x: marginPx, y: lanesBottom + 18, width: axisLeftPx - marginPx - 6, height: 24 }}
+          />
+          <Label x={axisLeftPx} y={lanesBottom + 14} hasHalo isBold={waiting > 1}>
+            {`${shared.pool.detail ?? ''} · ${t('tiersFigure.waiting', { count: waiting })}`}
+          </Label>
+        </>
+      )}
+      <TrackLabel
+        y={chartTop + 34}
+        title={t('tiersFigure.throughput')}
+        detail={t('tiersFigure.perSecond', { name })}
+      />
+      {bars.map(({ fromMs, toMs, rate }) => {
+        const [x, width] = [frame.getX(fromMs), frame.getX(toMs) - frame.getX(fromMs)]
+        const height = ((bottom - chartTop - 22) * rate) / maxRate
+        return (
+          <g key={fromMs}>
+            <rect
+              x={x + 3}
+              y={bottom - height}
+              width={width - 6}
+              height={height}
+              rx={2}
+              fill={tones[color].fill}
+              stroke={tones[color].line}
+            />
+            {latest && toMs <= latest.toMs && (
+              <Label x={x + width / 2} y={bottom - height - 6} anchor="middle" size={14} isBold>
+                {String(Math.round(rate))}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      {[
+        ...new Set(
+          failed.map(({ endEvent }) => Math.round(frame.getX(frame.run.getMs(endEvent)) / 10)),
+        ),
+      ].map((column) => (
+        <RequestDot key={column} x={10 * column} y={bottom - 8} radius={3.5} state="failed" />
+      ))}
+      {failed.length > 0 && (
+        <Label x={marginPx} y={bottom - 4} isBold ink="failure">
+          {`× ${t('tiersFigure.failed', { count: failed.length })}`}
+        </Label>
+      )}
+      <Highlight
+        frame={frame}
+        part="outcomes"
+        x={marginPx - 8}
+        y={chartTop}
+        width={right - marginPx + 16}
+        height={bottom - chartTop + 2}
+      />
+      <TimeAxis frame={frame} top={48} />
+    </>
+  )
+}
+
+/** The legend of the lanes, with each group's share of the running cores in an interval. */
+function CpuShares(props: DrawingProps<TiersData> & { load: PoolLoad; period: Frame['period'] }) {
+  const { data, frame, load, period } = props
+  const overlap = (fromMs: number, toMs: number) =>
+    Math.max(0, Math.min(toMs, period.toMs, frame.nowMs) - Math.max(fromMs, period.fromMs))
+  let capacityMs = 0
+  for (const machine of load.machines)
+    for (const { state, from, to } of listPhases(frame.run, machine))
+      if (state === 'running')
+        capacityMs += machine.cores * overlap(frame.run.getMs(from), frame.run.getMs(to))
+  const busyMs = new Map<string | undefined, number>()
+  for (const job of load.jobs) {
+    const group = getGroup(data, job)
+    busyMs.set(group, (busyMs.get(group) ?? 0) + overlap(job.startMs, job.endMs))
+  }
+  const idleMs = [...busyMs.values()].reduce((rest, ms) => rest - ms, capacityMs)
+  const parts = [
+    ...data.groups.map(({ name, color }) => ({
+      name,
+      fill: tones[color].line,
+      ms: busyMs.get(name) ?? 0,
+    })),
+    { name: t('tiersFigure.idle'), fill: tones.context.fill, ms: Math.max(0, idleMs) },
+  ]
+  const widths = parts.map(({ name }) => measureText(`${name} 100%`) + 28)
+  let x = widths.reduce((rest, width) => rest - width, frame.width - marginPx + 8)
+  return (
+    <>
+      <Label x={x - 10} y={30} anchor="end" isBold>
+        {t('tiersFigure.cpuTime')}
+      </Label>
+      {parts.map(({ name, fill, ms }, i) => {
+        x += widths[i]!
+        return (
+          <g key={name}>
+            <rect
+              x={x - widths[i]!}
+              y={19}
+              width={12}
+              height={12}
+              rx={2}
+              fill={fill}
+              stroke="var(--line2)"
+            />
+            <Label x={x - widths[i]! + 18} y={30}>
+              {`${name} ${Math.round((100 * ms) / Math.max(1, capacityMs))}%`}
+            </Label>
+          </g>
+        )
+      })}
+    </>
+  )
+}
+
+function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machine; box: Box }) {
+  const { data, frame, load, machine, box } = props
+  if (!frame.has(machine.event)) return null
+  const isShared = load.pool !== data.pools[0]
+  const pitch = box.height / machine.cores
+  const gap = Math.min(6, pitch * 0.16)
+  const getX = (ms: number) => frame.getX(Math.min(ms, frame.nowMs))
+  const paths = new Map<string | undefined, string>()
+  for (const job of load.jobs) {
+    const [x, endX] = [getX(job.startMs), getX(job.endMs)]
+    if (job.machine !== machine || endX <= x) continue
+    const group = isShared ? undefined : getGroup(data, job)
+    // A gap separates the jobs that are wide enough to be counted.
+    const width = endX - x > 4 ? endX - x - 1 : endX - x
+    const mark = `M${x.toFixed(1)} ${(box.y + (job.core + 0.5) * pitch).toFixed(1)}h${width.toFixed(2)}`
+    paths.set(group, (paths.get(group) ?? '') + mark)
+  }
+  const phases = listPhases(frame.run, machine).filter(({ from }) => frame.has(from))
+  const isDownNow = phases.some((phase) => isDown(phase) && !frame.has(phase.to))
+  const inset = { y: box.y + gap / 2, height: box.height - gap }
+  const middle = box.y + box.height / 2
+  return (
+    <>
+      <rect
+        {...box}
+        {...inset}
+        rx={5}
+        fill={isDownNow ? getStripes('failure') : tones.context.fill}
+        stroke={tones[isDownNow ? 'failure' : 'context'].line}
+      />
+      <Label
+        x={box.x + box.width / 2}
+        y={middle + (machine.cores > 1 ? -4 : 4.5)}
+        anchor="middle"
+        isBold
+        maxWidth={box.width - 4}
+      >
+        {isShared ? (load.pool.title ?? load.pool.name) : machine.name.replace('#', ' ')}
+      </Label>
+      {machine.cores > 1 && (
+        <Label x={box.x + box.width / 2} y={middle + 14} anchor="middle">
+          {t('tiersFigure.cores', { count: machine.cores })}
+        </Label>
+      )}
+      {phases.map((phase) => {
+        const [x, endX] = [getX(frame.run.getMs(phase.from)), getX(frame.run.getMs(phase.to))]
+        return (
+          <g key={phase.from}>
+            <rect
+              {...inset}
+              x={x}
+              width={endX - x}
+              fill={isDown(phase) ? getStripes('failure') : tones.context.fill}
+              stroke={isDown(phase) ? tones.failure.line : undefined}
+            />
+            {isDown(phase) && endX - x > 55 && (
+              <Label
+                x={(x + endX) / 2}
+                y={middle + 4.5}
+                anchor="middle"
+                isBold
+                ink="failure"
+                maxWidth={endX - x}
+              >
+                {t(phase.state === 'crash' ? 'figure.down' : 'figure.paused')}
+              </Label>
+            )}
+          </g>
+        )
+      })}
+      {[...paths].map(([group, path]) => (
+        <path
+          key={group ?? ''}
+          d={path}
+          stroke={tones[data.groups.find(({ name }) => name === group)?.color ?? 'cost'].line}
+          strokeWidth={pitch - gap}
+          strokeLinecap="butt"
+        />
+      ))}
+    </>
+  )
+}
+
+/** An arc joins two machines that have recently exchanged a message. */
+function Messages({ data, frame, boxes }: DrawingProps<TiersData> & { boxes: Map<string, Box> }) {
+  const arcs = new Map<string, { fromY: number; toY: number; share: number }>()
+  const nowMs = Math.min(frame.nowMs, frame.period.toMs)
+  const recentMs = (frame.period.toMs - frame.period.fromMs) / 8
+  for (const { event, from, to } of data.messages ?? []) {
+    const [source, target] = [boxes.get(from), boxes.get(to)]
+    if (!source || !target || !frame.has(event) || frame.run.getMs(event) < nowMs - recentMs)
+      continue
+    const [fromY, toY] = [source.y + source.height / 2, target.y + target.height / 2]
+    arcs.set([from, to].sort().join(), { fromY, toY, share: frame.depart(event, 0.7) })
+  }
+  const tone = data.groups[1]?.color ?? 'context'
+  return [...arcs].map(([key, { fromY, toY, share }]) => {
+    const [rx, ry] = [12 + (80 * Math.abs(toY - fromY)) / frame.height, (toY - fromY) / 2]
+    const angle = Math.PI * share
+    return (
+      <g key={key}>
+        <path
+          d={`M${machineX} ${fromY}A${rx} ${Math.abs(ry)} 0 0 ${Number(ry < 0)} ${machineX} ${toY}`}
+          stroke={tones[tone].line}
+          strokeOpacity={0.55}
+        />
+        {share > 0 && share < 1 && (
+          <RequestDot
+            x={machineX - rx * Math.sin(angle)}
+            y={fromY + ry * (1 - Math.cos(angle))}
+            radius={2.5}
+            tone={tone}
+          />
+        )}
+      </g>
+    )
+  })
+}

@@ -1,0 +1,80 @@
+/** Derives the figure of the displayed run, and follows the cues of the lesson. */
+import { useEffect, useMemo, useRef } from 'react'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import { useStore } from '../../create-store.ts'
+import type { RunState } from '../../workspace/current-run/run-state.ts'
+import type { RunStore } from '../../workspace/current-run/run-store.ts'
+import { listServicesInColorOrder } from '../../workspace/current-run/service-order.ts'
+import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
+import { type FigureCue, figureCueStore } from './figure-cue.ts'
+import { playFigure } from './figure-playback.ts'
+import { FigureRun, type Period } from './frame.ts'
+import { type FigurePlan, getFigurePeriod, planFigure } from './plan-figure.ts'
+import { chosenViewStore } from './use-displayed-view.ts'
+
+export interface Figure {
+  readonly state: RunState
+  readonly run: FigureRun
+  readonly plan: FigurePlan
+  readonly period: Period
+  readonly cue: FigureCue | null
+  /** True while the next run is being computed. */
+  readonly isOutdated: boolean
+}
+
+/** A cue applies only to the run that was displayed when it was given. */
+const cuedRuns = new WeakMap<FigureCue, TraceReader>()
+const playedCues = new WeakSet<FigureCue>()
+
+/** Returns null until a run of the open lab has ended. */
+export function useFigure(): Figure | null {
+  const store = useRunStore()
+  const current = useRun((state) => state)
+  const last = useRef<RunState | null>(null)
+  const hasEnded = current.phase === 'done' || current.phase === 'failed'
+  if (hasEnded && !current.isWaiting && current.reader.count > 0) last.current = current
+  else if (last.current?.runRequest?.lab !== current.runRequest?.lab) last.current = null
+  const state = last.current
+
+  const { reader, views } = state ?? {}
+  const virtualMs = (state?.cover?.run ?? state)?.result?.virtualMs
+  const run = useMemo(() => {
+    if (reader === undefined) return null
+    const endMs = virtualMs || reader.time(reader.count) / 1_000
+    return new FigureRun(reader, endMs, listServicesInColorOrder(reader))
+  }, [reader, virtualMs])
+  const title = useStore(chosenViewStore, (chosen) => chosen.title)
+  const view = views?.find((candidate) => candidate.title === title) ?? views?.[0] ?? null
+  const plan = useMemo(() => run && planFigure(view, run), [view, run])
+
+  const latestCue = useStore(figureCueStore, ({ cue }) => cue)
+  if (latestCue !== null && !cuedRuns.has(latestCue)) cuedRuns.set(latestCue, store.state.reader)
+  const cue = latestCue !== null && cuedRuns.get(latestCue) === reader ? latestCue : null
+  const period = useMemo(
+    () => run && plan && getFigurePeriod(plan, run, cue?.row ?? 0),
+    [run, plan, cue],
+  )
+  useCuePlayback(store, cue, run, period)
+  if (!state || !run || !plan || !period) return null
+  return { state, run, plan, period, cue, isOutdated: state !== current }
+}
+
+/** Plays up to a cue's event, from the previous cue if that was earlier in the same run. */
+function useCuePlayback(
+  store: RunStore,
+  cue: FigureCue | null,
+  run: FigureRun | null,
+  period: Period | null,
+): void {
+  const previous = useRef<{ run: FigureRun; ms: number } | null>(null)
+  useEffect(() => {
+    if (!cue || !run || !period || playedCues.has(cue)) return
+    playedCues.add(cue)
+    const toMs = Math.min(run.getMs(cue.row), period.toMs)
+    const earlierMs = previous.current?.run === run ? previous.current.ms : 0
+    previous.current = { run, ms: toMs }
+    if (!cue.plays || toMs <= period.fromMs) return
+    const fromMs = earlierMs < toMs ? Math.max(earlierMs, period.fromMs) : period.fromMs
+    playFigure(store, period, { fromMs, toMs }, cue.row)
+  }, [store, cue, run, period])
+}

@@ -1,0 +1,34 @@
+/** Gives each line of a chart its own color and dash pattern. */
+import { getServiceColorByName } from '../../../base/theme/colours.ts'
+
+export interface ChartLineStyle {
+  readonly colour: string
+  /** An SVG dash array, or '' for a solid line. It identifies the line without its color. */
+  readonly dash: string
+}
+
+const dashes = ['', '7 3', '2 2', '9 3 2 3', '14 4', '4 4', '9 3 2 3 2 3', '2 5']
+
+/** The number of lines that can have different styles. */
+export const maxChartLines = dashes.length
+
+/**
+ * Uses the colors of the instances and services if they tell the lines apart. Otherwise, all lines
+ * use the series palette, so that no line has the color of a service that it does not belong to.
+ */
+export function assignLineStyles(
+  lines: readonly { readonly service: string; readonly metric?: string }[],
+  services: readonly string[],
+  instanceColors: ReadonlyMap<string, string> = new Map(),
+): ChartLineStyle[] {
+  const ownerColors = lines.map(({ service, metric = '' }) => {
+    const instance = metric.split('.').find((part) => instanceColors.has(part)) ?? ''
+    return instanceColors.get(instance) ?? getServiceColorByName(services, service)
+  })
+  const usesOwnerColors =
+    lines.every(({ service }) => service !== '') && new Set(ownerColors).size === lines.length
+  return ownerColors.map((colour, i) => ({
+    colour: usesOwnerColors ? colour : `var(--series${i + 1})`,
+    dash: dashes[i]!,
+  }))
+}

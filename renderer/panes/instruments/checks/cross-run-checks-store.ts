@@ -1,0 +1,93 @@
+/** Evaluates the lab's checks that compare several runs, and stores the results. */
+
+import type { ApiParams } from '../../../../app/contract/api.ts'
+import type { ApiClient } from '../../../../app/contract/client.ts'
+import { toApiFailure } from '../../../../app/contract/errors.ts'
+import type { ComparisonResult, ComparisonRun } from '../../../../app/protocol/sweep-types.ts'
+import { labStore } from '../../../base/store/lab.ts'
+import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
+import { patternVariantName } from '../../../base/store/variant-files.ts'
+import {
+  getRunWorkspace,
+  getWorkspaceParam,
+  isWorkspaceVariant,
+} from '../../../base/store/workspaces.ts'
+import { createStore } from '../../../create-store.ts'
+
+type RunRequest = ApiParams<'startRun'>
+
+/** The evaluation belongs to one run, whose seed and code all of the compared runs use. */
+export interface CrossRunChecksState {
+  /** The request of that run, or null until an evaluation is requested. */
+  request: RunRequest | null
+  run: number | null
+  /** Null while the runs are in progress. */
+  results: readonly ComparisonResult[] | null
+  problem: string | null
+}
+
+const initialState: CrossRunChecksState = { request: null, run: null, results: null, problem: null }
+
+/** The most recent evaluation. */
+export const crossRunChecksStore = createStore<CrossRunChecksState>(initialState)
+
+let subscribedClient: ApiClient | null = null
+
+function listen(): void {
+  if (subscribedClient === getRpcClient()) return
+  subscribedClient = getRpcClient()
+  subscribedClient.on('sweepDone', ({ run, result: { comparisons, error } }) => {
+    const state = crossRunChecksStore.get()
+    // The result can arrive before the response that assigns the run ID. In that case it is
+    // recognized by its `comparisons` field.
+    const isOurs = state.run === null ? comparisons !== undefined : state.run === run
+    if (state.request === null || state.results !== null || !isOurs) return
+    crossRunChecksStore.set({ run, results: comparisons ?? [], problem: error?.message ?? null })
+  })
+}
+
+/** Without this parameter, the variant `mine` would include the lab's own edits. */
+const getAnswerParam = (request: RunRequest) =>
+  getWorkspaceParam(getRunWorkspace(labStore.get().contents, request))
+
+/** Runs all of the lab's comparisons with the seed and code of the given run. */
+export async function evaluateCrossRunChecks(request: RunRequest): Promise<void> {
+  listen()
+  crossRunChecksStore.set({ ...initialState, request })
+  const { lab, revision, variant, base, scenario, seed, code, definition } = request
+  const source = { lab, revision, variant, base, code, definition, ...getAnswerParam(request) }
+  const params = { ...source, scenario, seed, knobs: {}, faults: [] }
+  try {
+    const { run } = await getRpcClient().startSweep({ ...params, mode: 'comparisons', seeds: 1 })
+    if (crossRunChecksStore.get().request === request) crossRunChecksStore.set({ run })
+    else void getRpcClient().stopRun({ run })
+  } catch (error) {
+    if (crossRunChecksStore.get().request !== request) return
+    crossRunChecksStore.set({ results: [], problem: toApiFailure(error).message })
+  }
+}
+
+/** Builds the request that opens one of the compared runs on its own. */
+export function createMeasuredRunRequest(
+  request: RunRequest,
+  { variant, scenario, seed, knobs }: ComparisonRun,
+): RunRequest {
+  const { lab, revision, base, code, definition } = request
+  const settings = { scenario, seed, knobs: { ...knobs }, faults: [], history: true }
+  const common = {
+    lab,
+    ...(revision === undefined ? {} : { revision }),
+    ...settings,
+    ...(definition === undefined ? {} : { definition }),
+  }
+  // The user's code replaces the variant that it is based on.
+  const usesUserCode =
+    isWorkspaceVariant(request.variant) && variant === (base ?? patternVariantName)
+  if (!usesUserCode) return { ...common, variant }
+  const userCode = {
+    ...getAnswerParam(request),
+    ...(base === undefined ? {} : { base }),
+    ...(code === undefined ? {} : { code }),
+  }
+  return { ...common, variant: request.variant, ...userCode }
+}

@@ -1,0 +1,79 @@
+import { useEffect } from 'react'
+import { isRealTimeHost } from '../../../../app/protocol/run-types.ts'
+import { formatShortcut, useCommandHandlers } from '../../../base/commands/command-registry.ts'
+import { Button } from '../../../base/controls/Button.tsx'
+import { EmptyState } from '../../../base/controls/EmptyState.tsx'
+import { t } from '../../../base/i18n/translate.ts'
+import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
+import { useStore } from '../../../create-store.ts'
+import { useRun } from '../../../workspace/current-run/use-run.ts'
+import { getRunNotReproducibleMessage } from '../../../workspace/run-settings/not-reproducible-notice.ts'
+import { DatabaseTablesView } from './DatabaseTablesView.tsx'
+import { restoreSavedQueries, sqlQueryStore } from './query-store.ts'
+import { SqlConsole } from './SqlConsole.tsx'
+
+/** Shows either the table rows at the cursor or the SQL console. */
+export function TablesPane() {
+  const open = useStore(sqlQueryStore, (state) => state.open)
+  const hasRows = useRun(({ rows }) => rows > 0)
+  const isMeasured = useRun(({ spec }) => isRealTimeHost(spec?.host))
+  useSavedQueries()
+  if (!hasRows || !open) return <DatabaseTablesView />
+  if (!isMeasured) return <SqlConsole />
+  return (
+    <EmptyState>
+      <p>{getRunNotReproducibleMessage()}</p>
+    </EmptyState>
+  )
+}
+
+/** The button in the pane's header that toggles the SQL console. */
+export function SqlConsoleToggle() {
+  const open = useStore(sqlQueryStore, (state) => state.open)
+  const hasRows = useRun(({ rows }) => rows > 0)
+  if (!hasRows) return null
+  return (
+    <Button
+      weight="quiet"
+      tooltip={t('tables.sqlTooltip')}
+      keys={formatShortcut('sql')}
+      aria-pressed={open}
+      onClick={() => (open ? sqlQueryStore.set({ open: false }) : openConsole())}
+    >
+      {t('tables.sql')}
+    </Button>
+  )
+}
+
+/** Opens the SQL console and focuses the query field once it has rendered. */
+function openConsole(): void {
+  sqlQueryStore.set({ open: true })
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('.sql textarea')?.focus())
+}
+
+let hasLoadedQueries = false
+/** Loads the user's saved queries once. */
+function useSavedQueries(): void {
+  useEffect(() => {
+    if (hasLoadedQueries) return
+    hasLoadedQueries = true
+    getRpcClient()
+      .readPreferences()
+      .then(
+        ({ queries }) => restoreSavedQueries(queries),
+        () => {
+          hasLoadedQueries = false
+        },
+      )
+  }, [])
+}
+
+/** Registers the command that opens the SQL console. */
+export function useOpenSqlCommand(show: () => void): void {
+  useCommandHandlers({
+    sql: () => {
+      show()
+      openConsole()
+    },
+  })
+}

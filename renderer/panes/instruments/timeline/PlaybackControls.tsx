@@ -1,0 +1,230 @@
+import { useEffect } from 'react'
+import { isCheckViolated, isRealTimeHost } from '../../../../app/protocol/run-types.ts'
+import { formatCount, formatTime } from '../../../../app/trace/text/format-value.ts'
+import { toStandardWording } from '../../../../app/trace/text/standard-wording.ts'
+import {
+  formatShortcut,
+  runCommand,
+  useCommandHandlers,
+} from '../../../base/commands/command-registry.ts'
+import { Button, IconButton } from '../../../base/controls/Button.tsx'
+import { CodeText } from '../../../base/controls/CodeText.tsx'
+import { ControlToolbar } from '../../../base/controls/ControlToolbar.tsx'
+import { stripCodeSpans } from '../../../base/controls/code-spans.ts'
+import { Icon } from '../../../base/controls/Icon.tsx'
+import { Menu, MenuRadioGroup } from '../../../base/controls/Menu.tsx'
+import { t } from '../../../base/i18n/translate.ts'
+import { labStore } from '../../../base/store/lab.ts'
+import { getRunCacheKey } from '../../../base/store/run-settings.ts'
+import { showRunView } from '../../../base/store/visible-panes.ts'
+import { useStore } from '../../../create-store.ts'
+import {
+  formatPlaybackSpeed,
+  playbackSpeeds,
+  stepPlaybackSpeed,
+} from '../../../workspace/current-run/playback.ts'
+import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
+import { MeasuredOnMachineLabel } from '../../../workspace/run-settings/ExecutionHostMenu.tsx'
+import { getNextRunRequest } from '../../../workspace/run-settings/start-and-stop-run.ts'
+
+/** The navigation buttons from left to right. Each ID is the command with the same effect. */
+const getNavigationButtons = () =>
+  [
+    { id: 'first', icon: 'first', label: t('time.goToStart') },
+    { id: 'back', icon: 'back', label: t('time.previousEvent') },
+    { id: 'play', icon: 'play', label: t('time.play') },
+    {
+      id: 'forward',
+      icon: 'forward',
+      label: t('time.nextEvent'),
+    },
+    { id: 'last', icon: 'last', label: t('time.goToEnd') },
+  ] as const
+
+/** The playback buttons, the cursor position, and a link to failed checks. */
+export function PlaybackControls() {
+  const store = useRunStore()
+  const playing = useRun((run) => run.playing)
+  const empty = useRun((run) => run.rows === 0)
+  const handlers = {
+    play: () => store.togglePlay(),
+    forward: () => store.step(1),
+    back: () => store.step(-1),
+    'forward-change': () => store.stepChange(1),
+    'back-change': () => store.stepChange(-1),
+    first: () => store.first(),
+    last: () => store.last(),
+    'next-failed': () => store.nextFailed(),
+    faster: () => store.setSpeed(stepPlaybackSpeed(store.state.speed, -1)),
+    slower: () => store.setSpeed(stepPlaybackSpeed(store.state.speed, 1)),
+  }
+  useCommandHandlers(handlers)
+  const press = (
+    id: ReturnType<typeof getNavigationButtons>[number]['id'],
+    isShiftHeld: boolean,
+  ) => {
+    if (isShiftHeld && (id === 'forward' || id === 'back')) handlers[`${id}-change`]()
+    else handlers[id]()
+  }
+  return (
+    <ControlToolbar label={t('time.time')} className="transport">
+      {getNavigationButtons().map(({ id, icon, label }) => (
+        <IconButton
+          key={id}
+          inToolbar
+          icon={id === 'play' && playing ? 'pause' : icon}
+          label={id === 'play' && playing ? t('time.pause') : label}
+          keys={formatShortcut(id)}
+          disabled={empty}
+          onClick={({ shiftKey }) => press(id, shiftKey)}
+        />
+      ))}
+      <SpeedMenu />
+      <Readout />
+      <span className="grow" />
+      <FailedButton />
+    </ControlToolbar>
+  )
+}
+
+function SpeedMenu() {
+  const store = useRunStore()
+  const speed = useRun((run) => run.speed)
+  return (
+    <Menu
+      side="top"
+      trigger={
+        <Button
+          inToolbar
+          weight="quiet"
+          aria-label={t('time.speed', { speed: formatPlaybackSpeed(speed) })}
+        >
+          <span className="num">{formatPlaybackSpeed(speed)}</span>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup
+        value={String(speed)}
+        onChange={(value) => store.setSpeed(Number(value))}
+        options={playbackSpeeds.map((option) => ({
+          value: String(option),
+          label: formatPlaybackSpeed(option),
+        }))}
+      />
+    </Menu>
+  )
+}
+
+/** Shows the number of failed checks. Clicking it moves to the next one. */
+function FailedButton() {
+  const store = useRunStore()
+  const result = useRun((run) => run.result)
+  const cover = useRun((run) => run.cover)
+  if (cover?.isRevealing) return <span className="dim readout">{t('time.predictionRunning')}</span>
+  if (cover !== null) {
+    return (
+      <Button
+        inToolbar
+        weight="quiet"
+        tooltip={t('time.skipQuestion')}
+        onClick={() => runCommand('uncover')}
+      >
+        {t('time.hiddenUntilAnswered')}
+      </Button>
+    )
+  }
+  if (result === null) return null
+  const failed = result.checks.filter(isCheckViolated).length
+  if (failed === 0) {
+    const passed = result.checks.filter((check) => check.held).length
+    return passed === 0 ? null : (
+      <span className="dim readout num">{t('time.passed', { held: passed })}</span>
+    )
+  }
+  return (
+    <Button
+      inToolbar
+      weight="bad"
+      icon="cross"
+      tooltip={t('time.nextFailedCheck')}
+      keys={formatShortcut('next-failed')}
+      onClick={() => store.nextFailed()}
+    >
+      <span className="num">{t('time.failed', { failed })}</span>
+      <Icon name="next" size={13} />
+    </Button>
+  )
+}
+
+/** Shows the cursor's time and event, and announces the run's status to screen readers. */
+function Readout() {
+  const nowUs = useRun((run) => run.nowUs)
+  const row = useRun((run) => run.cursorRow)
+  const rows = useRun((run) => run.rows)
+  const result = useRun((run) => run.result)
+  const isCovered = useRun(({ cover }) => cover !== null)
+  return (
+    <span className="readout">
+      <RunStatus />
+      {rows > 0 && (
+        <>
+          <span>
+            <b className="num">{formatTime(nowUs)}</b>
+          </span>
+          <span className="num">
+            {isCovered
+              ? t('time.event', { event: formatCount(row) })
+              : t('time.eventOf', { event: formatCount(row), rows: formatCount(rows) })}
+            {result !== null &&
+              result.events > rows &&
+              `, ${t('time.truncatedFrom', { events: formatCount(result.events) })}`}
+          </span>
+          {isRealTimeHost(result?.host) && <MeasuredOnMachineLabel />}
+          {result?.truncated && <span className="failed">{t('time.stoppedAtLimit')}</span>}
+        </>
+      )}
+    </span>
+  )
+}
+
+/** Reports whether the run is starting, running, finished, or failed. */
+function RunStatus() {
+  const phase = useRun((run) => run.phase)
+  const stage = useRun((run) => run.progress?.phase)
+  const refused = useRun((run) => run.refused)
+  // A failed import is outdated once the code changes, such as when the user adds the module.
+  const isOutdated = useStore(labStore, () => {
+    if (refused?.problem.code !== 'import') return false
+    const next = getNextRunRequest()
+    return next !== null && getRunCacheKey(next) !== getRunCacheKey(refused.spec)
+  })
+  const failure = useRun((run) => run.problem)
+  const problem = phase === 'failed' ? failure : isOutdated ? null : (refused?.problem ?? null)
+  useEffect(() => {
+    if (problem?.remedy) showRunView('checks')
+  }, [problem])
+  const stall = useRun((run) => run.stallMessage)
+  const rows = useRun((run) => run.rows)
+  if (problem !== null) {
+    return (
+      <span
+        className="failed cut"
+        role="status"
+        title={stripCodeSpans(toStandardWording(problem.message))}
+      >
+        <CodeText text={problem.message} />
+      </span>
+    )
+  }
+  const isBusy = phase === 'starting' || phase === 'running'
+  const isStuck = phase === 'running' && stall !== ''
+  const progressText = isStuck
+    ? t('time.stalledHint', { standing: stall })
+    : t('time.phase', { phase: stage ?? 'starting' })
+  return (
+    <span role="status" className={isStuck || (isBusy && rows === 0) ? 'cut' : 'hidden-text'}>
+      {isBusy ? progressText : phase === 'done' ? t('time.runEnded') : ''}
+    </span>
+  )
+}

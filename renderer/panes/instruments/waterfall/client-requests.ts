@@ -1,0 +1,67 @@
+/** Lists the requests that a run's loads sent, with their durations and outcomes. */
+import { EventKind } from '../../../../app/trace/format.ts'
+import { readHttpResponse } from '../../../../app/trace/http-rows.ts'
+import type { IndexedTrace } from '../../../../app/trace/indexes/indexed-trace.ts'
+import {
+  findRequestRow,
+  getMessageEndpoints,
+  getRejectionCode,
+} from '../../../../app/trace/message-endpoints.ts'
+
+export interface ClientRequest {
+  /** The row at which the load sent the request. */
+  readonly row: number
+  readonly startUs: number
+  /** Null if the request has no outcome within the visible rows. */
+  durationUs: number | null
+  isFailed: boolean
+  /** The HTTP status, or the code of a failed call such as `timeout`, or ''. */
+  status: string
+}
+
+export interface RequestListOptions {
+  readonly sortBy: 'start' | 'duration'
+  readonly isDescending: boolean
+  readonly onlyFailed: boolean
+}
+
+/** Returns the requests in the first `rows` rows, in the order in which they were sent. */
+export function listClientRequests(
+  { trace, handlers }: IndexedTrace,
+  rows: number,
+): ClientRequest[] {
+  const requests = new Map<number, ClientRequest>()
+  for (let row = 1; row <= rows; row++) {
+    const kind = trace.kind(row)
+    if (kind === EventKind.send || kind === EventKind.arrive) {
+      if (trace.lane(getMessageEndpoints(trace, row).from).kind !== 'load') continue
+      const startUs = trace.time(row)
+      requests.set(row, { row, startUs, durationUs: null, isFailed: false, status: '' })
+      continue
+    }
+    const isResponse = kind === EventKind.reply || kind === EventKind.fail
+    const reachesCaller = isResponse
+      ? handlers.respondsImmediately(row)
+      : kind === EventKind.resume || kind === EventKind.reject
+    const request = reachesCaller ? requests.get(findRequestRow(trace, row)) : undefined
+    // A response that follows a timeout does not change the outcome.
+    if (request === undefined || request.durationUs !== null) continue
+    const code = kind === EventKind.reject ? getRejectionCode(trace, row) : ''
+    request.durationUs = trace.time(row) - request.startUs
+    request.isFailed = kind === EventKind.fail || kind === EventKind.reject
+    request.status = String(readHttpResponse(trace, row)?.status ?? (code === 'failed' ? '' : code))
+  }
+  return [...requests.values()]
+}
+
+/** Filters and sorts requests. An unfinished request counts as the slowest. */
+export function arrangeRequests(
+  requests: readonly ClientRequest[],
+  { sortBy, isDescending, onlyFailed }: RequestListOptions,
+): ClientRequest[] {
+  const getKey = ({ row, durationUs }: ClientRequest) =>
+    sortBy === 'start' ? row : (durationUs ?? Number.MAX_SAFE_INTEGER)
+  return requests
+    .filter(({ isFailed }) => isFailed || !onlyFailed)
+    .sort((a, b) => (getKey(a) - getKey(b)) * (isDescending ? -1 : 1))
+}

@@ -1,0 +1,121 @@
+import { type MouseEvent, type ReactNode, useMemo } from 'react'
+import {
+  type CollapsedSection,
+  findLessonCore,
+  listCollapsedSections,
+} from '../../../app/note/lesson-outline.ts'
+import type { MarkdownBlock } from '../../../app/note/parse-markdown-blocks.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { useStore } from '../../create-store.ts'
+import { type LessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
+import { NextExercise } from './NextExercise.tsx'
+import { useIsEvaluatingAnswer } from './PredictionQuestion.tsx'
+import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
+import { showFirstMomentIn } from './reading-position.ts'
+import { type GatedLessonPart, splitLessonAtQuestions } from './split-at-questions.ts'
+import './lesson-column.css'
+
+interface Props {
+  readonly blocks: readonly MarkdownBlock[]
+  readonly lab: LabDescription | null
+  readonly context: LessonContext
+}
+
+/**
+ * Renders a lesson. Text that would reveal the answer to a question is hidden until the user
+ * answers or skips it.
+ */
+export function LessonText({ blocks, lab, context }: Props) {
+  const parts = useMemo(() => splitLessonAtQuestions(blocks, lab), [blocks, lab])
+  const core = findLessonCore(blocks)
+  const render = (range: readonly MarkdownBlock[], end?: ReactNode): ReactNode =>
+    parts
+      .map((part) => ({ ...part, blocks: part.blocks.filter((block) => range.includes(block)) }))
+      .filter((part) => part.blocks.length > 0)
+      .map((part, index, { length }) => (
+        <GatedPart key={index} part={part} lab={lab?.id ?? ''} context={context}>
+          {index === length - 1 && end}
+        </GatedPart>
+      ))
+  if (core === null) return render(blocks)
+  const sections = listCollapsedSections(blocks)
+  const start = sections[0] ? blocks.indexOf(sections[0].heading) : blocks.length
+  const end = sections.reduce((index, section) => index + 1 + section.blocks.length, start)
+  return (
+    <>
+      {render(core, <NextExercise />)}
+      {render(blocks.slice(core.length, start))}
+      {sections.map((section, index) => (
+        <Section key={index} section={section} lab={lab} context={context}>
+          {render(section.blocks)}
+        </Section>
+      ))}
+      {render(blocks.slice(end))}
+    </>
+  )
+}
+
+/** Sections stay open when the lesson is rendered again, which preserves its scroll position. */
+const openSections = new Set<string>()
+
+function Section(
+  props: Omit<Props, 'blocks'> & { section: CollapsedSection; children: ReactNode },
+) {
+  const { section, lab, context, children } = props
+  const key = `${lab?.id} ${section.heading.id}`
+  const handleClick = ({ currentTarget }: MouseEvent) => {
+    const details = currentTarget.closest('details')!
+    if (!details.open) showFirstMomentIn(details)
+  }
+  return (
+    <details
+      className="collapsed-section"
+      data-searchable
+      open={openSections.has(key)}
+      onToggle={({ currentTarget }) =>
+        currentTarget.open ? openSections.add(key) : openSections.delete(key)
+      }
+    >
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: a summary is interactive */}
+      <summary onClick={handleClick}>
+        <Icon name="right" size={14} />
+        <MarkdownBlocks blocks={[section.heading]} context={context} />
+      </summary>
+      {children}
+    </details>
+  )
+}
+
+function GatedPart(props: {
+  part: GatedLessonPart
+  lab: string
+  context: LessonContext
+  children: ReactNode
+}) {
+  const { part, lab, context, children } = props
+  const keys = part.after.map((question) => getQuestionKey(lab, question))
+  const isUnanswered = useStore(predictionAnswerStore, ({ answers }) =>
+    keys.some((key) => !answers.has(key)),
+  )
+  const isDeciding = useIsEvaluatingAnswer(keys)
+  const content = (
+    <>
+      <MarkdownBlocks blocks={part.blocks} context={context} />
+      {children}
+    </>
+  )
+  if (keys.length === 0) return content
+  return (
+    // The element is focusable because skipping a question and navigating to a search result move
+    // the focus here.
+    <div
+      className="withheld"
+      tabIndex={-1}
+      hidden={isUnanswered || isDeciding}
+      data-after={part.after.map((question) => context.moments.get(question)).join(' ')}
+    >
+      {content}
+    </div>
+  )
+}

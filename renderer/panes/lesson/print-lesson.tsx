@@ -1,0 +1,62 @@
+/** Prints a whole lesson, including collapsed sections and the text that predictions hide. */
+import { flushSync } from 'react-dom'
+import { createRoot } from 'react-dom/client'
+import type { LabContents } from '../../../app/contract/api.ts'
+import { orderPredictionOptions } from '../../../app/note/option-order.ts'
+import {
+  extractMarkdownSection,
+  parseMarkdownBlocks,
+} from '../../../app/note/parse-markdown-blocks.ts'
+import { printPage } from '../../base/controls/print-page.ts'
+import { LessonCodeExcerpt } from './LessonCodeExcerpt.tsx'
+import {
+  emptyLessonContext,
+  LazyDiagram,
+  type LessonContext,
+  MarkdownBlocks,
+  StaticPredictionQuestion,
+} from './MarkdownBlocks.tsx'
+import './printed-lesson.css'
+
+export async function printLesson(contents: LabContents): Promise<void> {
+  await LazyDiagram.fetch()
+  if (document.querySelector('.printed-lesson')) return
+  const element = document.createElement('article')
+  element.classList.add('printable', 'printed-lesson')
+  element.lang = 'en'
+  document.body.append(element)
+  const root = createRoot(element)
+  try {
+    flushSync(() => root.render(<PrintedLesson contents={contents} />))
+    // A link to another lab works only inside the app.
+    for (const link of element.querySelectorAll('a[href^="#"]')) link.removeAttribute('href')
+    await printPage(contents.summary.id)
+  } finally {
+    root.unmount()
+    element.remove()
+  }
+}
+
+function PrintedLesson({ contents }: { contents: LabContents }) {
+  const { summary, note, optionSeed = '' } = contents
+  const [blocks] = extractMarkdownSection(parseMarkdownBlocks(note.markdown), 'exercises')
+  const context: LessonContext = {
+    ...emptyLessonContext,
+    excerpt: (settings, text) => (
+      <LessonCodeExcerpt settings={settings} text={text} contents={contents} />
+    ),
+    question: (question) => (
+      <StaticPredictionQuestion
+        question={{ ...question, answers: orderPredictionOptions(question, optionSeed) }}
+        context={emptyLessonContext}
+      />
+    ),
+  }
+  return (
+    <div className="prose">
+      <p className="eyebrow">{summary.chapter}</p>
+      <h1>{summary.title}</h1>
+      <MarkdownBlocks blocks={blocks} context={context} />
+    </div>
+  )
+}

@@ -1,0 +1,92 @@
+/** Stores the user's answers to prediction questions, including those saved earlier. */
+import type { LessonAnswer } from '../../../app/contract/study.ts'
+import type { ParsedPredictionQuestion } from '../../../app/note/parse-markdown-blocks.ts'
+import { getQuestionText } from '../../../app/note/prediction-questions.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getRevisionParam } from '../../base/store/lab-revision.ts'
+import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { createStore } from '../../create-store.ts'
+
+/** The user's answer and its verdict. Answers are identified by their text. */
+export interface PredictionAnswer {
+  readonly chosen: string
+  /** Null while the run is executing, and if it did not finish. */
+  readonly verdict: {
+    /**
+     * The answers that came true. There is exactly one unless the run took an unexpected course.
+     */
+    readonly right: readonly string[]
+    /** How the run differs from the lesson's run. Empty if it does not. */
+    readonly difference: string
+    /** The observation that decided the question. It is not saved, so it can be empty. */
+    readonly because: string
+  } | null
+}
+
+/** The answers by question key. `'passed'` means that the user skipped the question. */
+export const predictionAnswerStore = createStore<{
+  answers: ReadonlyMap<string, PredictionAnswer | 'passed'>
+  /** The most recently answered question. Its run may still be playing toward the result. */
+  last: string | null
+}>({ answers: new Map(), last: null })
+
+/** Returns a key that is unique across labs. */
+export function getQuestionKey(lab: string, question: ParsedPredictionQuestion): string {
+  return `${lab} ${getQuestionText(question)}`
+}
+
+/** Records and saves an answer. Null resets the question. */
+export function recordPredictionAnswer(
+  lab: string,
+  question: ParsedPredictionQuestion,
+  answer: PredictionAnswer | 'passed' | null,
+): void {
+  const key = getQuestionKey(lab, question)
+  predictionAnswerStore.set(({ answers }) => {
+    const others = [...answers].filter(([other]) => other !== key)
+    return { answers: new Map(answer === null ? others : [...others, [key, answer]]), last: key }
+  })
+  const saved = {
+    lab,
+    ...getRevisionParam(lab),
+    question: getQuestionText(question),
+    answer: answer && toSavedAnswer(answer),
+  }
+  getRpcClient().saveAnswer(saved).catch(showError)
+}
+
+/** Returns true if the question has been neither answered nor skipped. */
+export function isQuestionUnanswered(lab: string, question: ParsedPredictionQuestion): boolean {
+  return !predictionAnswerStore.get().answers.has(getQuestionKey(lab, question))
+}
+
+/** Loads the saved answers whenever a lab opens. Call this once. */
+export function loadSavedAnswersOnLabOpen(): void {
+  let loadedLab: string | null = null
+  labStore.subscribe(() => {
+    const { contents } = labStore.get()
+    if (contents === null || contents.summary.id === loadedLab) return
+    loadedLab = contents.summary.id
+    const before = Object.entries(contents.answers)
+    const saved = before.map(
+      ([question, answer]) => [`${loadedLab} ${question}`, fromSavedAnswer(answer)] as const,
+    )
+    // Answers in memory take precedence because they have more detail.
+    predictionAnswerStore.set(({ answers }) => ({ answers: new Map([...saved, ...answers]) }))
+  })
+}
+
+function toSavedAnswer(answer: PredictionAnswer | 'passed'): LessonAnswer {
+  if (answer === 'passed') return { said: null, shown: null }
+  const { chosen, verdict } = answer
+  // A verdict from the user's variation is not saved, because it does not apply to the lesson's
+  // run.
+  const isShown = verdict?.difference === '' && verdict.right.length === 1
+  return { said: chosen, shown: isShown ? verdict.right[0]! : null }
+}
+
+function fromSavedAnswer({ said, shown }: LessonAnswer): PredictionAnswer | 'passed' {
+  if (said === null) return 'passed'
+  const verdict = shown === null ? null : { right: [shown], difference: '', because: '' }
+  return { chosen: said, verdict }
+}

@@ -1,0 +1,15 @@
+import type { CSSProperties } from 'react'
+import type { LabSummary } from '../../../app/contract/api.ts'
+
+/** `npm run thumbnails` draws these pictures from the runs of the shipped labs. */
+const urls = import.meta.glob<string>('./thumbnails/*.webp', { eager: true, import: 'default' })
+
+/** A custom lab has an empty frame. */
+export function LabThumbnail({ lab }: { lab: LabSummary }) {
+  const getImage = (scheme: string): string => {
+    const url = lab.own ? undefined : urls[`./thumbnails/${lab.id}.${scheme}.webp`]
+    return url === undefined ? 'none' : `url("${url}")`
+  }
+  const style = { '--light': getImage('light'), '--dark': getImage('dark') } as CSSProperties
+  return <i className="lab-thumbnail" style={style} aria-hidden="true" />
+}

@@ -1,0 +1,207 @@
+import type { ReactNode } from 'react'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
+import { SplitPanes } from '../../base/controls/SplitPanes.tsx'
+import { type TabItem, Tabs } from '../../base/controls/Tabs.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import {
+  getActiveRunView,
+  panesStore,
+  type RunView,
+  showRunView,
+} from '../../base/store/visible-panes.ts'
+import { useStore } from '../../create-store.ts'
+import { CodePane } from '../../panes/editor/CodePane.tsx'
+import { CodeToolbar } from '../../panes/editor/CodeToolbar.tsx'
+import { MaximizeButton } from '../../panes/editor/MaximizeButton.tsx'
+import { isFileCompared } from '../../panes/editor/variant-comparison.ts'
+import { ExportChartMenu, ExportViewMenu } from '../../panes/export/ExportMenu.tsx'
+import { getViewDisplayName } from '../../panes/export/exportable-views.ts'
+import { CheckResultSummary, RunChecksPane } from '../../panes/instruments/checks/Checks.tsx'
+import { RunLogPane } from '../../panes/instruments/log/Log.tsx'
+import { EventDetailPanel } from '../../panes/instruments/sequence/EventDetailPanel.tsx'
+import { SequenceDiagramPane } from '../../panes/instruments/sequence/SequenceDiagramPane.tsx'
+import { SequenceToolbar } from '../../panes/instruments/sequence/SequenceToolbar.tsx'
+import { SqlConsoleToggle, TablesPane } from '../../panes/instruments/tables/TablesPane.tsx'
+import { RequestWaterfall } from '../../panes/instruments/waterfall/Waterfall.tsx'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { draftCardFromFailure } from '../study/custom-cards.ts'
+import { InteractiveMap } from './InteractiveMap.tsx'
+import { MapOrFigure } from './MapOrFigure.tsx'
+import { SpoilerPlaceholder } from './SpoilerPlaceholder.tsx'
+
+// These views depend on libraries as large as the rest of the bundle, so they load on first use.
+const Charts = createLazyComponent(
+  async () => (await import('../../panes/instruments/charts/Charts.tsx')).RunChartsPane,
+)
+const Compare = createLazyComponent(
+  async () => (await import('../../panes/compare/RunComparisonPane.tsx')).RunComparisonPane,
+)
+
+/** Rarely used views, which move to the More menu when there are many tabs. */
+const overflowViews: readonly RunView[] = ['trace', 'log', 'compare']
+const maxTabs = 6
+
+/** Shows several views as tabs. The most recently selected one is active. */
+export function RunViewTabs({ ids }: { ids: readonly RunView[] }) {
+  const view = useStore(panesStore, ({ recent }) => getActiveRunView(recent, ids))
+  const isComparing = useStore(labStore, isFileCompared) && view === 'code'
+  const isChallenge = useStore(labStore, ({ contents }) => contents?.challenge !== undefined)
+  const hidden =
+    ids.length > maxTabs ? ids.filter((id) => overflowViews.includes(id) && id !== view) : []
+  const items = ids
+    // The comparison's variant selectors need the space of the other tabs.
+    .filter((id) => (isComparing ? id === 'code' : !hidden.includes(id)))
+    .map(
+      (id): TabItem => ({
+        id,
+        label: id === 'map' && isChallenge ? t('challenge.design') : getViewDisplayName(id),
+        // The editor stays mounted to preserve its position and undo history.
+        keep: id === 'code',
+        badge: id === 'checks' && <FailedCheckCount />,
+      }),
+    )
+  return (
+    <Tabs
+      label={ids.includes('code') && ids.length > 1 ? t('stage.codeAndRun') : t('stage.runViews')}
+      items={items}
+      value={view}
+      onChange={(id) => showRunView(id as RunView)}
+      after={hidden.length > 0 && !isComparing && <MoreMenu ids={hidden} />}
+      tools={!(view === 'map' && isChallenge) && <RunViewTools view={view} />}
+    >
+      {(id) => <RunViewContent id={id as RunView} />}
+    </Tabs>
+  )
+}
+
+/** This is a separate component so that starting a run does not rerender all tabs and panes. */
+function FailedCheckCount() {
+  const count = useRun((run) => run.result?.checks.filter(isCheckViolated).length ?? 0)
+  return count > 0 && <span className="failed-count num">{count}</span>
+}
+
+function MoreMenu({ ids }: { ids: readonly RunView[] }) {
+  return (
+    <Menu
+      trigger={
+        <Button weight="quiet">
+          {t('stage.more')}
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      {ids.map((id) => (
+        <MenuItem key={id} onSelect={() => showRunView(id)}>
+          {getViewDisplayName(id)}
+        </MenuItem>
+      ))}
+    </Menu>
+  )
+}
+
+export function RunViewTools({ view }: { view: RunView }) {
+  if (view === 'code') return <CodeToolbar />
+  return (
+    <>
+      {view === 'sequence' && <SequenceToolbar />}
+      {view === 'tables' && <SqlConsoleToggle />}
+      <ExportViewMenu view={view} />
+      <MaximizeButton restoreOnly />
+    </>
+  )
+}
+
+/** Shows a single view with a heading instead of tabs. */
+export function RunViewWithHeading({ id, tools }: { id: RunView; tools?: ReactNode }) {
+  return (
+    <div className="col">
+      <div className="tabbar">
+        <h2 className="pane-title">{getViewDisplayName(id)}</h2>
+        <span className="grow" />
+        {id === 'checks' && <CheckResultSummary />}
+        {tools}
+        <ExportViewMenu view={id} />
+      </div>
+      <div className="rest">
+        <RunViewContent id={id} />
+      </div>
+    </div>
+  )
+}
+
+export function RunViewContent({ id }: { id: RunView }) {
+  const isCovered = useRun(({ cover }) => cover !== null)
+  return (
+    <div className="pictured" data-pictured={id}>
+      {isCovered && (id === 'checks' || id === 'compare') ? (
+        <SpoilerPlaceholder />
+      ) : (
+        <ViewContent id={id} />
+      )}
+    </div>
+  )
+}
+
+function ViewContent({ id }: { id: RunView }) {
+  switch (id) {
+    case 'code':
+      return <CodePane />
+    case 'map':
+      return (
+        <MapOrFigure>
+          <InteractiveMap />
+        </MapOrFigure>
+      )
+    case 'sequence':
+      return <SequenceWithDetail />
+    case 'charts':
+      return <Charts SaveMenu={ExportChartMenu} />
+    case 'trace':
+      return <RequestWaterfall />
+    case 'log':
+      return <RunLogPane />
+    case 'compare':
+      return <Compare />
+    case 'tables':
+      return <TablesPane />
+    case 'checks':
+      return <RunChecksPane onMakeCard={draftCardFromFailure} />
+  }
+}
+
+function SequenceWithDetail() {
+  const detail = useStore(panesStore, (panes) => panes.detail)
+  const empty = useRun((run) => run.rows === 0)
+  // The split is always rendered, so that the sequence keeps its position and focus when the detail
+  // pane toggles.
+  return (
+    <SplitPanes
+      id="sequence"
+      orientation="horizontal"
+      panes={[
+        {
+          id: 'steps',
+          label: t('stage.sequenceWidth'),
+          min: 280,
+          content: <SequenceDiagramPane />,
+        },
+        ...(detail && !empty
+          ? [
+              {
+                id: 'detail',
+                label: t('stage.eventWidth'),
+                size: 280,
+                min: 180,
+                content: <EventDetailPanel />,
+              },
+            ]
+          : []),
+      ]}
+    />
+  )
+}

@@ -1,0 +1,225 @@
+import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
+import type { CommandId } from '../../base/commands/command-table.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { ControlToolbar } from '../../base/controls/ControlToolbar.tsx'
+import { Icon, type IconName } from '../../base/controls/Icon.tsx'
+import { Menu, MenuRadioGroup } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { showVariant } from '../../base/store/displayed-code.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { runSettingsStore, type ScenarioDescription } from '../../base/store/run-settings.ts'
+import { listLabVariants } from '../../base/store/variant-files.ts'
+import { panesStore, toggleToolPanel } from '../../base/store/visible-panes.ts'
+import { useStore } from '../../create-store.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
+import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
+import { usePlannedFaults } from '../../workspace/run-settings/Faults.tsx'
+import { chooseScenario } from '../../workspace/run-settings/select-scenario.ts'
+import { startNextRun, stopCurrentRun } from '../../workspace/run-settings/start-and-stop-run.ts'
+
+/** The toolbar with the Run button, the variant and scenario menus, and the panel toggles. */
+export function SimulationToolbar() {
+  const contents = useStore(labStore, (state) => state.contents)
+  const scenarios = contents?.summary.description?.scenarios ?? []
+  const chosen = useStore(runSettingsStore, (state) => state.scenario)
+  const scenario = scenarios.find(({ id }) => id === chosen)
+  const tool = useStore(panesStore, (state) => state.tool)
+  const showsAllPanes = useStore(panesStore, (all) => all.showsAllPanes && !all.isCodeMaximized)
+  const runCount = useStore(finishedRunCache.store, ({ runs }) => runs.length)
+  const lessonLabel = t(contents?.challenge ? 'challenge.brief' : 'app.note')
+  return (
+    <ControlToolbar label={t('stage.run')} className="stage-head">
+      <RunButton ready={scenario !== undefined} />
+      {scenario && <VariantMenu />}
+      {scenario && <ScenarioMenu scenario={scenario} scenarios={scenarios} />}
+      {scenario && <ExperimentButton isOpen={tool === 'experiment'} />}
+      <OutdatedMark />
+      <span className="grow" />
+      {scenario && (
+        <>
+          <CommandButton command="inject-fault" icon="bolt" label={t('mapFaults.title')} />
+          <CommandButton command="search" icon="hunt" label={t('search.title')} />
+        </>
+      )}
+      {(scenario || runCount > 0 || tool === 'history') && (
+        <Button
+          inToolbar
+          weight="quiet"
+          icon="clock"
+          tooltip={t('stage.showHistory')}
+          keys={formatShortcut('runs')}
+          aria-label={[t('stage.history'), runCount || ''].join(' ').trim()}
+          aria-pressed={tool === 'history'}
+          onClick={() => toggleToolPanel('history')}
+        >
+          <span className="long">{t('stage.history')}</span>{' '}
+          {runCount > 0 && <b className="num">{runCount}</b>}
+        </Button>
+      )}
+      <Button
+        inToolbar
+        weight="quiet"
+        icon="panel"
+        tooltip={showsAllPanes ? t('stage.showLessonTooltip') : t('stage.allPanesTooltip')}
+        keys={formatShortcut('whole')}
+        aria-label={lessonLabel}
+        aria-pressed={!showsAllPanes}
+        onClick={() => runCommand('whole')}
+      >
+        <span className="long">{lessonLabel}</span>
+      </Button>
+    </ControlToolbar>
+  )
+}
+
+/** Marks the displayed run if the code or the settings have changed since it started. */
+function OutdatedMark() {
+  const hasRun = useRun(({ rows }) => rows > 0)
+  const isOutdated = useIsRunOutdated()
+  if (!hasRun || !isOutdated) return null
+  return (
+    <span className="outdated" role="status" title={t('layouts.outdated')}>
+      {t('stage.outdatedRun')}
+    </span>
+  )
+}
+
+/** A narrow toolbar shows only the icon. */
+function CommandButton(props: { command: CommandId; icon: IconName; label: string }) {
+  const { command, icon, label } = props
+  return (
+    <Button
+      inToolbar
+      weight="quiet"
+      icon={icon}
+      tooltip={t(`actions.${command}`)}
+      keys={formatShortcut(command)}
+      aria-label={label}
+      onClick={() => runCommand(command)}
+    >
+      <span className="longer">{label}</span>
+    </Button>
+  )
+}
+
+function RunButton({ ready }: { ready: boolean }) {
+  const phase = useRun((state) => state.phase)
+  const spec = useRun((state) => state.spec)
+  const isNew = useIsRunOutdated()
+  if (phase === 'starting' || phase === 'running') {
+    return (
+      <Button
+        inToolbar
+        icon="stop"
+        tooltip={t('stage.stop')}
+        keys={formatShortcut('stop')}
+        onClick={stopCurrentRun}
+      >
+        {t('stage.stop')}
+      </Button>
+    )
+  }
+  return (
+    <Button
+      inToolbar
+      weight="primary"
+      icon="play"
+      tooltip={isNew && spec !== null ? t('stage.runWithChanges') : t('stage.runCurrentCode')}
+      aria-label={t('stage.run')}
+      data-keys={formatShortcut('run')}
+      disabled={!ready}
+      onClick={startNextRun}
+    >
+      {t('stage.run')}
+    </Button>
+  )
+}
+
+/** Names the variant that Run executes. */
+function VariantMenu() {
+  const contents = useStore(labStore, (state) => state.contents)
+  const variant = useStore(labStore, (state) => state.variant)
+  if (contents === null || listLabVariants(contents).length === 1) return null
+  return (
+    <Menu
+      trigger={
+        <Button
+          inToolbar
+          weight="quiet"
+          className="variant"
+          aria-label={t('stage.selectedVariant', { variant })}
+        >
+          <span className="dim longer" data-hint={t('layouts.variant')} />
+          <span className="cut">{variant}</span>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup
+        value={variant}
+        onChange={showVariant}
+        options={listLabVariants(contents).map((name) => ({ value: name, label: name }))}
+      />
+    </Menu>
+  )
+}
+
+function ScenarioMenu(props: {
+  scenario: ScenarioDescription
+  scenarios: readonly ScenarioDescription[]
+}) {
+  const { scenario, scenarios } = props
+  const challenge = useStore(labStore, ({ contents }) => contents?.challenge)
+  return (
+    <Menu
+      trigger={
+        <Button
+          inToolbar
+          weight="quiet"
+          className="scenario"
+          aria-label={t('stage.scenario', { title: scenario.title })}
+        >
+          <span className="dim longer" data-hint={t('stage.scenarioHeading')} />
+          <span className="cut">{scenario.title}</span>
+          <Icon name="down" size={12} />
+        </Button>
+      }
+    >
+      <MenuRadioGroup
+        value={scenario.id}
+        onChange={chooseScenario}
+        options={scenarios.map(({ id, title, about, variant }) => ({
+          value: id,
+          label: (
+            <>
+              {title} {!challenge && <code>{variant}</code>}
+            </>
+          ),
+          about,
+        }))}
+      />
+    </Menu>
+  )
+}
+
+/** Shows the number of changes to the scenario's settings. */
+function ExperimentButton({ isOpen }: { isOpen: boolean }) {
+  const addedFaults = usePlannedFaults().filter(({ isFromScenario }) => !isFromScenario).length
+  const { knobs, withoutScenarioFaults } = useStore(runSettingsStore, (state) => state)
+  const changes = addedFaults + Object.keys(knobs).length + (withoutScenarioFaults ? 1 : 0)
+  return (
+    <Button
+      inToolbar
+      weight="quiet"
+      icon="knobs"
+      tooltip={t('stage.experimentTooltip')}
+      keys={formatShortcut('knobs')}
+      aria-pressed={isOpen}
+      onClick={() => toggleToolPanel('experiment')}
+    >
+      <span className="long">{t('stage.experiment')}</span>
+      {changes > 0 && <b className="num">{changes}</b>}
+    </Button>
+  )
+}

@@ -1,0 +1,24 @@
+import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { useExportCommands } from '../../panes/export/use-export-commands.ts'
+import {
+  goToAdjacentCaption,
+  resumeLessonFollowMode,
+  skipQuestion,
+} from '../../panes/lesson/reading-position.ts'
+import { useSaveReplayCommands } from '../../workspace/replay/replay-actions.ts'
+import { useRunNavigationCommands } from '../../workspace/run-history/FinishedRunList.tsx'
+import { draftCardFromFailure } from '../study/custom-cards.ts'
+
+/** Registers the commands that need a displayed run, but none of Explore's instruments. */
+export function useDisplayedRunCommands(): void {
+  useSaveReplayCommands()
+  useRunNavigationCommands()
+  useExportCommands()
+  useCommandHandlers({
+    uncover: skipQuestion,
+    'make-card': () => draftCardFromFailure(),
+    'read-on': () => goToAdjacentCaption(1),
+    'read-back': () => goToAdjacentCaption(-1),
+    'follow-text': resumeLessonFollowMode,
+  })
+}

@@ -1,0 +1,93 @@
+/** Applies a fault from the map, runs it immediately, and undoes it in one step. */
+import type { ApiParams } from '../../../app/contract/api.ts'
+import type { Fault } from '../../../app/sdk/orrery.d.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { labNoticeTopic } from '../../base/store/lab.ts'
+import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
+import { formatFaultDescription } from '../../workspace/run-settings/fault-descriptions.ts'
+import {
+  addFault,
+  redoFaults,
+  replaceFault,
+  undoFaults,
+} from '../../workspace/run-settings/fault-plan.ts'
+import { getNextRunRequest } from '../../workspace/run-settings/start-and-stop-run.ts'
+import type { MapFaultOption } from './map-fault-options.ts'
+
+/** The fault lists that resulted from an injection. Undoing one also restores the earlier run. */
+const injectedFaultLists = new WeakSet<readonly Fault[]>()
+
+const getFaults = (): readonly Fault[] => runSettingsStore.get().faults
+
+/**
+ * Adds the option's faults to the settings and runs them. If nothing else has changed, the new run
+ * is a branch of the displayed one.
+ */
+export function injectFault({ faults, replaces, atUs }: MapFaultOption): void {
+  const parent = finishedRunCache.displayedRun
+  const before = getNextRunRequest()
+  if (parent === undefined || before === null) return
+  if (replaces === undefined) addFault(...faults)
+  else replaceFault(replaces, faults[0]!)
+  const injected = getFaults()
+  injectedFaultLists.add(injected)
+  const spec = getNextRunRequest()!
+  const change = faults.map(formatFaultDescription).join('; ')
+  const event = parent.indexes.trace.rowAt(atUs - 1)
+  const started =
+    getRunCacheKey(before) === getRunCacheKey(parent.spec)
+      ? finishedRunCache.start(spec, { parent: parent.id, event, change })
+      : runStore.start(spec)
+  void started.then(() => seekWhenRecorded(spec, atUs))
+  showNotice(t('mapFaults.injected', { change }), {
+    isPersistent: false,
+    topic: labNoticeTopic,
+    action: {
+      label: t('runs.undo'),
+      run: () => void (getFaults() === injected && undoFaultChange()),
+    },
+  })
+}
+
+/** Moves the playhead to a time as soon as the run has passed it. */
+function seekWhenRecorded(spec: ApiParams<'startRun'>, atUs: number): void {
+  const unsubscribe = runStore.subscribe(() => {
+    const { spec: current, phase, isWaiting, reader } = runStore.state
+    if (current !== spec) return unsubscribe()
+    if (isWaiting || reader.count === 0) return
+    if (phase === 'running' && reader.time(reader.count) <= atUs) return
+    unsubscribe()
+    runStore.seek(reader.rowAt(atUs))
+  })
+}
+
+/** Undoes the last change to the faults. If that change started a run, the earlier run returns. */
+export function undoFaultChange(): void {
+  const undone = getFaults()
+  undoFaults()
+  if (getFaults() === undone || !injectedFaultLists.has(undone)) return
+  dismissNoticesByTopic(labNoticeTopic)
+  showRunForSettings()
+}
+
+export function redoFaultChange(): void {
+  const before = getFaults()
+  redoFaults()
+  if (getFaults() !== before && injectedFaultLists.has(getFaults())) showRunForSettings()
+}
+
+/** Shows the run for the current settings at the current time, and repeats it if necessary. */
+function showRunForSettings(): void {
+  const spec = getNextRunRequest()
+  if (spec === null) return
+  const { nowUs } = runStore.state
+  const key = getRunCacheKey(spec)
+  const cached = finishedRunCache.state.runs.findLast(
+    (run) => run.result.error === null && getRunCacheKey(run.spec) === key,
+  )
+  if (cached) finishedRunCache.show(cached.id, cached.indexes.trace.rowAt(nowUs))
+  else void runStore.start(spec).then(() => seekWhenRecorded(spec, nowUs))
+}

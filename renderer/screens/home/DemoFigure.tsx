@@ -1,0 +1,59 @@
+import { useEffect, useMemo, useState } from 'react'
+import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { createRunRequest } from '../../base/store/run-settings.ts'
+import { useStore } from '../../create-store.ts'
+import { FigureContent } from '../../panes/figure/FigureContent.tsx'
+import { playFigure } from '../../panes/figure/figure-playback.ts'
+import { FigureRun } from '../../panes/figure/frame.ts'
+import { planFigure } from '../../panes/figure/plan-figure.ts'
+import { browserFrameScheduler } from '../../workspace/current-run/frame-scheduler.ts'
+import { RunStore } from '../../workspace/current-run/run-store.ts'
+import { RunContext } from '../../workspace/current-run/use-run.ts'
+
+/** The first burst. The period ends before the bucket is full, which the lesson asks about. */
+const period = { fromMs: 270, toMs: 470 }
+const settings = {
+  scenario: 'bursts',
+  seed: 1,
+  knobs: {},
+  faults: [],
+  withoutScenarioFaults: false,
+}
+
+/** Runs a lab and plays the beginning of its figure once. */
+export function DemoFigure({ lab }: { lab: string }) {
+  const [store] = useState(
+    () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
+  )
+  useEffect(() => {
+    void store.start(createRunRequest(lab, 'pattern', {}, settings))
+    return () => store.clear()
+  }, [store, lab])
+  const state = useStore(store.store, (current) => current)
+  const { reader, views } = state
+  const isReady = state.phase === 'done' && (state.cover !== null || state.rows === reader.count)
+  const drawn = useMemo(() => {
+    if (!isReady) return null
+    const run = new FigureRun(reader, period.toMs, listTraceServices(reader))
+    return { run, plan: planFigure(views[0] ?? null, run) }
+  }, [isReady, reader, views])
+  useEffect(() => {
+    if (drawn === null) return
+    store.cover(drawn.run.reader.rowAt(period.toMs * 1_000) + 1)
+    playFigure(store, period, period)
+  }, [store, drawn])
+  return (
+    <RunContext.Provider value={store}>
+      <figure className="figure-pane">
+        {drawn && state.cover && (
+          <FigureContent
+            figure={{ ...drawn, state, period, cue: null, isOutdated: false }}
+            name={<span className="figure-run">{t('front.demoLabel')}</span>}
+          />
+        )}
+      </figure>
+    </RunContext.Provider>
+  )
+}

@@ -1,0 +1,33 @@
+import type { ReactNode } from 'react'
+import type { RunView } from '../../base/store/visible-panes.ts'
+import { getViewDisplayName } from '../../panes/export/exportable-views.ts'
+import { PlaybackControls } from '../../panes/instruments/timeline/PlaybackControls.tsx'
+import { InteractiveMap } from '../explore/InteractiveMap.tsx'
+import { MapFaultMenu } from '../explore/MapFaultMenu.tsx'
+import { RunViewContent, RunViewTools } from '../explore/RunViewTabs.tsx'
+import '../explore/stage.css'
+
+/** Shows one of Explore's views in the place of the figure. `back` returns to the figure. */
+export function ReadInstrumentView({ id, back }: { id: RunView; back: ReactNode }) {
+  return (
+    <div className="stage col">
+      <div className="tabbar read-head">
+        {back}
+        <h2 className="pane-title">{getViewDisplayName(id)}</h2>
+        <span className="grow" />
+        <RunViewTools view={id} />
+      </div>
+      <div className="rest">
+        {id === 'map' ? (
+          <div className="pictured" data-pictured="map">
+            <InteractiveMap />
+            <MapFaultMenu />
+          </div>
+        ) : (
+          <RunViewContent id={id} />
+        )}
+      </div>
+      <PlaybackControls />
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+/** Keeps the figure on the paragraph that the user is reading. */
+import { useEffect } from 'react'
+import { labStore } from '../../base/store/lab.ts'
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
+import { switchWorkspace } from '../../base/store/switch-workspace.ts'
+import {
+  readingPositionStore,
+  resumeLessonFollowMode,
+} from '../../panes/lesson/reading-position.ts'
+import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+
+/** The lesson describes the shipped code, so a run of the user's code does not stay. */
+function returnFigureToLesson(): void {
+  if (runStore.state.spec?.code !== undefined) runStore.clear()
+  resumeLessonFollowMode()
+}
+
+/**
+ * Read has no button that resumes follow mode. The lesson takes the figure back when the user
+ * arrives from another layout or moves on to another paragraph.
+ */
+export function useFigureFollowsLesson(): void {
+  useEffect(() => {
+    const isReading = () => labLayoutStore.get().editedExcerpt === null
+    if (labStore.get().contents !== null && isReading()) {
+      switchWorkspace(null)
+      returnFigureToLesson()
+    }
+    let previous = readingPositionStore.get()
+    return readingPositionStore.subscribe(() => {
+      const before = previous
+      previous = readingPositionStore.get()
+      const { at, chosen } = previous
+      // A link resumes follow mode itself.
+      if (at === before.at || at < 0 || chosen !== null) return
+      // The first paragraph of a lab that has just opened must not replace a restored run.
+      if (before.at < 0 && runStore.state.phase !== 'idle') return
+      if (isReading() && !lessonFollowModeStore.get().isLeading) returnFigureToLesson()
+    })
+  }, [])
+}

@@ -1,0 +1,148 @@
+import { type KeyboardEvent, useEffect, useRef } from 'react'
+import {
+  formatShortcut,
+  runCommand,
+  useCommandHandlers,
+} from '../../base/commands/command-registry.ts'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { showLabFile } from '../../base/store/displayed-code.ts'
+import type { OpenLabState } from '../../base/store/lab.ts'
+import { showLabLayout } from '../../base/store/lab-layout.ts'
+import { isCodeLocked } from '../../base/store/locked-variant.ts'
+import { resetUserEdits } from '../../base/store/reset-edits.ts'
+import { showError } from '../../base/store/rpc-client-and-notices.ts'
+import { isUserAddedModule, listCodeFiles } from '../../base/store/variant-files.ts'
+import { getWorkspace } from '../../base/store/workspace-kinds.ts'
+import { EditorStatus } from '../../panes/editor/CodeToolbar.tsx'
+import { toggleCodeComparison } from '../../panes/editor/variant-comparison.ts'
+import { showCodeBackups } from '../../workspace/backups/code-backups.ts'
+import { startNextRun } from '../../workspace/run-settings/start-and-stop-run.ts'
+
+/** The files of an answer, and the actions that apply to it. */
+export function AnswerToolbar(props: { lab: OpenLabState; isBusy: boolean; isSolved: boolean }) {
+  const { lab, isBusy, isSolved } = props
+  const { contents, edits, variant } = lab
+  const { isEnvironmentFile } = getWorkspace(lab)
+  const files = listCodeFiles(contents, edits, variant)
+  const editable = files.filter((file) => !isEnvironmentFile(file))
+  const readOnly = files.filter(isEnvironmentFile)
+  return (
+    <div className="solve-toolbar">
+      <FileTabs files={[...new Set([...editable, lab.file])]} editable={editable} file={lab.file} />
+      {readOnly.length > 0 && (
+        <Menu
+          trigger={
+            <Button weight="quiet">
+              {t('exercise.readOnlyFiles')} <Icon name="down" size={13} />
+            </Button>
+          }
+        >
+          {readOnly.map((file) => (
+            <MenuItem key={file} onSelect={() => showLabFile(file)}>
+              {file}
+            </MenuItem>
+          ))}
+        </Menu>
+      )}
+      <EditorStatus saving={lab.saving} />
+      <Button
+        weight="quiet"
+        disabled={Object.keys(edits).length === 0}
+        onClick={() => void resetUserEdits().catch(showError)}
+      >
+        {t('layouts.reset')}
+      </Button>
+      <MoreActions lab={lab} />
+      {/* One button starts and stops grading, because replacing it would lose the focus. */}
+      <Button
+        weight={isBusy || isSolved ? 'plain' : 'primary'}
+        className="solve-check"
+        onClick={() => runCommand(isBusy ? 'stop' : 'run')}
+      >
+        {t(isBusy ? 'exercise.stopChecking' : 'exercise.checkMySolution')}
+        {!isBusy && <kbd>{formatShortcut('run')}</kbd>}
+      </Button>
+    </div>
+  )
+}
+
+function FileTabs(props: { files: readonly string[]; editable: readonly string[]; file: string }) {
+  const { files, editable } = props
+  const selected = files.indexOf(props.file)
+  const select = (index: number) => showLabFile(files.at(index % files.length)!)
+  useCommandHandlers({
+    'next-file': () => select(selected + 1),
+    'previous-file': () => select(selected - 1),
+  })
+  const list = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    const tab = list.current!.children[selected] as HTMLElement
+    if (list.current!.contains(document.activeElement)) tab.focus()
+    list.current!.scrollLeft = tab.offsetLeft
+  }, [selected])
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const index = { ArrowRight: selected + 1, ArrowLeft: selected - 1, Home: 0, End: -1 }[event.key]
+    if (index === undefined || event.altKey || event.ctrlKey || event.metaKey) return
+    event.preventDefault()
+    select(index)
+  }
+  return (
+    <div
+      ref={list}
+      className="tabs"
+      role="tablist"
+      aria-label={t('editor.files')}
+      onKeyDown={handleKeyDown}
+    >
+      {files.map((file, index) => (
+        <button
+          key={file}
+          type="button"
+          role="tab"
+          className="tab"
+          aria-selected={index === selected}
+          aria-label={editable.includes(file) ? file : `${file} (${t('editor.readOnly')})`}
+          tabIndex={index === selected ? 0 : -1}
+          data-active={index === selected ? '' : undefined}
+          onClick={() => showLabFile(file)}
+        >
+          {file}
+          {!editable.includes(file) && <Icon name="lock" size={12} />}
+        </button>
+      ))}
+    </div>
+  )
+}
+
+function runInExplore(): void {
+  showLabLayout('explore')
+  startNextRun()
+}
+
+function MoreActions({ lab }: { lab: OpenLabState }) {
+  const { contents, edits, file, comparedVariant } = lab
+  return (
+    <Menu align="end" trigger={<IconButton icon="more" label={t('editor.moreActions')} />}>
+      <MenuItem onSelect={runInExplore}>{t('exercise.runInExplore')}</MenuItem>
+      <MenuCheckboxItem checked={comparedVariant !== null} onChange={toggleCodeComparison}>
+        {t('exercise.showChanges')}
+      </MenuCheckboxItem>
+      <MenuItem keys={formatShortcut('sdk-reference')} onSelect={() => runCommand('sdk-reference')}>
+        {t('editor.sdkReference')}
+      </MenuItem>
+      <MenuSeparator />
+      <MenuItem disabled={isCodeLocked(lab)} onSelect={() => runCommand('new-file')}>
+        {t('editor.newFileMenuItem')}
+      </MenuItem>
+      {isUserAddedModule(contents, edits, file) && (
+        <MenuItem onSelect={() => runCommand('delete-file')}>
+          {t('editor.deleteFile', { file })}
+        </MenuItem>
+      )}
+      <MenuItem onSelect={() => showCodeBackups()}>{t('backups.open')}</MenuItem>
+    </Menu>
+  )
+}

@@ -1,0 +1,68 @@
+import { useEffect, useRef } from 'react'
+import type { ReportedFailure } from '../../../app/exercise/exercise-report.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { CodeText } from '../../base/controls/CodeText.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { showLabLayout } from '../../base/store/lab-layout.ts'
+import { showWindowView } from '../../base/store/window-view.ts'
+import { FigurePane } from '../../panes/figure/FigurePane.tsx'
+import { cueFigure } from '../../panes/figure/figure-cue.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { type GradingAttempt, startFailedRun } from './grading-store.ts'
+
+/** Repeats the failed run, and shows its failure in the figure. */
+export function FailureMoment(props: {
+  attempt: GradingAttempt
+  failure: ReportedFailure
+  onClose: () => void
+}) {
+  const { attempt, failure, onClose } = props
+  const back = useRef<HTMLButtonElement>(null)
+  useEffect(() => {
+    back.current?.focus()
+    const spec = startFailedRun(attempt)
+    const unsubscribe = runStore.subscribe(() => {
+      const { spec: displayed, phase, rows, reader } = runStore.state
+      if (displayed !== spec || phase === 'starting' || phase === 'running') return
+      if (rows < reader.count) return
+      unsubscribe()
+      const row = Math.min(failure.event || rows, rows)
+      runStore.seek(row)
+      cueFigure({ title: null, part: null, row, plays: false })
+    })
+    return unsubscribe
+  }, [attempt, failure.event])
+  const explore = () => {
+    showLabLayout('explore')
+    showWindowView('run')
+  }
+  return (
+    <section
+      className="solve-moment col"
+      aria-label={t('exercise.failingRun')}
+      data-pane="run"
+      onKeyDown={({ key, currentTarget, target }) => {
+        // The events of a menu also bubble through its portal.
+        if (key === 'Escape' && currentTarget.contains(target as Node)) onClose()
+      }}
+    >
+      <div className="solve-toolbar">
+        <Button ref={back} weight="quiet" icon="left" onClick={onClose}>
+          {t('exercise.backToCode')}
+        </Button>
+        <span className="grow" />
+        <Button onClick={explore}>{t('exercise.openInExplore')}</Button>
+      </div>
+      <div className="rest">
+        <FigurePane />
+      </div>
+      <p className="solve-moment-text">
+        <Icon name="cross" />
+        <span>
+          <CodeText text={failure.observed} />
+        </span>
+      </p>
+    </section>
+  )
+}

@@ -1,0 +1,218 @@
+import type { ReactNode, Ref } from 'react'
+import type { ReportedFailure } from '../../../app/exercise/exercise-report.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { CodeText } from '../../base/controls/CodeText.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { showLabLayout } from '../../base/store/lab-layout.ts'
+import { useStore } from '../../create-store.ts'
+import { UntestedRaces } from '../../panes/sweep/UntestedRaces.tsx'
+import { describeInjection, formatReproduction } from './describe-injection.ts'
+import { getGradedEdits, isBeingGraded, submitExercise } from './grading-store.ts'
+import { Markdown, MarkdownLine } from './Markdown.tsx'
+import { ClosingQuestion } from './Solution.tsx'
+import { TryMoreSeedsButton } from './Stars.tsx'
+import { findUnsolvedExercise, showExercise } from './selected-exercise.ts'
+import type { ExerciseState } from './use-exercise-state.ts'
+
+interface ResultProps {
+  readonly state: ExerciseState
+  readonly onShowMoment: () => void
+  readonly momentButton: Ref<HTMLButtonElement>
+}
+
+/** Shows the progress or the result of the latest submission below the editor. */
+export function ResultPanel(props: ResultProps) {
+  const { attempt, verdict, report } = props.state
+  if (attempt === null) return null
+  if (isBeingGraded(attempt)) {
+    const run = Math.max(1, attempt.progress?.done ?? 1)
+    return (
+      <Panel tone="busy" heading={t('exercise.checkingRun', { run })}>
+        <i className="busy-line" />
+      </Panel>
+    )
+  }
+  if (verdict === null) {
+    return (
+      <Panel tone="failed" heading={t('exercise.couldNotCheck')}>
+        <CodeText text={attempt.problem ?? ''} />
+      </Panel>
+    )
+  }
+  return report.failure ? <Failure {...props} failure={report.failure} /> : <Success {...props} />
+}
+
+/** Returns the text that a screen reader announces when grading starts and ends. */
+export function announceResult({ attempt, verdict, report: { failure } }: ExerciseState): string {
+  if (attempt === null) return ''
+  if (isBeingGraded(attempt)) return t('exercise.checking')
+  if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
+  return `${t('exercise.notSolved')} ${failure?.observed ?? attempt.problem}`
+}
+
+function Panel(props: {
+  tone: 'busy' | 'failed' | 'solved'
+  heading: ReactNode
+  actions?: ReactNode
+  children: ReactNode
+}) {
+  const { tone } = props
+  return (
+    <section
+      className={`solve-result ${tone}`}
+      aria-label={t('exercise.result')}
+      data-pane="result"
+    >
+      <header>
+        {tone !== 'busy' && <Icon name={tone === 'solved' ? 'check' : 'cross'} />}
+        <h2>{props.heading}</h2>
+        {props.actions}
+      </header>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
+      <div className="solve-result-body" tabIndex={0}>
+        {props.children}
+      </div>
+    </section>
+  )
+}
+
+function OutdatedNote({ state: { exercise, attempt } }: { state: ExerciseState }) {
+  const edits = useStore(labStore, (lab) => getGradedEdits(lab, exercise.id))
+  if (JSON.stringify(edits) === JSON.stringify(attempt?.code)) return null
+  return <span className="solve-outdated">{t('exercise.resultOutdated')}</span>
+}
+
+/** The longer text gets the wider column, so that the panel stays low. */
+const getColumnWeight = (text: string): number => Math.min(240, Math.max(120, text.length))
+
+function Failure(props: ResultProps & { failure: ReportedFailure }) {
+  const { state, failure } = props
+  const { requirement, injected, observed, atMs, location } = failure
+  const injection = injected ? describeInjection(injected) : ''
+  const heading =
+    requirement === null ? (
+      t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
+    ) : (
+      <>
+        {t('exercise.notMet')} <MarkdownLine text={requirement} />
+      </>
+    )
+  const actions = (
+    <>
+      <OutdatedNote state={state} />
+      {injected && (
+        <Button ref={props.momentButton} icon="play" onClick={props.onShowMoment}>
+          {atMs === null
+            ? t('exercise.showThisRun')
+            : t('exercise.showMoment', { time: formatTime(atMs * 1_000) })}
+        </Button>
+      )}
+    </>
+  )
+  return (
+    <Panel tone="failed" heading={heading} actions={actions}>
+      <div className="solve-facts">
+        {injected && (
+          <div style={{ flexGrow: getColumnWeight(injection) }}>
+            <h3 className="cut" title={injected.scenarioTitle}>
+              {t('exercise.injected')} <span>· {injected.scenarioTitle}</span>
+            </h3>
+            <p>
+              <CodeText text={injection} />
+            </p>
+          </div>
+        )}
+        <div style={{ flexGrow: getColumnWeight(observed) }}>
+          {injected && <h3>{t('exercise.observed')}</h3>}
+          <p className="solve-observed">
+            <CodeText text={observed} />{' '}
+            {location && (
+              <button
+                type="button"
+                className="solve-link"
+                onClick={() => revealSourceLocation(location, true)}
+              >
+                {t('exercise.fileAndLine', { file: location.file, line: location.line })}
+              </button>
+            )}
+          </p>
+        </div>
+      </div>
+    </Panel>
+  )
+}
+
+/** A section of the task pane with the command that repeats the failed run. */
+export function Reproduction({ state: { attempt } }: { state: ExerciseState }) {
+  if (!attempt?.verdict?.failed) return null
+  return (
+    <details>
+      <summary>{t('exercise.reproduce')}</summary>
+      <p>
+        <CodeText text={t('exercise.reproduceHelp')} />
+      </p>
+      <pre className="solve-command">{formatReproduction(attempt)}</pre>
+    </details>
+  )
+}
+
+function Success({ state }: ResultProps) {
+  const { contents, exercise, task, verdict, solution, results } = state
+  const next = findUnsolvedExercise(contents, exercise)
+  const actions = (
+    <>
+      <OutdatedNote state={state} />
+      {exercise.level !== 'warm-up' && (
+        <TryMoreSeedsButton
+          results={results}
+          onTry={(seeds) => void submitExercise(exercise.id, seeds)}
+        />
+      )}
+      <NextStep next={next} hasCards={contents.cards.length > 0} />
+    </>
+  )
+  const heading = t('exercise.allRunsPassed', { runs: verdict!.runs })
+  return (
+    <Panel tone="solved" heading={heading} actions={actions}>
+      <UntestedRaces
+        races={verdict!.races}
+        retry={{ label: t('exercise.gradeAgain'), run: () => void submitExercise(exercise.id) }}
+      />
+      {exercise.success && <Markdown text={exercise.success} />}
+      {solution && <ClosingQuestion question={task.question} answer={solution.answer} />}
+    </Panel>
+  )
+}
+
+/** The button disappears with the result, so the focus moves to the new task. */
+function showNextExercise(id: string): void {
+  showExercise(id)
+  requestAnimationFrame(() => document.querySelector<HTMLElement>('.solve-task-body')?.focus())
+}
+
+function NextStep(props: { next: ExerciseState['exercise'] | undefined; hasCards: boolean }) {
+  const { next, hasCards } = props
+  if (next === undefined && !hasCards) {
+    return (
+      <a className="btn primary" href="#/">
+        {t('exercise.chooseLab')}
+      </a>
+    )
+  }
+  return (
+    <Button
+      weight="primary"
+      className="solve-next"
+      onClick={() => (next ? showNextExercise(next.id) : showLabLayout('cards'))}
+    >
+      <span className="cut">
+        {next ? t('exercise.nextStep', { title: next.title }) : t('exercise.reviewCards')}
+      </span>
+      <Icon name="right" size={14} />
+    </Button>
+  )
+}

@@ -1,0 +1,147 @@
+import { useEffect, useLayoutEffect } from 'react'
+import type { LabContents } from '../../../app/contract/api.ts'
+import { findExercise } from '../../../app/exercise/exercise-task.ts'
+import type { ExerciseDescription } from '../../../app/protocol/exercise-types.ts'
+import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { EmptyState } from '../../base/controls/EmptyState.tsx'
+import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { SplitPanes } from '../../base/controls/SplitPanes.tsx'
+import { Tabs } from '../../base/controls/Tabs.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
+import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
+import { useStore } from '../../create-store.ts'
+import { useLessonBlocks } from '../../panes/lesson/lesson-context.tsx'
+import { emptyLessonContext, MarkdownBlocks } from '../../panes/lesson/MarkdownBlocks.tsx'
+import { setUpExercise } from '../../workspace/run-settings/start-and-stop-run.ts'
+import { AnswerPane } from './AnswerPane.tsx'
+import { cancelGrading, isBeingGraded, submitExercise } from './grading-store.ts'
+import { announceResult, Reproduction } from './ResultPanel.tsx'
+import {
+  findUnsolvedExercise,
+  listExercises,
+  rememberExercise,
+  selectedExerciseStore,
+} from './selected-exercise.ts'
+import { TaskPane } from './TaskPane.tsx'
+import { useExerciseState } from './use-exercise-state.ts'
+import './solve.css'
+
+const Reference = createLazyComponent(
+  async () => (await import('../../panes/sdk-reference/SdkReferencePane.tsx')).SdkReferencePane,
+)
+
+interface SolveProps {
+  /** The default width of the task, or null to show the task and the code one at a time. */
+  readonly taskWidthPx: number | null
+}
+
+/** Shows one exercise of the open lab beside the editor. */
+export function SolveLayout(props: SolveProps) {
+  const contents = useStore(labStore, (state) => state.contents)
+  const workspace = useStore(labStore, (state) => state.exercise)
+  const selected = useStore(selectedExerciseStore, ({ byLab }) => byLab)
+  if (contents === null) return <EmptyState>{t('note.loading')}</EmptyState>
+  const { id: lab, problem } = contents.summary
+  const exercises = listExercises(contents)
+  const exercise =
+    findExercise(exercises, workspace ?? selected.get(lab)) ??
+    findUnsolvedExercise(contents) ??
+    exercises[0]
+  if (exercise !== undefined)
+    return <Exercise key={lab} contents={contents} exercise={exercise} {...props} />
+  return (
+    <div className="scroll solve-empty">
+      <LessonTasks contents={contents} />
+      <EmptyState>{problem?.message ?? t('exercise.none')}</EmptyState>
+    </div>
+  )
+}
+
+/** The section "Exercises" of the lesson. */
+function LessonTasks({ contents }: { contents: LabContents }) {
+  const [, blocks] = useLessonBlocks(contents)
+  if (blocks.length === 0) return null
+  return (
+    <div className="prose" lang="en">
+      <MarkdownBlocks blocks={blocks} context={emptyLessonContext} />
+    </div>
+  )
+}
+
+function Exercise(props: SolveProps & { contents: LabContents; exercise: ExerciseDescription }) {
+  const { contents, exercise, taskWidthPx } = props
+  const state = useExerciseState(contents, exercise)
+  const view = useStore(windowViewStore, (current) => (current.view === 'note' ? 'note' : 'code'))
+  const showsReference = useStore(sdkReferenceStore, ({ request }) => request !== null)
+  const lab = contents.summary.id
+  useLayoutEffect(() => {
+    rememberExercise(lab, exercise.id)
+    setUpExercise(exercise.id)
+  }, [lab, exercise.id])
+  useEffect(() => showWindowView('note'), [])
+  const { attempt } = state
+  const isBusy = attempt !== null && isBeingGraded(attempt)
+  useCommandHandlers({
+    run: () => {
+      showWindowView('code')
+      if (!isBusy) void submitExercise(exercise.id)
+    },
+    stop: () => isBusy && cancelGrading(attempt),
+  })
+  // In a current shipped lab, the lesson's section only summarizes the graded exercises.
+  const hasOtherTasks = contents.summary.own || contents.revisions?.archived
+  const task = (
+    <div className="note-place">
+      <div className="col" inert={showsReference}>
+        <TaskPane state={state}>
+          <Reproduction state={state} />
+          {hasOtherTasks && (
+            <details className="solve-lesson-tasks">
+              <summary>{t('exercise.fromLesson')}</summary>
+              <LessonTasks contents={contents} />
+            </details>
+          )}
+        </TaskPane>
+      </div>
+      {showsReference && <Reference />}
+    </div>
+  )
+  const answer = <AnswerPane state={state} isVisible={taskWidthPx !== null || view === 'code'} />
+  return (
+    <div className="solve">
+      {taskWidthPx === null ? (
+        <Tabs
+          label={t('app.views')}
+          items={[
+            { id: 'note', label: t('exercise.task'), keep: true },
+            { id: 'code', label: t('app.code'), keep: true },
+          ]}
+          value={view}
+          onChange={(id) => showWindowView(id === 'note' ? 'note' : 'code')}
+        >
+          {(id) => (id === 'note' ? task : answer)}
+        </Tabs>
+      ) : (
+        <SplitPanes
+          id="solve"
+          orientation="horizontal"
+          panes={[
+            {
+              id: 'task',
+              label: t('exercise.taskWidth'),
+              size: taskWidthPx,
+              min: 280,
+              content: task,
+            },
+            { id: 'answer', label: t('app.code'), min: 420, content: answer },
+          ]}
+        />
+      )}
+      <p className="hidden-text" role="status">
+        {announceResult(state)}
+      </p>
+    </div>
+  )
+}

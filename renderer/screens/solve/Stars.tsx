@@ -1,0 +1,61 @@
+import { useEffect, useState } from 'react'
+import type { ExerciseResult } from '../../../app/contract/exercises.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { getRevisionParam } from '../../base/store/lab-revision.ts'
+import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import type { GradingOutcome } from './grading-store.ts'
+
+/** The number of seeds that a solution must pass for each star. */
+const stars = [1, 50, 500] as const
+
+type Results = readonly ExerciseResult[]
+
+/** Loads the user's results for an exercise, and reloads them after each verdict. */
+export function useExerciseResults(
+  lab: string,
+  exercise: string,
+  verdict: GradingOutcome | null,
+): Results {
+  const [results, setResults] = useState<Results>([])
+  useEffect(() => {
+    let isCurrent = true
+    getRpcClient()
+      .exerciseResults({ lab, ...getRevisionParam(lab) })
+      .then((response) => isCurrent && setResults(response.results), showError)
+    return () => {
+      isCurrent = false
+    }
+  }, [lab, verdict])
+  return results.filter((result) => result.exercise === exercise)
+}
+
+const countPassedSeeds = (results: Results) =>
+  Math.max(0, ...results.map(({ solved, seeds }) => (solved ? seeds : 0)))
+const countStars = (results: Results) =>
+  stars.filter((seeds) => countPassedSeeds(results) >= seeds).length
+
+/** Shows one star for a solution and more if it passes with more seeds. */
+export function ExerciseStars({ results }: { results: Results }) {
+  const count = countStars(results)
+  if (count === 0) return null
+  const held = countPassedSeeds(results)
+  const label = t('exercise.starsEarned', { count, all: stars.length, held })
+  return (
+    <span className="stars" role="img" aria-label={label} title={label}>
+      {stars.map((_, index) => (index < count ? '★' : '☆')).join('')}
+    </span>
+  )
+}
+
+/** A button that grades a passing solution on enough seeds for the next star. */
+export function TryMoreSeedsButton(props: { results: Results; onTry: (seeds: number) => void }) {
+  const next = stars[Math.max(1, countStars(props.results))]
+  if (next === undefined) return null
+  const tooltip = t('exercise.starsExplained', { second: stars[1], third: stars[2] })
+  return (
+    <Button weight="quiet" tooltip={tooltip} onClick={() => props.onTry(next)}>
+      {t('exercise.testMoreSeeds', { seeds: next })}
+    </Button>
+  )
+}

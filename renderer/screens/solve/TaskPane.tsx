@@ -1,0 +1,144 @@
+import { type ReactNode, useEffect, useRef } from 'react'
+import { findSectionTitle } from '../../../app/exercise/exercise-task.ts'
+import { IconButton } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { showLessonHeading } from '../../panes/lesson/note-navigation.ts'
+import { Checklist, ConstraintList, TargetList } from './Checklist.tsx'
+import { Markdown, MarkdownLine } from './Markdown.tsx'
+import { ExerciseSolutionView } from './Solution.tsx'
+import { ExerciseStars } from './Stars.tsx'
+import { listExercises, showExercise } from './selected-exercise.ts'
+import type { ExerciseState } from './use-exercise-state.ts'
+
+/** A goal with more characters than this is a full specification and gets smaller type. */
+const maxShortGoalLength = 400
+
+/** Shows the goal and the requirements of an exercise. `children` follow its other sections. */
+export function TaskPane({ state, children }: { state: ExerciseState; children?: ReactNode }) {
+  const { exercise, task, report, verdict, solution, results } = state
+  const { checklist, constraints, targets, failure } = report
+  const body = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (verdict === null) return
+    const marked = body.current?.querySelector('[data-state=failed]')
+    const scrollTo = marked ?? body.current?.querySelector('.solve-checklist')
+    scrollTo?.scrollIntoView({ block: 'nearest' })
+  }, [verdict])
+  const met = checklist.filter((item) => item.state === 'met').length
+  return (
+    <section
+      className="solve-task col"
+      aria-label={t('exercise.task')}
+      data-pane="note"
+      data-exercise={exercise.id}
+    >
+      <Navigation state={state} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
+      <div key={exercise.id} ref={body} className="scroll solve-task-body" tabIndex={0}>
+        <h1>
+          <MarkdownLine text={exercise.title} />
+        </h1>
+        <Markdown
+          text={task.goal}
+          className={task.goal.length > maxShortGoalLength ? '' : 'solve-goal'}
+        />
+        <SectionLink state={state} />
+        <h2>
+          {t('exercise.requirements')}
+          {verdict?.trials && (
+            <span className={failure ? 'num failed' : 'num'}>
+              {t('exercise.metCount', { met, all: checklist.length })}
+            </span>
+          )}
+        </h2>
+        <Checklist items={checklist} />
+        {targets.length > 0 && (
+          <>
+            <h2>{t('exercise.targets')}</h2>
+            <TargetList targets={targets} results={failure ? [] : results} />
+          </>
+        )}
+        <div className="solve-disclosures">
+          {constraints.length > 0 && (
+            <details open={constraints.some((item) => item.state === 'failed')}>
+              <summary>{t('exercise.constraints', { count: constraints.length })}</summary>
+              <ConstraintList items={constraints} />
+            </details>
+          )}
+          {exercise.hint !== '' && (
+            <details>
+              <summary>{t('exercise.hint')}</summary>
+              <Markdown text={exercise.hint} />
+            </details>
+          )}
+          <details>
+            <summary>{t(verdict?.solved ? 'exercise.compare' : 'exercise.solution')}</summary>
+            <ExerciseSolutionView solution={solution} question={task.question} />
+          </details>
+          {children}
+        </div>
+      </div>
+    </section>
+  )
+}
+
+function Navigation({ state }: { state: ExerciseState }) {
+  const { contents, exercise, solution } = state
+  const isSolved = contents.summary.solved.includes(exercise.id)
+  const all = listExercises(contents)
+  const index = all.indexOf(exercise)
+  const added = (solution?.changes ?? [])
+    .flatMap(({ lines }) => lines)
+    .filter(({ sign, text }) => sign === '+' && !/^\s*(\/\/|\/?\*|$)/.test(text))
+  const facts = [
+    t('exercise.position', { number: index + 1, count: all.length }),
+    exercise.level && t(`exerciseLevels.${exercise.level}`),
+    !isSolved && added.length > 0 && t('exercise.aboutLines', { count: added.length }),
+  ]
+  // A disabled button would lose the focus.
+  const move = (by: number) => ({
+    'aria-disabled': all[index + by] === undefined,
+    onClick: () => all[index + by] && showExercise(all[index + by]!.id),
+  })
+  return (
+    <nav className="solve-navigation" aria-label={t('note.exercises')}>
+      <p className="grow" title={exercise.level && t(`exerciseLevelHints.${exercise.level}`)}>
+        {facts.filter(Boolean).join(' · ')} {isSolved && <SolvedLabel state={state} />}
+      </p>
+      <IconButton icon="left" label={t('exercise.previous')} {...move(-1)} />
+      <IconButton icon="right" label={t('exercise.next')} {...move(1)} />
+      <span className="hidden-text" aria-live="polite">
+        {exercise.title}
+      </span>
+    </nav>
+  )
+}
+
+function SolvedLabel({ state: { contents, exercise, results, report } }: { state: ExerciseState }) {
+  // The lab is not loaded again when the exercise is solved, but its results are.
+  const isSolvedHere = results.some(({ solved }) => solved)
+  const revision = isSolvedHere ? undefined : contents.solvedElsewhere?.[exercise.id]
+  if (revision !== undefined) return `· ${t('revisions.solvedIn', { revision })}`
+  return (
+    <span className="solve-solved">
+      <Icon name="check" size={14} />
+      {t(report.failure ? 'exercise.solvedBefore' : 'exercise.solved')}
+      {exercise.level !== 'warm-up' && <ExerciseStars results={results} />}
+    </span>
+  )
+}
+
+function SectionLink({ state: { contents, exercise } }: { state: ExerciseState }) {
+  const { section = '' } = exercise
+  const title = findSectionTitle(contents.note.markdown, section)
+  if (title === undefined) return null
+  return (
+    <p className="solve-section">
+      {t('exercise.readFirst')}{' '}
+      <button type="button" className="solve-link" onClick={() => showLessonHeading(section)}>
+        <MarkdownLine text={title} />
+      </button>
+    </p>
+  )
+}

@@ -1,0 +1,51 @@
+/** Describes the conditions of a failed grading run. */
+import type { InjectedFault, ReportedFailure } from '../../../app/exercise/exercise-report.ts'
+import { toSentence } from '../../../app/exercise/exercise-task.ts'
+import { t } from '../../base/i18n/translate.ts'
+import {
+  formatFaultDescription,
+  formatFaultDuration,
+} from '../../workspace/run-settings/fault-descriptions.ts'
+import type { GradingAttempt } from './grading-store.ts'
+
+function describeFault({ fault, count }: InjectedFault): string {
+  if (count === 1 || !('from' in fault)) return formatFaultDescription(fault)
+  const by = fault.kind === 'delay' ? formatFaultDuration(fault.byMs) : ''
+  return t('exercise.messageFaults', {
+    count,
+    from: fault.from,
+    to: fault.to,
+    kind: fault.kind,
+    by,
+  })
+}
+
+/** Returns a sentence for each fault and parameter. Parameter names are enclosed in backticks. */
+export function describeInjection({ faults, knobs }: NonNullable<ReportedFailure['injected']>) {
+  const sentences = [
+    ...faults.map((fault) => toSentence(describeFault(fault))),
+    ...(faults.length === 0 ? [t('exercise.noFault')] : []),
+    ...knobs.map(({ id, value }) => t('exercise.knobValue', { id: `\`${id}\``, value })),
+  ]
+  return sentences.join(' ')
+}
+
+const quote = (text: string): string =>
+  /^[\w./=:@%+,-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
+
+/** Returns the command that repeats the failed run with the files in the folder `DIR`. */
+export function formatReproduction({ lab, revision, exercise, verdict }: GradingAttempt): string {
+  const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict!.failed!
+  const { variant } = verdict!
+  return [
+    ...['orrery', 'run', lab, '--exercise', exercise, '--scenario', scenario, '--seed', `${seed}`],
+    ...(revision === undefined ? [] : ['--revision', `${revision}`]),
+    ...(variant === 'pattern' ? [] : ['--variant', variant]),
+    ...Object.entries(knobs).flatMap(([id, value]) => ['--set', `${id}=${value}`]),
+    ...(withoutScenarioFaults ? ['--no-scenario-faults'] : []),
+    ...faults.flatMap((fault) => ['--fault', JSON.stringify(fault)]),
+    ...['--code', 'DIR'],
+  ]
+    .map(quote)
+    .join(' ')
+}

@@ -1,0 +1,189 @@
+/** Tracks exercise submissions and their grading. */
+
+import type { ApiEventPayload, ApiParams } from '../../../app/contract/api.ts'
+import type { ApiClient } from '../../../app/contract/client.ts'
+import { toApiFailure } from '../../../app/contract/errors.ts'
+import { findExercise } from '../../../app/exercise/exercise-task.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getRevisionParam } from '../../base/store/lab-revision.ts'
+import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
+import {
+  findExerciseCode,
+  getAnswerRunFields,
+  getExerciseWorkspace,
+  getWorkspaceEdits,
+  type WorkspaceState,
+} from '../../base/store/workspaces.ts'
+import { createStore } from '../../create-store.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import {
+  startPresetRun,
+  startRunWithSettings,
+} from '../../workspace/run-settings/start-and-stop-run.ts'
+
+export type GradingOutcome = ApiEventPayload<'judged'>['verdict']
+
+export interface GradingAttempt {
+  readonly lab: string
+  readonly revision?: number
+  readonly exercise: string
+  /** The user's files at the time of submission. */
+  readonly code: FileTextsByName
+  /** The job ID. Null until the main process assigns it. */
+  readonly run: number | null
+  readonly progress: ApiEventPayload<'judging'> | null
+  /** Null during grading, and if grading could not run. */
+  readonly verdict: GradingOutcome | null
+  /** The reason that grading could not run. */
+  readonly problem: string | null
+}
+
+/** The latest submission for each exercise, keyed by lab and exercise. */
+export const gradingStore = createStore<{ attempts: ReadonlyMap<string, GradingAttempt> }>({
+  attempts: new Map(),
+})
+
+type AttemptKey = Pick<GradingAttempt, 'lab' | 'revision' | 'exercise'>
+const getKey = ({ lab, revision, exercise }: AttemptKey) =>
+  revision === undefined ? `${lab}/${exercise}` : `${lab}@${revision}/${exercise}`
+
+export const isBeingGraded = ({ verdict, problem }: GradingAttempt): boolean =>
+  verdict === null && problem === null
+
+export function findGradingAttempt(
+  { attempts }: { attempts: ReadonlyMap<string, GradingAttempt> },
+  lab: string,
+  exercise: string,
+): GradingAttempt | null {
+  return attempts.get(getKey({ lab, ...getRevisionParam(lab), exercise })) ?? null
+}
+
+function storeAttempt(answer: GradingAttempt): void {
+  gradingStore.set(({ attempts }) => {
+    return { attempts: new Map(attempts).set(getKey(answer), answer) }
+  })
+}
+
+let subscribedClient: ApiClient | null = null
+
+function subscribeToGrading(): void {
+  if (subscribedClient === getRpcClient()) return
+  subscribedClient = getRpcClient()
+  subscribedClient.on('judging', (progress) => {
+    const answer = [...gradingStore.get().attempts.values()].find(({ run }) => run === progress.run)
+    if (answer && isBeingGraded(answer)) storeAttempt({ ...answer, progress })
+  })
+  subscribedClient.on('judged', ({ run, verdict }) => {
+    // The user may have opened another lab or revision since the submission.
+    const answer =
+      [...gradingStore.get().attempts.values()].find(
+        (item) => item.run === run && isBeingGraded(item),
+      ) ?? findGradingAttempt(gradingStore.get(), verdict.lab, verdict.exercise)
+    // The event can arrive before the response that contains the job ID.
+    if (!answer || !isBeingGraded(answer) || (answer.run ?? run) !== run) return
+    storeAttempt({ ...answer, verdict })
+    if (verdict.solved) replaceEarlierRun(answer)
+  })
+}
+
+/** Returns the edits that are graded for an exercise, whichever workspace is active. */
+export function getGradedEdits(state: WorkspaceState, exercise: string): FileTextsByName {
+  return getWorkspaceEdits(state, getExerciseWorkspace(state.contents, exercise))
+}
+
+/** Grades the user's current files on `seeds` seeds, or on a small default number. */
+export async function submitExercise(exercise: string, seeds?: number): Promise<void> {
+  const { id: lab } = labStore.get()
+  const code = getGradedEdits(labStore.get(), exercise)
+  if (lab === null) return
+  subscribeToGrading()
+  void flushPendingCodeEdits()
+  const submitted: GradingAttempt = {
+    lab,
+    ...getRevisionParam(lab),
+    exercise,
+    code,
+    run: null,
+    progress: null,
+    verdict: null,
+    problem: null,
+  }
+  storeAttempt(submitted)
+  const current = () => gradingStore.get().attempts.get(getKey(submitted))
+  try {
+    const { run } = await getRpcClient().judgeExercise({
+      lab,
+      exercise,
+      code: { ...code },
+      ...getRevisionParam(lab),
+      ...(seeds === undefined ? {} : { seeds }),
+    })
+    const answer = current()
+    if (answer?.code === code && answer.run === null) storeAttempt({ ...answer, run })
+    else void getRpcClient().stopRun({ run })
+  } catch (error) {
+    if (current() === submitted)
+      storeAttempt({ ...submitted, problem: toApiFailure(error).message })
+  }
+}
+
+/** Cancels grading and discards the submission. */
+export function cancelGrading(attempt: GradingAttempt): void {
+  const { run } = attempt
+  gradingStore.set(({ attempts }) => {
+    const others = new Map(attempts)
+    others.delete(getKey(attempt))
+    return { attempts: others }
+  })
+  if (run !== null)
+    void getRpcClient()
+      .stopRun({ run })
+      .catch(() => {})
+}
+
+/** Returns the request that reproduces the failed run, or null if no run failed. */
+function getFailedRunRequest({
+  lab,
+  exercise,
+  code,
+  verdict,
+}: GradingAttempt): ApiParams<'startRun'> | null {
+  if (!verdict?.failed) return null
+  const { scenario, seed, knobs, faults, withoutScenarioFaults } = verdict.failed
+  const exerciseCode = findExerciseCode(labStore.get().contents, exercise)
+  return {
+    lab,
+    exercise,
+    variant: userVariant,
+    base: verdict.variant,
+    code: { ...code },
+    ...(exerciseCode && getAnswerRunFields(exerciseCode, code)),
+    ...getRevisionParam(lab),
+    scenario,
+    seed,
+    knobs: { ...knobs },
+    faults: [...faults],
+    history: true,
+    ...(withoutScenarioFaults ? { withoutScenarioFaults } : {}),
+  }
+}
+
+/** Repeats the failed run of an attempt, and returns its request. */
+export function startFailedRun(attempt: GradingAttempt): ApiParams<'startRun'> | null {
+  const spec = getFailedRunRequest(attempt)
+  if (spec !== null) void startRunWithSettings(spec)
+  return spec
+}
+
+/** After a success, no layout must show a run of an earlier answer. */
+function replaceEarlierRun({ lab, exercise }: GradingAttempt): void {
+  const { spec } = runStore.state
+  if (spec?.lab !== lab || spec.exercise !== exercise) return
+  const { contents, exercise: workspace } = labStore.get()
+  const found = findExercise(contents?.summary.description?.exercises ?? [], exercise)
+  runStore.clear()
+  if (found && workspace === getExerciseWorkspace(contents, exercise))
+    startPresetRun({ ...found, variant: userVariant })
+}

@@ -1,0 +1,42 @@
+/** Tracks the exercise that Solve shows. */
+import type { LabContents } from '../../../app/contract/api.ts'
+import type { ExerciseDescription } from '../../../app/protocol/exercise-types.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { showLabLayout } from '../../base/store/lab-layout.ts'
+import { switchWorkspace } from '../../base/store/switch-workspace.ts'
+import { showWindowView } from '../../base/store/window-view.ts'
+import { getExerciseWorkspace } from '../../base/store/workspaces.ts'
+import { createStore } from '../../create-store.ts'
+
+/** The exercise that was last shown in each lab. */
+export const selectedExerciseStore = createStore<{ byLab: ReadonlyMap<string, string> }>({
+  byLab: new Map(),
+})
+
+export function rememberExercise(lab: string, exercise: string): void {
+  selectedExerciseStore.set(({ byLab }) => ({ byLab: new Map(byLab).set(lab, exercise) }))
+}
+
+/** Shows an exercise of the open lab in Solve. */
+export function showExercise(id: string): void {
+  const { contents } = labStore.get()
+  if (contents === null) return
+  rememberExercise(contents.summary.id, id)
+  switchWorkspace(getExerciseWorkspace(contents, id))
+  showLabLayout('solve')
+  showWindowView('note')
+}
+
+export const listExercises = ({ summary }: LabContents): readonly ExerciseDescription[] =>
+  summary.description?.exercises ?? []
+
+/** Returns the first unsolved exercise, or with `after`, the next one in circular order. */
+export function findUnsolvedExercise(
+  contents: LabContents,
+  after?: ExerciseDescription,
+): ExerciseDescription | undefined {
+  const all = listExercises(contents)
+  const index = after === undefined ? -1 : all.indexOf(after)
+  const candidates = [...all.slice(index + 1), ...all.slice(0, Math.max(0, index))]
+  return candidates.find(({ id }) => !contents.summary.solved.includes(id))
+}

@@ -1,0 +1,125 @@
+import { type KeyboardEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import type { StudyCard } from '../../../app/contract/study.ts'
+import { parseCardMarkdown } from '../../../app/note/parse-markdown-blocks.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { formatReviewInterval, type ReviewGrade } from '../../../app/study/spaced-repetition.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { openFlashcard, revealFlashcardAnswer } from '../../panes/lesson/flashcard-playback.ts'
+import {
+  InlineMarkdown,
+  type LessonContext,
+  MarkdownBlocks,
+} from '../../panes/lesson/MarkdownBlocks.tsx'
+import { getNextReviewIntervals, gradeFlashcard, undoFlashcardGrade } from './flashcard-store.ts'
+
+const getGradeLabels = (): readonly (readonly [ReviewGrade, string])[] => [
+  [1, t('study.again')],
+  [2, t('study.hard')],
+  [3, t('study.good')],
+  [4, t('study.easy')],
+]
+
+interface CardProps {
+  readonly card: StudyCard
+  readonly context: LessonContext
+  readonly lab: LabDescription | null
+  /**
+   * Focuses the card, so that its shortcuts work immediately: Space turns it, 1 to 4 grade it, and
+   * U undoes the grade.
+   */
+  readonly hasFocus?: boolean
+  readonly onGraded?: () => void
+  readonly children: ReactNode
+}
+
+/** Shows a question and, once the card is turned, its answer and the grade buttons. */
+export function Flashcard({ card, context, lab, hasFocus = false, onGraded, children }: CardProps) {
+  const [turned, setTurned] = useState(false)
+  const box = useRef<HTMLElement>(null)
+  const text = useMemo(() => parseCardMarkdown(card), [card])
+  useEffect(() => {
+    if (hasFocus) box.current?.focus()
+  }, [hasFocus])
+  useEffect(() => openFlashcard(text, lab, card.run), [text, lab, card])
+  const turn = () => {
+    if (!turned) revealFlashcardAnswer()
+    setTurned(!turned)
+  }
+  const submitGrade = (rating: ReviewGrade) => {
+    void gradeFlashcard(card, rating)
+    onGraded?.()
+  }
+  const handleKeyDown = (event: KeyboardEvent) => {
+    const isOnButton = event.target instanceof HTMLButtonElement
+    if (event.target instanceof HTMLTextAreaElement) return
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    if (event.key === ' ' && !isOnButton) turn()
+    else if (turned && /^[1-4]$/.test(event.key)) submitGrade(Number(event.key) as ReviewGrade)
+    else if (event.key === 'u') void undoFlashcardGrade()
+    else return
+    event.preventDefault()
+  }
+  return (
+    <article
+      ref={box}
+      className="card"
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: the card's shortcuts require the focus
+      tabIndex={0}
+      data-chords="Space 1 2 3 4 u"
+      onKeyDown={handleKeyDown}
+      aria-label={t('study.card')}
+    >
+      <p className="card-question">
+        <InlineMarkdown inlines={text.question} context={context} />
+      </p>
+      <textarea
+        rows={3}
+        aria-label={t('study.answerPlaceholder')}
+        placeholder={t('study.answerPlaceholder')}
+      />
+      {/* Screen readers announce the answer when the card is turned. */}
+      <div aria-live="polite">
+        {turned && <MarkdownBlocks blocks={text.answer} context={context} />}
+      </div>
+      {turned && <GradeButtons card={card} onGrade={submitGrade} />}
+      <footer>
+        <Button weight={turned ? 'plain' : 'primary'} onClick={turn} aria-expanded={turned}>
+          {turned ? t('study.hideAnswer') : t('study.showAnswer')} <kbd>{t('keys.space')}</kbd>
+        </Button>
+        <Button
+          weight="quiet"
+          tooltip={t('study.undoRating')}
+          keys="U"
+          onClick={undoFlashcardGrade}
+        >
+          {t('study.undo')}
+        </Button>
+        <span className="grow" />
+        {children}
+      </footer>
+    </article>
+  )
+}
+
+/** The grade buttons, each with the interval until the next review. */
+function GradeButtons({
+  card,
+  onGrade,
+}: {
+  card: StudyCard
+  onGrade: (rating: ReviewGrade) => void
+}) {
+  const next = useMemo(() => getNextReviewIntervals(card), [card])
+  return (
+    <fieldset className="card-grades">
+      <legend>{t('study.rateRecall')}</legend>
+      {getGradeLabels().map(([rating, label]) => (
+        <Button key={rating} onClick={() => onGrade(rating)}>
+          <kbd>{rating}</kbd> {label}
+          <small>{formatReviewInterval(next[rating])}</small>
+        </Button>
+      ))}
+    </fieldset>
+  )
+}

@@ -1,0 +1,161 @@
+import { useEffect, useRef } from 'react'
+import type { StudyCard } from '../../../app/contract/study.ts'
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { findCardsReviewedToday, getStudyCardKey } from '../../../app/study/spaced-repetition.ts'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
+import { useStore } from '../../create-store.ts'
+import { closeFlashcard } from '../../panes/lesson/flashcard-playback.ts'
+import type { LessonContext } from '../../panes/lesson/MarkdownBlocks.tsx'
+import { syncViewToLesson } from '../../panes/lesson/reading-position.ts'
+import { exportCardsToAnki } from './anki-export.ts'
+import { CardsFinished } from './CardsFinished.tsx'
+import { removeCustomCard } from './custom-cards.ts'
+import { Flashcard } from './Flashcard.tsx'
+import { FlashcardProgressBar } from './FlashcardProgressBar.tsx'
+import {
+  type CardReviewRound,
+  endReviewRound,
+  flashcardStore,
+  loadCardsAndReviews,
+  showFlashcard,
+} from './flashcard-store.ts'
+import { WorkedThroughSwitch } from './WorkedThroughSwitch.tsx'
+import './study.css'
+
+interface CardsProps {
+  /** The lab's built-in cards. */
+  readonly cards: readonly StudyCard[]
+  readonly context: LessonContext
+  /** Null until the description is available. Until then, no card controls the simulation view. */
+  readonly lab: LabDescription | null
+}
+
+/** Shows the current card of a review round or, outside a round, the lab's cards. */
+export function FlashcardPanel({ cards, context, lab }: CardsProps) {
+  const round = useStore(flashcardStore, (state) => state.round)
+  const loadedCards = useStore(flashcardStore, (state) => state.cards)
+  useEffect(() => {
+    if (loadedCards === null) void loadCardsAndReviews()
+  }, [loadedCards])
+  useEffect(() => () => void (closeFlashcard() && syncViewToLesson()), [])
+  const id = cards[0]?.lab ?? lab?.id
+  if (round !== null && (round.card === null || round.card.lab === id)) {
+    return <RoundCard round={round} context={context} lab={lab} />
+  }
+  const stored = loadedCards?.filter((card) => card.lab === id) ?? cards
+  // The loaded cards belong to the current revision, but an archived one has its own.
+  const all = isRevisionDisplayed('current')
+    ? stored
+    : [...cards, ...stored.filter(({ run }) => run !== undefined)]
+  return (
+    <>
+      <CardBrowser cards={all} context={context} lab={lab} />
+      <WorkedThroughSwitch />
+    </>
+  )
+}
+
+function RoundCard({
+  round,
+  context,
+  lab,
+}: Omit<CardsProps, 'cards'> & { round: CardReviewRound }) {
+  const { card, done, left } = round
+  return (
+    <section aria-labelledby="note-cards">
+      <h2 id="note-cards">{t('study.cardsDueToday')}</h2>
+      {card !== null && <FlashcardProgressBar at={done} all={done + left} />}
+      {card === null ? (
+        <CardsFinished message={t('study.reviewComplete', { done })}>
+          <Button onClick={endReviewRound}>{t('study.labCards')}</Button>
+        </CardsFinished>
+      ) : (
+        <Flashcard
+          key={`${getStudyCardKey(card)} ${done}`}
+          card={card}
+          context={context}
+          lab={lab}
+          hasFocus
+        >
+          <Button weight="quiet" onClick={endReviewRound}>
+            {t('study.endReview')}
+          </Button>
+        </Flashcard>
+      )}
+    </section>
+  )
+}
+
+/** Browses a lab's cards one at a time. */
+function CardBrowser({ cards, context, lab }: CardsProps) {
+  const displayedKey = useStore(flashcardStore, (state) => state.displayedKey)
+  const at = Math.max(
+    0,
+    cards.findIndex((card) => getStudyCardKey(card) === displayedKey),
+  )
+  const card = cards[at]
+  // A card's buttons unmount with it, so the next card takes the focus.
+  const isChosen = useRef(false)
+  const isFinished = useStore(flashcardStore, (state) => state.isFinished)
+  const reviews = useStore(flashcardStore, (state) => state.reviews)
+  useEffect(() => () => flashcardStore.set({ isFinished: false }), [])
+  if (!card) return null
+  const step = (by: number) => {
+    isChosen.current = true
+    flashcardStore.set({
+      displayedKey: getStudyCardKey(cards[(at + by + cards.length) % cards.length]!),
+      isFinished: false,
+    })
+  }
+  const advance = () => {
+    isChosen.current = true
+    if (at === cards.length - 1) flashcardStore.set({ isFinished: true })
+    else step(1)
+  }
+  if (isFinished) {
+    const today = findCardsReviewedToday(reviews, Date.now())
+    const done = cards.filter((other) => today.has(getStudyCardKey(other))).length
+    return (
+      <section aria-labelledby="note-cards">
+        <h2 id="note-cards">{t('study.cards')}</h2>
+        <CardsFinished message={t('study.labCardsFinished', { done, count: cards.length })}>
+          <Button onClick={() => step(1)}>{t('study.backToFirstCard')}</Button>
+        </CardsFinished>
+      </section>
+    )
+  }
+  return (
+    <section aria-labelledby="note-cards">
+      <h2 id="note-cards">{t('study.cards')}</h2>
+      <FlashcardProgressBar at={at} all={cards.length} />
+      <Flashcard
+        key={getStudyCardKey(card)}
+        card={card}
+        context={context}
+        lab={lab}
+        hasFocus={isChosen.current}
+        onGraded={advance}
+      >
+        {card.run && !isRevisionDisplayed(card.run.revision ?? 'current') && (
+          <Button onClick={() => void showFlashcard(card)}>{t('revisions.showCardRun')}</Button>
+        )}
+        {card.run && (
+          <IconButton
+            icon="cross"
+            label={t('study.removeCard')}
+            onClick={() => void removeCustomCard(card)}
+          />
+        )}
+        <IconButton
+          icon="save"
+          label={t('study.exportLabCards')}
+          onClick={() => void exportCardsToAnki(card.lab)}
+        />
+        <IconButton icon="left" label={t('study.previousCard')} onClick={() => step(-1)} />
+        <IconButton icon="right" label={t('study.nextCard')} onClick={() => step(1)} />
+      </Flashcard>
+    </section>
+  )
+}

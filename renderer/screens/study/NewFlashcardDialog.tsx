@@ -1,0 +1,74 @@
+import { type KeyboardEvent, useState } from 'react'
+import type { StudyCard } from '../../../app/contract/study.ts'
+import { formatShortcut } from '../../base/commands/command-registry.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { Dialog } from '../../base/controls/Dialog.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { useStore } from '../../create-store.ts'
+import { saveCustomCard } from './custom-cards.ts'
+import { flashcardStore } from './flashcard-store.ts'
+import './study.css'
+
+/** A dialog for writing a card about a failed run. */
+export function NewFlashcardDialog({ open, onClose }: { open: boolean; onClose: () => void }) {
+  const draft = useStore(flashcardStore, (state) => state.draft)
+  return (
+    <Dialog open={open} onClose={onClose} title={t('study.createFailureCard')} className="new-card">
+      {draft && <CardForm key={draft.question} draft={draft} onClose={onClose} />}
+    </Dialog>
+  )
+}
+
+function CardForm({ draft, onClose }: { draft: StudyCard; onClose: () => void }) {
+  const [question, setQuestion] = useState(draft.question)
+  const [answer, setAnswer] = useState(draft.answer)
+  const isComplete = question.trim() !== '' && answer.trim() !== ''
+  const save = () => {
+    if (!isComplete) return
+    // The question occupies one line in the card's Markdown file.
+    const singleLine = question.replace(/\s+/g, ' ').trim()
+    void saveCustomCard({ ...draft, question: singleLine, answer: answer.trim() })
+    onClose()
+  }
+  const handleKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return
+    event.preventDefault()
+    save()
+  }
+  return (
+    <form
+      data-chords="Mod+Enter"
+      onKeyDown={handleKeyDown}
+      onSubmit={(event) => {
+        event.preventDefault()
+        save()
+      }}
+    >
+      <p>{t('study.failureCardHelp')}</p>
+      <label>
+        {t('study.question')}
+        <textarea
+          rows={2}
+          maxLength={1_000}
+          value={question}
+          onChange={({ target }) => setQuestion(target.value)}
+        />
+      </label>
+      <label>
+        {t('study.answer')}
+        <textarea
+          rows={5}
+          maxLength={20_000}
+          value={answer}
+          data-first-focus
+          onChange={({ target }) => setAnswer(target.value)}
+        />
+      </label>
+      <footer>
+        <Button weight="primary" type="submit" disabled={!isComplete}>
+          {t('study.saveCard')} <kbd>{formatShortcut('run')}</kbd>
+        </Button>
+      </footer>
+    </form>
+  )
+}

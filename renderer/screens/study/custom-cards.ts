@@ -1,0 +1,96 @@
+/** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
+import type { FlashcardFailingRun, StudyCard } from '../../../app/contract/study.ts'
+import { type CheckResult, isRealTimeHost } from '../../../app/protocol/run-types.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { findOpenLabScenario } from '../../base/store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { patternVariantName } from '../../base/store/variant-files.ts'
+import { windowViewStore } from '../../base/store/window-view.ts'
+import { isWorkspaceVariant } from '../../base/store/workspaces.ts'
+import { locateFailedChecks } from '../../workspace/current-run/locate-failed-checks.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { getRunNotReproducibleMessage } from '../../workspace/run-settings/not-reproducible-notice.ts'
+import { flashcardStore, loadCardsAndReviews } from './flashcard-store.ts'
+
+/**
+ * Opens a draft card for `failed`, or else for the first failed check. Shows a notice if that is
+ * not possible.
+ */
+export function draftCardFromFailure(failed?: CheckResult): void {
+  const { result, spec, rows } = runStore.state
+  const check = failed ?? locateFailedChecks(result?.checks ?? [], rows)[0]?.check
+  if (result === null || spec === null || check === undefined) {
+    showNotice(t('study.noFailedCheck'))
+    return
+  }
+  if (isRealTimeHost(result.host)) {
+    showNotice(getRunNotReproducibleMessage())
+    return
+  }
+  flashcardStore.set({ draft: createDraft(check) })
+  windowViewStore.set({ dialog: 'new-card' })
+}
+
+/** Creates the suggested card, which the user can edit. */
+function createDraft(check: CheckResult): StudyCard {
+  const { reader, indexes, rows, cursorRow } = runStore.state
+  const spec = runStore.state.spec!
+  const failureRow = check.witness?.event || rows
+  // If the cursor is before the failure, the card asks its question at the cursor.
+  const before = indexes.steps.neighbour(failureRow, -1) || failureRow - 1
+  const event = cursorRow > 0 && cursorRow < failureRow ? cursorRow : Math.max(1, before)
+  const {
+    lab,
+    variant,
+    base = patternVariantName,
+    scenario,
+    seed,
+    history: _,
+    host: __,
+    ...rest
+  } = spec
+  const title = findOpenLabScenario(scenario)?.title ?? scenario
+  const builtInVariant = isWorkspaceVariant(variant) ? base : variant
+  const run: FlashcardFailingRun = {
+    ...rest,
+    variant: builtInVariant,
+    scenario,
+    seed,
+    event,
+    check: check.name,
+    checkId: check.id,
+  }
+  const atMs = (reader.time(event) / 1_000).toFixed(3)
+  const because = toStandardWording(check.witness?.because ?? t('study.conditionNotMet'))
+  return {
+    lab,
+    question: t('study.failureCardQuestion', { title, variant, seed, atMs }),
+    answer: t('study.failureCardAnswer', { name: check.name, because: because.replace(/\.$/, '') }),
+    run,
+  }
+}
+
+export async function saveCustomCard(card: StudyCard): Promise<void> {
+  try {
+    await getRpcClient().keepCard(card)
+    await loadCardsAndReviews()
+    showNotice(t('study.cardSaved'))
+  } catch (error) {
+    showError(error, 'cards')
+  }
+}
+
+/** Removes a custom card and offers to undo that. */
+export async function removeCustomCard({ lab, question }: StudyCard): Promise<void> {
+  try {
+    const { card } = await getRpcClient().removeCard({ lab, question })
+    await loadCardsAndReviews()
+    if (card === null) return
+    showNotice(t('study.cardRemoved'), {
+      action: { label: t('study.undo'), run: () => void saveCustomCard(card) },
+    })
+  } catch (error) {
+    showError(error, 'cards')
+  }
+}

@@ -1,0 +1,134 @@
+/** Holds the flashcard state: the cards, their reviews, and the current round. */
+import type { StudyCard } from '../../../app/contract/study.ts'
+import {
+  computeCardMemoryStates,
+  computeReviewIntervals,
+  type FlashcardReview,
+  getStudyCardKey,
+  type ReviewGrade,
+  selectDueCards,
+} from '../../../app/study/spaced-repetition.ts'
+import { selectScheduledCards } from '../../../app/study/study-progress.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { catalogueStore } from '../../base/store/catalogue.ts'
+import { openLabRevision } from '../../base/store/open-lab.ts'
+import { preferencesStore } from '../../base/store/preferences.ts'
+import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { createStore } from '../../create-store.ts'
+import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
+import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
+
+export interface CardReviewRound {
+  /** Null once all cards have been answered. */
+  readonly card: StudyCard | null
+  /** The lab that the round is limited to, or null for all labs. */
+  readonly lab: string | null
+  /** The number of cards answered in this round. */
+  readonly done: number
+  /** The number of remaining cards, including the current one. */
+  readonly left: number
+}
+
+/** `cards` is null until it has loaded. */
+export const flashcardStore = createStore<{
+  cards: readonly StudyCard[] | null
+  reviews: readonly FlashcardReview[]
+  round: CardReviewRound | null
+  /** The key of the card that is displayed outside a round. */
+  displayedKey: string | null
+  /** True after the last of a lab's cards has been graded outside a round. */
+  isFinished: boolean
+  /** The card that the user is creating. */
+  draft: StudyCard | null
+}>({ cards: null, reviews: [], round: null, displayedKey: null, isFinished: false, draft: null })
+
+/** Loads cards and reviews. The previous data stays available until the load completes. */
+export async function loadCardsAndReviews(): Promise<void> {
+  try {
+    flashcardStore.set(await getRpcClient().study())
+  } catch (error) {
+    showError(error, 'cards')
+  }
+}
+
+/** Returns the due cards of all labs, or only those of `lab`. */
+export function getCardsDueNow(lab: string | null = null): readonly StudyCard[] {
+  const { cards, reviews } = flashcardStore.get()
+  const labs = catalogueStore.get().catalogue?.labs ?? []
+  const { workedThrough, cardsADay } = preferencesStore.get()
+  const eligible = selectScheduledCards(cards ?? [], reviews, labs, workedThrough).filter(
+    (card) => card.lab === (lab ?? card.lab),
+  )
+  return selectDueCards(eligible, reviews, { nowMs: Date.now(), limit: cardsADay })
+}
+
+/** Returns the interval until the next review for each possible grade. */
+export function getNextReviewIntervals(card: StudyCard): Record<ReviewGrade, number> {
+  return computeReviewIntervals(
+    computeCardMemoryStates(flashcardStore.get().reviews).get(getStudyCardKey(card)),
+    Date.now(),
+  )
+}
+
+/** Starts a round with the due cards of one lab or of all labs. */
+export async function startReviewRound(lab: string | null = null): Promise<void> {
+  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  if (getCardsDueNow(lab).length === 0) {
+    showNotice(t('study.noCardsDue'), { topic: 'cards' })
+    return
+  }
+  // Follow mode lets the cards control the simulation view.
+  lessonFollowModeStore.set({ isLeading: true })
+  await showNextDueCard(lab, 0)
+}
+
+/** Ends the round. Grades that were already given are preserved. */
+export function endReviewRound(): void {
+  flashcardStore.set({ round: null })
+}
+
+async function showNextDueCard(lab: string | null, done: number): Promise<void> {
+  const due = getCardsDueNow(lab)
+  const card = due[0] ?? null
+  flashcardStore.set({ round: { card, lab, done, left: due.length } })
+  if (card) await showFlashcard(card)
+}
+
+/** Opens a card in its lab, so that the lab's system appears next to it. */
+export async function showFlashcard(card: Pick<StudyCard, 'lab' | 'question'>): Promise<void> {
+  flashcardStore.set({ displayedKey: getStudyCardKey(card), isFinished: false })
+  if (flashcardStore.get().cards === null) await loadCardsAndReviews()
+  const key = getStudyCardKey(card)
+  const stored = flashcardStore.get().cards?.find((other) => getStudyCardKey(other) === key)
+  await openLabRevision(card.lab, stored?.run?.revision ?? 'current')
+  showLessonTab('cards')
+}
+
+/** Saves a grade and advances the round, if one is in progress. */
+export async function gradeFlashcard(
+  { lab, question, id }: StudyCard,
+  rating: ReviewGrade,
+): Promise<void> {
+  const review = { lab, question, ...(id && { id }), grade: rating, at: new Date().toISOString() }
+  const { round, reviews } = flashcardStore.get()
+  flashcardStore.set({ reviews: [...reviews, review] })
+  getRpcClient()
+    .addReview(review)
+    .catch((error) => showError(error, 'cards'))
+  if (round !== null) await showNextDueCard(round.lab, round.done + 1)
+}
+
+/** Undoes the last grade and shows its card again. */
+export async function undoFlashcardGrade(): Promise<void> {
+  const { review } = await getRpcClient().undoReview()
+  if (review === null) return
+  const { cards, round, reviews } = flashcardStore.get()
+  flashcardStore.set({ reviews: reviews.slice(0, -1) })
+  const card = cards?.find((candidate) => getStudyCardKey(candidate) === getStudyCardKey(review))
+  if (!card) return
+  if (round !== null) {
+    const left = getCardsDueNow(round.lab).length
+    flashcardStore.set({ round: { ...round, card, done: Math.max(0, round.done - 1), left } })
+  }
+  await showFlashcard(card)
+}

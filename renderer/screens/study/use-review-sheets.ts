@@ -1,0 +1,43 @@
+import { useEffect, useState } from 'react'
+import { buildReviewSheet, type ReviewSheet } from '../../../app/study/review-sheet.ts'
+import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
+
+export interface TitledReviewSheet extends ReviewSheet {
+  readonly id: string
+  readonly title: string
+  readonly summary: string
+}
+
+/** Loads the sheets of `labs`. Each lab is loaded once while the component is mounted. */
+export function useReviewSheets(labs: readonly string[]): {
+  sheets: readonly TitledReviewSheet[]
+  isLoading: boolean
+  problem: string | null
+} {
+  // A lab maps to null if it was deleted before it could be loaded.
+  const [loaded, setLoaded] = useState<ReadonlyMap<string, TitledReviewSheet | null>>(new Map())
+  const [problem, setProblem] = useState<string | null>(null)
+  const missing = labs.filter((id) => !loaded.has(id)).join(' ')
+  useEffect(() => {
+    setProblem(null)
+    if (missing === '') return
+    let isCurrent = true
+    const load = async () => {
+      const ids = missing.split(' ')
+      const material = await getRpcClient().reviewMaterial({ labs: ids })
+      if (!isCurrent) return
+      const added = new Map<string, TitledReviewSheet | null>(ids.map((id) => [id, null]))
+      for (const lab of material.labs) {
+        const { id, title, summary } = lab
+        added.set(id, { id, title, summary, ...buildReviewSheet(lab, material.glossary) })
+      }
+      setLoaded((before) => new Map([...before, ...added]))
+    }
+    load().catch((error: Error) => isCurrent && setProblem(error.message))
+    return () => {
+      isCurrent = false
+    }
+  }, [missing])
+  const sheets = labs.flatMap((id) => loaded.get(id) ?? [])
+  return { sheets, isLoading: missing !== '' && problem === null, problem }
+}

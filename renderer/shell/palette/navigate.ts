@@ -1,0 +1,99 @@
+import type {
+  SearchHitLocation,
+  TermDefinitionLocation,
+} from '../../../app/search/lab-documents.ts'
+import { runCommand } from '../../base/commands/command-registry.ts'
+import { showVariant } from '../../base/store/displayed-code.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { showLabLayout } from '../../base/store/lab-layout.ts'
+import { openLab, openLabRevision } from '../../base/store/open-lab.ts'
+import { updatePreferences } from '../../base/store/preferences.ts'
+import { switchWorkspace } from '../../base/store/switch-workspace.ts'
+import { getVariantFileText, userVariant } from '../../base/store/variant-files.ts'
+import { showWindowView } from '../../base/store/window-view.ts'
+import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
+import { showExercise } from '../../screens/solve/selected-exercise.ts'
+import { showFlashcard } from '../../screens/study/flashcard-store.ts'
+import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { restoreLastRun } from '../../workspace/run-history/last-run.ts'
+import { chooseScenario } from '../../workspace/run-settings/select-scenario.ts'
+import type { PaletteTarget } from './entries.ts'
+
+/** The palette shows a definition itself, so a definition is not a destination. */
+type Destination<Target> = Exclude<Target, TermDefinitionLocation>
+
+/**
+ * Runs a command or opens a location in a lab. `sentence` is the excerpt that the result displayed.
+ */
+export async function openPaletteTarget(
+  target: Destination<PaletteTarget>,
+  sentence: string,
+): Promise<void> {
+  switch (target.kind) {
+    case 'action':
+      runCommand(target.action)
+      return
+    case 'language':
+      updatePreferences({ language: target.language })
+      return
+    case 'variant':
+      // Leaves follow mode, so that a lesson run that is still executing does not switch the
+      // variant back.
+      exitLessonFollowMode()
+      showVariant(target.variant)
+      showWindowView('code')
+      return
+    case 'scenario':
+      chooseScenario(target.scenario)
+      return
+    default:
+      await openLocation(target, sentence)
+  }
+}
+
+async function openLocation(
+  location: Destination<SearchHitLocation>,
+  sentence: string,
+): Promise<void> {
+  if (location.kind === 'card') return showFlashcard(location)
+  const { lab, kind } = location
+  // Search covers the current revision of each lab, and the edits that the lab opens with.
+  const isShipped =
+    kind === 'text' || kind === 'exercise' || (kind === 'code' && location.variant !== userVariant)
+  if (isShipped) await openLabRevision(lab, 'current')
+  else if (labStore.get().id !== lab) await openLab({ lab })
+  if (kind === 'lab' && runStore.state.phase === 'idle') restoreLastRun({ lab })
+  switch (location.kind) {
+    case 'lab':
+      showLessonTab('lesson')
+      return
+    case 'text':
+      if (location.part === 'exercises') showLabLayout('solve')
+      else showLessonTab('lesson', { text: location.text })
+      return
+    case 'exercise':
+      showExercise(location.exercise)
+      return
+    case 'own note':
+      showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
+      return
+    case 'code':
+      exitLessonFollowMode()
+      // Search covers the lab's own edits, but not the answers to exercises.
+      if (location.variant === userVariant) switchWorkspace(null)
+      revealSourceLocation({ ...location, line: findLine(location, sentence) }, true)
+  }
+}
+
+/** Returns the 1-based line that contains an excerpt. */
+function findLine(
+  { variant, file }: SearchHitLocation & { kind: 'code' },
+  sentence: string,
+): number {
+  const { contents, edits } = labStore.get()
+  const text = (contents && getVariantFileText(contents, edits, variant, file)) ?? ''
+  const excerpt = sentence.replace(/^… | …$/g, '')
+  return text.split('\n').findIndex((line) => line.includes(excerpt)) + 1 || 1
+}

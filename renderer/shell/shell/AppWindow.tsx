@@ -1,0 +1,113 @@
+import { useEffect, useState } from 'react'
+import { KeyboardShortcutsDialog } from '../../base/commands/KeyboardShortcutsDialog.tsx'
+import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
+import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
+import { TooltipProvider } from '../../base/controls/Tooltip.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { windowViewStore } from '../../base/store/window-view.ts'
+import { useStore } from '../../create-store.ts'
+import { NewFileDialog } from '../../panes/editor/NewFileDialog.tsx'
+import { SimulationModelDialog } from '../../panes/lesson/SimulationModelDialog.tsx'
+import { SweepDialog } from '../../panes/sweep/SweepDialog.tsx'
+import { LabSwitcherDialog } from '../../screens/catalog/LabSwitcherDialog.tsx'
+import { StartPage } from '../../screens/home/StartPage.tsx'
+import { AnswerBar } from '../../screens/solve/AnswerBar.tsx'
+import { NewFlashcardDialog } from '../../screens/study/NewFlashcardDialog.tsx'
+import { CodeBackupsDialog } from '../../workspace/backups/CodeBackupsDialog.tsx'
+import { ConsentBar } from '../../workspace/consent/ConsentBar.tsx'
+import { CustomizeLabButton, NewLabButton } from '../../workspace/custom-labs/CustomLabButtons.tsx'
+import { CustomLabDialog } from '../../workspace/custom-labs/CustomLabDialog.tsx'
+import { useCustomLabCommands } from '../../workspace/custom-labs/custom-lab-commands.ts'
+import { SavedReplaysDialog } from '../../workspace/replay/SavedReplays.tsx'
+import { ArchivedRevisionBar } from '../../workspace/revisions/ArchivedRevisionBar.tsx'
+import { useDesktopCommands } from '../desktop/desktop-commands.ts'
+import { FindBar } from '../find/FindBar.tsx'
+import { AboutAndDataDialogs } from './About.tsx'
+import { computeWindowLayout } from './choose-window-layout.ts'
+import { useCodeLayoutCommands } from './code-layout-commands.ts'
+import { useGlobalCommands } from './global-commands.ts'
+import { LabLayout } from './LabLayouts.tsx'
+import { useLayoutCommands } from './layout-commands.ts'
+import { NoticeStack } from './NoticeStack.tsx'
+import { TopBar } from './TopBar.tsx'
+import './app.css'
+
+const Palette = createLazyComponent(
+  async () => (await import('../palette/CommandPalette.tsx')).CommandPalette,
+)
+
+const topPx = 40
+
+/** The root component. */
+export function AppWindow() {
+  const { width, height } = useWindowSize()
+  const layout = computeWindowLayout(width, height)
+  useGlobalCommands(layout)
+  useCustomLabCommands()
+  useLayoutCommands()
+  useCodeLayoutCommands()
+  useDesktopCommands()
+  const isHome = useStore(labStore, ({ id }) => id === null)
+  return (
+    <TooltipProvider>
+      <div className="app">
+        <TopBar />
+        <ArchivedRevisionBar />
+        <ConsentBar />
+        <AnswerBar />
+        <main className="app-body">
+          {isHome ? (
+            <ErrorBoundary name={t('app.homePageName')}>
+              <StartPage />
+            </ErrorBoundary>
+          ) : (
+            <LabLayout layout={layout} heightPx={height - topPx} />
+          )}
+        </main>
+      </div>
+      <FindBar />
+      <NoticeStack />
+      <Dialogs />
+    </TooltipProvider>
+  )
+}
+
+function useWindowSize(): { width: number; height: number } {
+  const [size, setSize] = useState({ width: innerWidth, height: innerHeight })
+  useEffect(() => {
+    const measure = () => setSize({ width: innerWidth, height: innerHeight })
+    window.addEventListener('resize', measure)
+    return () => window.removeEventListener('resize', measure)
+  }, [])
+  return size
+}
+
+function Dialogs() {
+  const dialog = useStore(windowViewStore, (state) => state.dialog)
+  const close = () => windowViewStore.set({ dialog: null })
+  return (
+    <>
+      <Palette open={dialog === 'palette'} onClose={close} />
+      <LabSwitcherDialog
+        open={dialog === 'labs'}
+        onClose={close}
+        actions={
+          <>
+            <NewLabButton />
+            <CustomizeLabButton />
+          </>
+        }
+      />
+      <KeyboardShortcutsDialog open={dialog === 'keys'} onClose={close} />
+      <AboutAndDataDialogs open={dialog === 'about'} onClose={close} />
+      <SavedReplaysDialog open={dialog === 'kept-replays'} onClose={close} />
+      <SimulationModelDialog open={dialog === 'simulation-page'} onClose={close} />
+      <SweepDialog open={dialog === 'search'} onClose={close} />
+      <NewFlashcardDialog open={dialog === 'new-card'} onClose={close} />
+      <NewFileDialog open={dialog === 'new-file'} onClose={close} />
+      <CodeBackupsDialog open={dialog === 'code-backups'} onClose={close} />
+      <CustomLabDialog open={dialog === 'own-lab'} onClose={close} />
+    </>
+  )
+}

@@ -1,0 +1,45 @@
+import { printCommandId } from '../../base/commands/application-commands.ts'
+import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
+import { Button } from '../../base/controls/Button.tsx'
+import { Icon } from '../../base/controls/Icon.tsx'
+import { Menu, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { useStore } from '../../create-store.ts'
+import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
+
+/** The title of the open lab, which opens the actions on the lab as a whole. */
+export function LabMenu({ title }: { title: string }) {
+  const contents = useStore(labStore, (state) => state.contents)
+  const trigger = (
+    <Button weight="quiet">
+      <b className="cut">{title}</b>
+      <Icon name="down" size={12} />
+    </Button>
+  )
+  return (
+    <Menu trigger={trigger}>
+      <MenuItem keys={formatShortcut('catalogue')} onSelect={() => runCommand('catalogue')}>
+        {t('app.allLabs')}
+      </MenuItem>
+      {contents !== null && !contents.challenge && (
+        <>
+          <MenuSeparator />
+          <MenuItem onSelect={() => showLessonTab('own')}>{t('note.myNote')}</MenuItem>
+          <MenuItem onSelect={() => showLessonTab('sources')}>{t('note.sources')}</MenuItem>
+          <MenuItem
+            keys={formatShortcut(printCommandId)}
+            onSelect={() => runCommand(printCommandId)}
+          >
+            {t(`actions.${printCommandId}`)}
+          </MenuItem>
+          <MenuSeparator />
+          <MenuItem onSelect={() => runCommand('copy-lab')}>{t('own.copyLab')}</MenuItem>
+          {contents.summary.own && (
+            <MenuItem onSelect={() => runCommand('own-lab')}>{t('own.manageLab')}</MenuItem>
+          )}
+        </>
+      )}
+    </Menu>
+  )
+}

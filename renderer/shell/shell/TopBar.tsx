@@ -1,0 +1,169 @@
+import { useEffect } from 'react'
+import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuHeading,
+  MenuItem,
+  MenuRadioGroup,
+  MenuSeparator,
+} from '../../base/controls/Menu.tsx'
+import { availableLanguages, getLanguageName } from '../../base/i18n/languages.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { catalogueStore } from '../../base/store/catalogue.ts'
+import { findChapterTitle, getLabTitle } from '../../base/store/chapters.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { type ColorTheme, updatePreferences, usePreference } from '../../base/store/preferences.ts'
+import { useStore } from '../../create-store.ts'
+import { connectionStore } from './connection-status.ts'
+import { LabMenu } from './LabMenu.tsx'
+import { LayoutTabs } from './LayoutTabs.tsx'
+
+/**
+ * Contains the home link, the breadcrumb, the layouts, search, and the appearance and help menu.
+ */
+export function TopBar() {
+  return (
+    <header className="top">
+      <div className="top-side">
+        <h1 className="mark">
+          <a href="#/" title={t('app.homeTooltip')}>
+            <Logo />
+            <span>Orrery</span>
+          </a>
+        </h1>
+        <Breadcrumb />
+      </div>
+      <LayoutTabs />
+      <div className="top-side top-end">
+        <ConnectionStatus />
+        <Button
+          weight="quiet"
+          icon="search"
+          className="find"
+          tooltip={t('app.openPalette')}
+          aria-label={t('app.search')}
+          onClick={() => runCommand('palette')}
+        >
+          <span>{t('app.search')}</span>
+          <kbd data-hint={formatShortcut('palette')} />
+        </Button>
+        <AppearanceMenu />
+      </div>
+    </header>
+  )
+}
+
+function ConnectionStatus() {
+  const lost = useStore(connectionStore, (state) => state.lost)
+  return (
+    <span role="status" className="lost">
+      {lost && t('app.notResponding')}
+    </span>
+  )
+}
+
+/** The logo: a sun, an orbit, and a planet. */
+function Logo() {
+  return (
+    <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true">
+      <circle cx="9" cy="9" r="7" fill="none" stroke="currentColor" strokeWidth="1.4" />
+      <circle cx="9" cy="9" r="2.4" fill="currentColor" />
+      <circle cx="14" cy="4.1" r="2.2" fill="var(--accent)" stroke="var(--chrome)" />
+    </svg>
+  )
+}
+
+/** Shows the chapter and the lab. Clicking the lab opens its menu. */
+function Breadcrumb() {
+  const catalogue = useStore(catalogueStore, (state) => state.catalogue)
+  const id = useStore(labStore, (state) => state.id)
+  const title = id === null ? null : getLabTitle(catalogue, id)
+  // The title distinguishes browser tabs, bookmarks, and history entries.
+  useEffect(() => {
+    document.title = [title, 'Orrery'].filter(Boolean).join(' · ')
+  }, [title])
+  if (id === null) return null
+  const chapter = catalogue && findChapterTitle(catalogue, id)
+  return (
+    <nav className="crumb" aria-label={t('app.breadcrumb')}>
+      {chapter && (
+        <>
+          <i aria-hidden="true">/</i>
+          <span className="chapter cut">{chapter}</span>
+        </>
+      )}
+      <i aria-hidden="true">/</i>
+      <LabMenu title={title ?? id} />
+    </nav>
+  )
+}
+
+const getThemeOptions = (): readonly { value: ColorTheme; label: string }[] => [
+  { value: 'system', label: t('app.systemTheme') },
+  { value: 'dark', label: t('app.dark') },
+  { value: 'light', label: t('app.light') },
+]
+
+/** Each language is listed under its native name, so that its speakers can find it. */
+const getLanguageOptions = (): readonly { value: string; label: string }[] => [
+  { value: system, label: t('app.systemTheme') },
+  ...availableLanguages.map((language) => ({ value: language, label: getLanguageName(language) })),
+]
+const system = 'system'
+
+function AppearanceMenu() {
+  const theme = usePreference('theme')
+  const language = usePreference('language')
+  const density = usePreference('density')
+  const singleKeys = usePreference('singleKeys')
+  const opensInExplore = usePreference('opensInExplore')
+  return (
+    <Menu align="end" trigger={<IconButton icon="sun" label={t('app.appearanceAndHelp')} />}>
+      <MenuRadioGroup
+        value={theme}
+        onChange={(value) => updatePreferences({ theme: value })}
+        options={getThemeOptions()}
+      />
+      <MenuSeparator />
+      <MenuHeading>{t('app.language')}</MenuHeading>
+      <MenuRadioGroup
+        value={language ?? system}
+        onChange={(value) => updatePreferences({ language: value === system ? null : value })}
+        options={getLanguageOptions()}
+      />
+      <div className="menu-head menu-note">{t('app.contentStaysEnglish')}</div>
+      <MenuSeparator />
+      <MenuCheckboxItem
+        checked={density === 'compact'}
+        onChange={(on) => updatePreferences({ density: on ? 'compact' : 'normal' })}
+      >
+        {t('app.compact')}
+      </MenuCheckboxItem>
+      <MenuCheckboxItem
+        checked={singleKeys}
+        onChange={(on) => updatePreferences({ singleKeys: on })}
+      >
+        {t('app.singleKeyShortcuts')}
+      </MenuCheckboxItem>
+      <MenuCheckboxItem
+        checked={opensInExplore}
+        onChange={(on) => updatePreferences({ opensInExplore: on })}
+      >
+        {t('app.opensInExplore')}
+      </MenuCheckboxItem>
+      <MenuItem onSelect={() => runCommand('reset-layout')}>{t('app.resetLayout')}</MenuItem>
+      <MenuSeparator />
+      <MenuItem keys={formatShortcut('keys')} onSelect={() => runCommand('keys')}>
+        {t('app.keys')}
+      </MenuItem>
+      <MenuItem onSelect={() => runCommand('learner-guide')}>{t('actions.learner-guide')}</MenuItem>
+      <MenuItem onSelect={() => runCommand('teacher-guide')}>{t('actions.teacher-guide')}</MenuItem>
+      <MenuItem keys={formatShortcut('manual')} onSelect={() => runCommand('manual')}>
+        {t('actions.manual')}
+      </MenuItem>
+      <MenuItem onSelect={() => runCommand('about')}>{t('app.aboutOrrery')}</MenuItem>
+    </Menu>
+  )
+}

@@ -1,0 +1,59 @@
+/** Opens the list of the open lab's code backups, and restores one of them. */
+import type { CodeBackup } from '../../../app/contract/code-backups.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { updateLabFiles } from '../../base/store/displayed-code.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { reloadLabFiles } from '../../base/store/file-sync.ts'
+import { labNoticeTopic, labStore } from '../../base/store/lab.ts'
+import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
+import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { codeDrafts, flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { switchWorkspace } from '../../base/store/switch-workspace.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
+import { showWindowView, windowViewStore } from '../../base/store/window-view.ts'
+import { createStore } from '../../create-store.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { switchLabRevision } from '../revisions/switch-revision.ts'
+
+/** `stage` is the stage whose passed design the dialog selects first. */
+export const codeBackupsStore = createStore<{ stage: number | undefined }>({ stage: undefined })
+
+export function showCodeBackups(stage?: number): void {
+  codeBackupsStore.set({ stage })
+  windowViewStore.set({ dialog: 'code-backups' })
+}
+
+/** Saves what the user has typed, and returns whether all of it is saved. */
+export async function saveTypedCode(): Promise<boolean> {
+  await flushPendingCodeEdits()
+  await codeDrafts.settled()
+  return !codeDrafts.hasUnsent()
+}
+
+/** Restores a backup and shows the restored code. `location` is the first change. */
+export async function restoreCodeBackup(
+  lab: string,
+  backup: CodeBackup,
+  location: { file: string; line: number } | undefined,
+): Promise<void> {
+  // The main process can back up only the text that it has received.
+  if (!(await saveTypedCode())) return showNotice(t('backups.hasUnsavedChanges'))
+  const { replaced } = await getRpcClient().restoreCodeBackup({ lab, id: backup.id })
+  if (labStore.get().id !== lab) return
+  if (isRevisionDisplayed(backup.revision)) await reloadLabFiles()
+  else await switchLabRevision(backup.revision)
+  if (backup.target !== 'lab') {
+    // The lesson would otherwise switch to the variant of its next paragraph.
+    exitLessonFollowMode()
+    switchWorkspace(backup.exercise ?? null)
+    updateLabFiles({ variant: userVariant, comparedVariant: null, removed: null })
+    if (location !== undefined && location.file in labStore.get().edits)
+      revealSourceLocation({ variant: userVariant, ...location }, true)
+    showWindowView('code')
+  }
+  if (replaced === null) return showNotice(t('backups.restored'), { topic: labNoticeTopic })
+  const run = () =>
+    void restoreCodeBackup(lab, { ...backup, id: replaced }, location).catch(showError)
+  const action = { label: t('store.undo'), run }
+  showNotice(t('backups.restoredAndKept'), { topic: labNoticeTopic, action })
+}

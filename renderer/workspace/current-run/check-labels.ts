@@ -1,0 +1,47 @@
+import {
+  type CheckResult,
+  getCheckResultLabel,
+  isCheckViolated,
+} from '../../../app/protocol/run-types.ts'
+import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
+import { t } from '../../base/i18n/translate.ts'
+
+/** Returns the icon for a check's outcome. Only a violated check gets a cross. */
+export function getCheckIcon(check: CheckResult): 'check' | 'cross' | 'minus' {
+  if (check.held) return 'check'
+  return isCheckViolated(check) ? 'cross' : 'minus'
+}
+
+/**
+ * Describes a check's outcome. `link` is the label of the link to its witness, or '' if there is
+ * none.
+ */
+export function describeCheckOutcome(
+  check: CheckResult,
+  events: number,
+): { label: string; link: string } {
+  const { kind, judged, held, witness, count } = check
+  if (!judged)
+    return {
+      label: `${t('checks.verdict', { word: getCheckResultLabel(check) })}: ${toStandardWording(witness?.because ?? '')}`,
+      link: '',
+    }
+  if (kind === 'sometimes') {
+    if (!held) return { label: t('checks.notObserved'), link: '' }
+    // The check may have stopped at its first witness, so a count of 1 does not mean exactly once.
+    return count > 1
+      ? { label: t('checks.observedCount', { count }), link: t('checks.showFirst') }
+      : { label: t('checks.observed'), link: t('checks.showEvent') }
+  }
+  if (held) {
+    return kind === 'always'
+      ? { label: t('checks.passedAtEvents', { events }), link: '' }
+      : { label: t('checks.passedAtEnd'), link: '' }
+  }
+  const because = toStandardWording(witness?.because ?? t('checks.failed')).replace(/\.$/, '')
+  if (witness === null) return { label: because, link: '' }
+  return {
+    label: `${because},`,
+    link: count > 1 ? t('checks.firstOf', { count }) : t('checks.showEvent'),
+  }
+}

@@ -1,0 +1,34 @@
+/** The dependencies of the run store, and the messages that it receives. */
+
+import type { ApiClient } from '../../../app/contract/client.ts'
+import { formatStalledRunMessage } from '../../../app/contract/stalled-run-message.ts'
+import type { RunDoneReport, RunProblem, RunProgress } from '../../../app/protocol/run-types.ts'
+import type { TracePart } from '../../../app/trace/format.ts'
+import type { FrameScheduler } from './frame-scheduler.ts'
+
+/** The client for the main process and the frame scheduler. */
+export interface RunStoreDependencies {
+  client: () => ApiClient
+  frames: FrameScheduler
+}
+
+export type RunUpdateMessage =
+  | TracePart
+  | RunProgress
+  | RunDoneReport
+  | { type: 'problem'; run: number; problem: RunProblem }
+  | { type: 'standing'; run: number; stallMessage: string }
+
+/** Subscribes to every message about runs. */
+export function subscribeToRunUpdates(
+  client: ApiClient,
+  onMessage: (message: RunUpdateMessage) => void,
+): void {
+  client.on('trace', onMessage)
+  client.on('progress', onMessage)
+  client.on('done', onMessage)
+  client.on('alive', ({ run, at, stillMs = 0 }) => {
+    onMessage({ type: 'standing', run, stallMessage: formatStalledRunMessage(at, stillMs) })
+  })
+  client.on('runProblem', ({ run, problem }) => onMessage({ type: 'problem', run, problem }))
+}

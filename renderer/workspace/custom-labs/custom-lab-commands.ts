@@ -1,0 +1,19 @@
+import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { windowViewStore } from '../../base/store/window-view.ts'
+import { useStore } from '../../create-store.ts'
+import { createBlankLab, duplicateOpenLab } from './custom-lab-operations.ts'
+
+/**
+ * Registers the commands for custom labs. They are separate from the simulation view's commands
+ * because the lesson offers them even when that view is absent or still loading.
+ */
+export function useCustomLabCommands(): void {
+  const canCopy = useStore(labStore, ({ contents }) => contents !== null && !contents.challenge)
+  const isCustom = useStore(labStore, ({ contents }) => contents?.summary.own === true)
+  useCommandHandlers({
+    'new-lab': () => void createBlankLab(),
+    ...(canCopy ? { 'copy-lab': () => void duplicateOpenLab() } : {}),
+    ...(isCustom ? { 'own-lab': () => windowViewStore.set({ dialog: 'own-lab' }) } : {}),
+  })
+}

@@ -1,0 +1,104 @@
+/** Applies and undoes changes to the services, modules, scenarios, and files of a custom lab. */
+import {
+  applyFileChanges,
+  diffFiles,
+  type LabChangePlan,
+  type LabFileChanges,
+} from '../../../app/lab/plan-lab-changes.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { replaceLabFiles } from '../../base/store/edit-code.ts'
+import { reloadLabFiles } from '../../base/store/file-sync.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { codeDrafts, flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import type { FileTextsByName } from '../../base/store/variant-files.ts'
+import { getWorkspaceEdits } from '../../base/store/workspaces.ts'
+import { createStore } from '../../create-store.ts'
+
+/** Computes a change from the files of a lab. */
+export type PlanLabChange = (files: FileTextsByName) => LabChangePlan
+
+/** The files of the lab, and the user's edits in the variant `mine`. */
+interface LabSnapshot {
+  readonly files: FileTextsByName
+  readonly edits: FileTextsByName
+}
+
+export interface AppliedLabChange {
+  readonly lab: string
+  readonly message: string
+  readonly plan: LabChangePlan
+  readonly before: LabSnapshot
+  readonly editChanges: LabFileChanges
+}
+
+/** The changes of this session that can be undone, oldest first. */
+export const labChangeStore = createStore<{ applied: readonly AppliedLabChange[] }>({ applied: [] })
+
+function takeSnapshot(): LabSnapshot {
+  const state = labStore.get()
+  return { files: state.contents?.definition ?? {}, edits: getWorkspaceEdits(state, null) }
+}
+
+/** The variant `mine` is planned as if it were a folder, so that it follows the same renames. */
+const editsFolder = 'mine/'
+
+function planEditChanges({ files, edits }: LabSnapshot, plan: PlanLabChange): LabFileChanges {
+  const asVariant = Object.entries(edits).map(([file, text]) => [editsFolder + file, text])
+  const { changes } = plan({ ...files, ...Object.fromEntries(asVariant) })
+  return Object.fromEntries(
+    Object.entries(changes)
+      .filter(([path]) => path.startsWith(editsFolder))
+      .map(([path, text]) => [path.slice(editsFolder.length), text]),
+  )
+}
+
+async function save(lab: string, changes: LabFileChanges, edits: LabFileChanges): Promise<void> {
+  replaceLabFiles(changes)
+  await flushPendingCodeEdits()
+  await codeDrafts.settled()
+  // This also makes the main process aware of a renamed service before its edits are saved.
+  await reloadLabFiles()
+  if (Object.keys(edits).length === 0) return
+  for (const [file, text] of Object.entries(edits)) {
+    if (text === null) await getRpcClient().resetFile({ lab, file })
+    else await getRpcClient().saveFile({ lab, file, text })
+  }
+  await reloadLabFiles()
+}
+
+/** Applies a change to the open lab. `message` reports it to the user. */
+export function changeLab(message: string, planChange: PlanLabChange): void {
+  const { id: lab } = labStore.get()
+  if (lab === null) return
+  const before = takeSnapshot()
+  const plan = planChange(before.files)
+  const editChanges = planEditChanges(before, planChange)
+  labChangeStore.set(({ applied }) => ({
+    applied: [...applied, { lab, message, plan, before, editChanges }],
+  }))
+  save(lab, plan.changes, editChanges).catch(showError)
+}
+
+/** Returns the changes that restore the affected files, or null if one has been edited since. */
+function planUndo(
+  before: FileTextsByName,
+  changes: LabFileChanges,
+  current: FileTextsByName,
+): LabFileChanges | null {
+  const isIntact = Object.entries(changes).every(([path, text]) => (current[path] ?? null) === text)
+  return isIntact ? diffFiles(applyFileChanges(before, changes), before) : null
+}
+
+/** Reverts a change to the open lab, unless that would overwrite later edits. */
+export function undoLabChange(change: AppliedLabChange): void {
+  const current = takeSnapshot()
+  const files = planUndo(change.before.files, change.plan.changes, current.files)
+  const edits = planUndo(change.before.edits, change.editChanges, current.edits)
+  if (files === null || edits === null) {
+    showNotice(t('own.cannotUndo'))
+    return
+  }
+  labChangeStore.set(({ applied }) => ({ applied: applied.filter((other) => other !== change) }))
+  save(change.lab, files, edits).catch(showError)
+}

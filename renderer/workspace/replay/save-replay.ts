@@ -1,0 +1,47 @@
+/** Saves the current run as a replay, either to a file or in the data folder. */
+import { encodeReplayRows } from '../../../app/replay/rows-codec.ts'
+import { chooseFile } from '../../base/controls/choose-file.ts'
+import type { ChosenFile } from '../../base/controls/chosen-file.ts'
+import { downloadFile } from '../../base/controls/download.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { runStore } from '../current-run/run-store.ts'
+
+/** Serializes the current run as a replay file. The trace is included if it is small enough. */
+async function serializeCurrentRun(): Promise<{ name: string; text: string } | null> {
+  const { run, result, reader } = runStore.state
+  if (run === null || result === null) {
+    showNotice(t('replay.nothingToPin'))
+    return null
+  }
+  const rows = reader.count === result.events ? await encodeReplayRows(reader) : []
+  return getRpcClient().replayText({ run, rows })
+}
+
+/** Saves the current run through the browser's download or the native save dialog. */
+export async function downloadReplay(): Promise<void> {
+  try {
+    const file = await serializeCurrentRun()
+    if (file === null) return
+    downloadFile(file.name, new Blob([file.text], { type: 'application/json' }))
+  } catch (error) {
+    showError(error)
+  }
+}
+
+/** Saves the current run in the data folder. */
+export async function saveReplayToDataFolder(): Promise<void> {
+  try {
+    const file = await serializeCurrentRun()
+    if (file === null) return
+    await getRpcClient().keepReplay({ text: file.text })
+    showNotice(t('replay.pinned'))
+  } catch (error) {
+    showError(error)
+  }
+}
+
+/** Opens a file picker for replay files. */
+export function chooseReplayFile(open: (file: ChosenFile) => void): void {
+  chooseFile({ title: t('actions.open-replay'), extension: 'orrery' }, open)
+}

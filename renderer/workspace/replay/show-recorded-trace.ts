@@ -1,0 +1,22 @@
+/** Shows the events that a replay file recorded, without running anything. */
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
+import { LinkMessageIndex } from '../../../app/trace/indexes/network-link-messages.ts'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { createEmptyRunState } from '../current-run/run-state.ts'
+import { runStore } from '../current-run/run-store.ts'
+
+/** A replay file holds no check results, tables, or metrics, so those panes stay empty. */
+export function showReplayRecording(spec: ApiParams<'startRun'>, trace: TraceReader | null): void {
+  // Otherwise the lesson would replace the recording with its own run.
+  exitLessonFollowMode()
+  if (trace === null) {
+    runStore.clear()
+    return
+  }
+  const indexes = new IndexedTrace(trace)
+  indexes.indexRows(() => false)
+  const messages = new LinkMessageIndex(trace, new Uint8Array(0))
+  runStore.show({ ...createEmptyRunState(), phase: 'done', spec, indexes, messages }, trace.count)
+}

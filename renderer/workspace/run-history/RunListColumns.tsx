@@ -1,0 +1,41 @@
+import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
+
+interface Props {
+  readonly variant: string
+  /** True if the run overrides some of the variant's code. */
+  readonly edited?: boolean
+  readonly verdict: string
+  readonly failed: boolean
+  /** The time of the run, or its branch point. */
+  readonly when: string
+}
+
+/** The aligned columns that follow a run's title in a list. */
+export function RunListColumns({ variant, edited, verdict, failed, when }: Props) {
+  return (
+    <>
+      <small className="run-variant" title={edited ? t('runs.withEditedCode') : variant}>
+        <span className="cut">{variant}</span>
+        {edited && <Icon name="pencil" size={12} />}
+        {edited && <span className="hidden-text">{t('runs.withEditedCode')}</span>}
+      </small>
+      <small className={failed ? 'run-verdict failed' : 'run-verdict'} title={verdict}>
+        <Icon name={failed ? 'cross' : 'check'} size={12} />
+        <span className="cut">{verdict}</span>
+      </small>
+      <small className="run-when cut num" title={when}>
+        {when}
+      </small>
+    </>
+  )
+}
+
+/** Formats a time in the user's language: `14:05` for today, and otherwise `5 May, 14:05`. */
+export function formatRunTimestamp(at: string): string {
+  const date = new Date(at)
+  const isToday = date.toDateString() === new Date().toDateString()
+  const day = isToday ? {} : ({ day: 'numeric', month: 'short' } as const)
+  const { lang } = document.documentElement
+  return date.toLocaleString(lang, { ...day, hour: 'numeric', minute: '2-digit' })
+}

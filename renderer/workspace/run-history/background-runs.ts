@@ -1,0 +1,47 @@
+/** Executes runs without displaying them and adds them to the finished runs. */
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { getRpcClient, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { getRunCacheKey } from '../../base/store/run-settings.ts'
+import { browserFrameScheduler } from '../current-run/frame-scheduler.ts'
+import { RunStore } from '../current-run/run-store.ts'
+import { finishedRunCache, type RunRecord } from './finished-runs.ts'
+
+/** A slider starts a run when it has rested for two frames. A newer run stops an older one. */
+export const sliderRestMs = 30
+
+/** Executes one background run at a time. */
+export const backgroundRunStore = new RunStore({
+  client: getRpcClient,
+  frames: browserFrameScheduler,
+})
+
+/**
+ * Returns a cached run or executes a new one. Resolves to null if the run has no result or another
+ * request supersedes it.
+ */
+export function getOrExecuteRun(
+  spec: ApiParams<'startRun'>,
+): RunRecord | Promise<RunRecord | null> {
+  const cacheKey = getRunCacheKey(spec)
+  const cached = finishedRunCache.state.runs.find(
+    (candidate) =>
+      candidate.spec.exercise === undefined && getRunCacheKey(candidate.spec) === cacheKey,
+  )
+  return cached ?? executeRun(spec)
+}
+
+function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {
+  void backgroundRunStore.start(spec)
+  return new Promise((resolve) => {
+    const unsubscribe = backgroundRunStore.subscribe(() => {
+      const { state } = backgroundRunStore
+      const isEnded = state.phase === 'done' || state.phase === 'failed'
+      if (state.spec === spec && !isEnded) return
+      unsubscribe()
+      const run = state.spec === spec ? finishedRunCache.add(state) : null
+      const outcome = [state.refused, state].find((candidate) => candidate?.spec === spec)
+      if (outcome?.problem) showNotice(outcome.problem.message)
+      resolve(run)
+    })
+  })
+}

@@ -1,0 +1,33 @@
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getExerciseWorkspace } from '../../base/store/workspaces.ts'
+import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
+
+/**
+ * Returns a run's default title, such as `naive · seed 42 · rate 150 · <fault> · <scenario>`. The
+ * parts that distinguish runs come first, because narrow lists truncate the rest.
+ */
+export function formatRunTitle(spec: ApiParams<'startRun'>): string {
+  const { contents } = labStore.get()
+  const scenarios = contents?.summary.description?.scenarios ?? []
+  const scenario = scenarios.find(({ id }) => id === spec.scenario)
+  const faults = spec.faults ?? []
+  const workspace = spec.code && getExerciseWorkspace(contents, spec.exercise)
+  const exercise = contents?.summary.description?.exercises?.find(({ id }) => id === workspace)
+  return [
+    spec.variant,
+    ...(exercise ? [exercise.title] : []),
+    t('runs.seed', { seed: spec.seed }),
+    ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${id} ${value}`),
+    ...(spec.withoutScenarioFaults ? [t('runs.withoutScenarioFaults')] : []),
+    ...(faults.length > 1
+      ? [t('runs.faults', { count: faults.length })]
+      : faults.map(formatFaultDescription)),
+    scenario?.title ?? spec.scenario,
+  ].join(' · ')
+}
+
+/** Removes the leading variant from a title, for lists that have a variant column. */
+export const stripVariantFromTitle = (title: string, variant: string): string =>
+  title.startsWith(`${variant} · `) ? title.slice(variant.length + 3) : title

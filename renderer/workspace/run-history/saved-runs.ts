@@ -1,0 +1,35 @@
+/** Saves finished runs to the persistent history and reopens them as replays. */
+import type { PastRun } from '../../../app/contract/run-history.ts'
+import { isCheckViolated, isRealTimeHost } from '../../../app/protocol/run-types.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { openReplay } from '../replay/replay-verification-store.ts'
+import { formatCheckSummary } from './branch-tree.ts'
+import type { RunRecord } from './finished-runs.ts'
+
+const topic = 'history'
+
+export function summarizeRunVerdict({ result }: Pick<RunRecord, 'result'>): {
+  verdict: string
+  failed: boolean
+} {
+  const { checks, error } = result
+  return {
+    verdict: error === null ? formatCheckSummary(checks) : t('runs.aborted'),
+    failed: error !== null || checks.some(isCheckViolated),
+  }
+}
+
+/** Saves a run to the history. Runs on real threads are skipped because they cannot be replayed. */
+export function saveRunToHistory({ run, title, result }: RunRecord): void {
+  if (run === null || isRealTimeHost(result.host)) return
+  const summary = { title: title.slice(0, 300), ...summarizeRunVerdict({ result }) }
+  getRpcClient()
+    .keepPastRun({ run, ...summary })
+    .catch((error) => showError(error, topic))
+}
+
+/** Replays a run from the history in its lab and with its code. */
+export function openPastRun({ at, title }: PastRun): void {
+  void openReplay({ at }, title)
+}

@@ -1,0 +1,157 @@
+/** Starts and stops runs. */
+
+import type { ApiParams } from '../../../app/contract/api.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { setComparedVariant, showLabFile, showVariant } from '../../base/store/displayed-code.ts'
+import { copyVariantToUserEdits } from '../../base/store/edit-code.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { findOpenLabScenario, isLabOpen, labStore } from '../../base/store/lab.ts'
+import { replayCodeStore, replayVariantName } from '../../base/store/replayed-code.ts'
+import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import {
+  createRunRequest,
+  type KnobValues,
+  runSettingsStore,
+} from '../../base/store/run-settings.ts'
+import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { showCodeOfRun, switchWorkspace } from '../../base/store/switch-workspace.ts'
+import { listLabVariants, patternVariantName, userVariant } from '../../base/store/variant-files.ts'
+import { showWindowView } from '../../base/store/window-view.ts'
+import { getWorkspace } from '../../base/store/workspace-kinds.ts'
+import { findExerciseCode, getExerciseRunFields } from '../../base/store/workspaces.ts'
+import { exitLessonFollowMode } from '../current-run/lesson-follow-mode.ts'
+import { runStore } from '../current-run/run-store.ts'
+import { clearFaultUndoHistory, updateFaultPlan } from './fault-plan.ts'
+
+/** Returns the request for the displayed code and current settings, or null if no lab is open. */
+export function getNextRunRequest(): ApiParams<'startRun'> | null {
+  const { contents, variant, edits } = labStore.get()
+  const settings = runSettingsStore.get()
+  if (!contents || settings.scenario === '') return null
+  const { replayCode } = replayCodeStore.get()
+  if (variant !== replayVariantName || replayCode === null) {
+    const request = createRunRequest(contents.summary.id, variant, edits, settings)
+    return { ...request, ...getExerciseRunFields(labStore.get(), variant) }
+  }
+  const { lab, base, code } = replayCode
+  return { ...createRunRequest(lab, base, {}, settings), code: { ...code } }
+}
+
+let beforeRun: (() => boolean) | null = null
+
+/**
+ * Lets an open form apply its input before the next run. The run does not start if the handler
+ * returns false. Returns a function that removes the handler.
+ */
+export function setBeforeRunHandler(handler: () => boolean): () => void {
+  beforeRun = handler
+  return () => {
+    beforeRun = null
+  }
+}
+
+/** Runs the displayed code with the current settings. */
+export function startNextRun(): void {
+  if (beforeRun?.() === false) return
+  const params = getNextRunRequest()
+  if (!params) {
+    const { summary } = labStore.get().contents ?? {}
+    showNotice(summary?.problem?.message ?? t('run.noLabOpen'))
+    return
+  }
+  // The run uses the code in the editor, so it does not wait for the save.
+  void flushPendingCodeEdits()
+  void runStore.start(params)
+}
+
+export function stopCurrentRun(): void {
+  void runStore.stop()
+}
+
+/** A run that a lesson, an exercise, or a palette entry specifies. */
+export interface RunPreset {
+  readonly scenario: string
+  readonly variant: string
+  readonly seed?: number | undefined
+  readonly knobs?: KnobValues | undefined
+}
+
+/** Applies a preset and starts its run. */
+export function startPresetRun(preset: RunPreset): void {
+  applyRunPreset(preset)
+  startNextRun()
+}
+
+/** Shows the preset's variant and replaces all settings with those of the preset. */
+function applyRunPreset({ scenario, variant, seed, knobs }: RunPreset): void {
+  const { contents } = labStore.get()
+  if (!contents) return
+  if (listLabVariants(contents).includes(variant)) showVariant(variant)
+  clearFaultUndoHistory()
+  runSettingsStore.set({
+    scenario,
+    seed: seed ?? findOpenLabScenario(scenario)?.seed ?? 1,
+    knobs: knobs ?? {},
+    faults: [],
+    withoutScenarioFaults: false,
+    // Lessons and exercises always refer to simulated time.
+    host: 'simulation',
+  })
+}
+
+/** Shows the user's answer to an exercise, and applies its settings unless they are in use. */
+export function setUpExercise(id: string): void {
+  const { contents } = labStore.get()
+  const exercise = contents?.summary.description?.exercises.find((candidate) => candidate.id === id)
+  if (!contents || !exercise) return
+  // A lesson run that is still executing would otherwise switch the variant.
+  exitLessonFollowMode()
+  setComparedVariant(null)
+  if (findExerciseCode(contents, id) !== undefined) {
+    switchWorkspace(id)
+    showVariant(userVariant)
+    const state = labStore.get()
+    if (isLabOpen(state)) showLabFile(getWorkspace(state).getDefaultFile())
+    if (runStore.state.spec?.exercise !== id) applyRunPreset({ ...exercise, variant: userVariant })
+    return
+  }
+  switchWorkspace(null)
+  if (exercise.editable !== undefined) {
+    showNotice(t('exercise.noStartingCode', { problem: contents.faults.join(' ') }))
+    return
+  }
+  const { edits } = labStore.get()
+  // The first edit of a built-in variant creates the user's copy from that variant.
+  const usesUserVariant = exercise.variant === patternVariantName || Object.keys(edits).length > 0
+  applyRunPreset({ ...exercise, variant: usesUserVariant ? userVariant : exercise.variant })
+  // In a custom lab, typing in the exercise's variant would change the lab instead of the answer.
+  if (contents.summary.own) copyVariantToUserEdits()
+}
+
+/** Returns from an answer to the user's edits of the lab, or to the scenario's variant. */
+export function leaveExerciseAnswer(): void {
+  switchWorkspace(null)
+  const scenario = findOpenLabScenario(runSettingsStore.get().scenario)
+  if (scenario && Object.keys(labStore.get().edits).length === 0) showVariant(scenario.variant)
+  // The button that had the focus disappears with its bar.
+  revealSourceLocation({ file: labStore.get().file, line: 1 }, true)
+}
+
+/** Applies the settings of a run request and starts the run. */
+export function startRunWithSettings(spec: ApiParams<'startRun'>): Promise<void> {
+  const { scenario, seed, knobs, faults, withoutScenarioFaults = false } = spec
+  showCodeOfRun(spec)
+  runSettingsStore.set({ scenario, seed, knobs, host: 'simulation' })
+  updateFaultPlan({ faults, withoutScenarioFaults })
+  return runStore.start(spec)
+}
+
+/** Shows a run, and seeks to an event. */
+export function startRunAndSeek(spec: ApiParams<'startRun'>, event: number): void {
+  if (labStore.get().contents?.summary.id !== spec.lab) return
+  showWindowView('run')
+  void startRunWithSettings(spec).then(() => {
+    // Without an event, the run store seeks to the first failed check.
+    if (event > 0) runStore.seek(event)
+  })
+}
