@@ -16,27 +16,20 @@ import {
 } from './release-samples.ts'
 
 const samples = new ReleaseSamples('2c0eb50f')
-const { stored, exported } = samples
+const { stored } = samples
 const designLab = 'challenge-url-shortener'
-
-/** Returns the stored files below a folder, by their path in it. */
-function listStoredFiles(folder: string): Record<string, string> {
-  const files = Object.entries(stored).filter(([name]) => name.startsWith(`${folder}/`))
-  expect(files, folder).not.toEqual([])
-  return Object.fromEntries(files.map(([name, text]) => [name.slice(folder.length + 1), text]))
-}
 
 test('opens a data folder from release 2c0eb50f without changing it', async () => {
   const { app, call, dataFolder, notices } = openDataFolder(stored)
   expect(await call('readPreferences', {})).toEqual(JSON.parse(stored['preferences.json']!))
 
   const retry = await call('openLab', { lab: 'retry' })
-  expect(retry.edits).toEqual(listStoredFiles('workspace/retry@2'))
+  expect(retry.edits).toEqual(samples.listFiles('workspace/retry@2'))
   expect(retry.ownNote).toBe(stored['notes/retry.md'])
   expect(retry.summary).toMatchObject({ progress: 'run', solved: ['cap-the-wait'], edited: true })
   expect(retry.solvedElsewhere).toEqual({})
   const answer = retry.exerciseCode?.find(({ exercise }) => exercise === 'cap-the-wait')
-  expect(answer?.edits).toEqual(listStoredFiles('answers/retry@2/cap-the-wait'))
+  expect(answer?.edits).toEqual(samples.listFiles('answers/retry@2/cap-the-wait'))
   const { results } = await call('exerciseResults', { lab: 'retry' })
   expect(results).toEqual(samples.parseLines('results.jsonl'))
   // The prediction was correct, and it is shown in the current wording of that option.
@@ -45,7 +38,7 @@ test('opens a data folder from release 2c0eb50f without changing it', async () =
 
   const archived = await call('openLab', { lab: 'response-time' })
   expect(archived.revisions).toMatchObject({ revision: 1, archived: true })
-  expect(archived.edits).toEqual(listStoredFiles('workspace/response-time@1'))
+  expect(archived.edits).toEqual(samples.listFiles('workspace/response-time@1'))
 
   const { cards, reviews } = await call('study', {})
   // Each review is shown with the current wording of its card.
@@ -70,7 +63,7 @@ test('opens a data folder from release 2c0eb50f without changing it', async () =
   })
 
   const design = await call('openLab', { lab: designLab })
-  expect(design.edits).toEqual(listStoredFiles(`workspace/${designLab}`))
+  expect(design.edits).toEqual(samples.listFiles(`workspace/${designLab}`))
   const [estimate, submission] = samples.parseLines('challenges.jsonl')
   const progress = await call('challengeProgress', { challenge: 'url-shortener' })
   expect(progress).toMatchObject({ passedStages: 1, estimates: [estimate] })
@@ -98,7 +91,7 @@ test('opens a data folder from release 2c0eb50f without changing it', async () =
 })
 
 test('2c0eb50f: grades the imported patches of a custom lab', async () => {
-  const folder = writeDataFolder(listStoredFiles('labs'))
+  const folder = writeDataFolder(samples.listFiles('labs'))
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
   const lab = path.join(folder, 'my-lab')
   const { code, out } = await runOrreryCli('verify', lab, '--only', 'solutions')
@@ -107,53 +100,23 @@ test('2c0eb50f: grades the imported patches of a custom lab', async () => {
   expect(code, out).toBe(0)
 })
 
-test('imports every file of an export from release 2c0eb50f', async () => {
-  const { app, call, dataFolder } = openDataFolder({})
-  const bytes = new TextEncoder().encode(samples.read('export.json'))
-  await call('uploadImport', { offset: 0, bytes })
-  const { files, rejected } = await call('previewImport', {})
-  expect(rejected).toEqual([])
-  // An export contains everything except the approvals.
-  const expected = Object.keys(stored).filter((name) => !name.startsWith('consent/'))
-  expect(files.map(({ file }) => file).sort()).toEqual(expected.sort())
-  for (let remaining = files.length; remaining > 0; ) {
-    const batch = await call('applyImport', {})
-    expect(batch.rejected).toEqual([])
-    remaining = batch.remaining
-  }
-  await app.close()
-  expectFolderToContain(dataFolder, exported)
-})
+test('imports every file of an export from release 2c0eb50f', () => samples.expectCompleteImport())
 
 test('2c0eb50f: every replay opens and is identical', async () => {
-  const { call, runToEnd } = openDataFolder(stored)
+  const { repeatReplay } = openDataFolder(stored)
   const codeByReplay = {
     'without-code': {},
-    'with-code': listStoredFiles('workspace/retry@2'),
-    'exercise-answer': listStoredFiles('answers/retry@2/cap-the-wait'),
-    design: listStoredFiles(`workspace/${designLab}`),
+    'with-code': samples.listFiles('workspace/retry@2'),
+    'exercise-answer': samples.listFiles('answers/retry@2/cap-the-wait'),
+    design: samples.listFiles(`workspace/${designLab}`),
   }
   for (const [name, code] of Object.entries(codeByReplay)) {
-    const { replay, revision } = await call('readReplay', { text: samples.read(`${name}.orrery`) })
+    const { replay, result } = await repeatReplay(samples.read(`${name}.orrery`))
     expect(replay.code, name).toMatchObject(code)
     if (name.endsWith('-code')) {
       const trace = (await decodeReplayRows(replay.rows)) as TraceReader
       expect(trace.count, name).toBe(replay.events)
     }
-    const { lab, variant, scenario, seed, knobs, faults, exercise } = replay
-    const result = await runToEnd({
-      lab,
-      ...(revision === undefined ? {} : { revision }),
-      ...(exercise ? { exercise } : {}),
-      ...(name === 'without-code'
-        ? { variant }
-        : { variant: 'mine', base: variant, code: replay.code }),
-      scenario,
-      seed,
-      knobs,
-      faults: [...faults],
-      history: false,
-    })
     expect(result, name).toMatchObject({ error: null, fingerprint: replay.fingerprint })
   }
 })

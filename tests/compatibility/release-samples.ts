@@ -41,6 +41,32 @@ export class ReleaseSamples {
       .map((line) => JSON.parse(line))
   }
 
+  /** Returns the stored files below a folder, by their path in it. */
+  listFiles(folder: string): DataFiles {
+    const files = Object.entries(this.stored).filter(([name]) => name.startsWith(`${folder}/`))
+    expect(files, folder).not.toEqual([])
+    return Object.fromEntries(files.map(([name, text]) => [name.slice(folder.length + 1), text]))
+  }
+
+  /** Imports the export into an empty data folder, and asserts that every file arrives. */
+  async expectCompleteImport(): Promise<void> {
+    const { app, call, dataFolder } = openDataFolder({})
+    const bytes = new TextEncoder().encode(this.read('export.json'))
+    await call('uploadImport', { offset: 0, bytes })
+    const { files, rejected } = await call('previewImport', {})
+    expect(rejected).toEqual([])
+    // An export contains everything except the approvals.
+    const expected = Object.keys(this.stored).filter((name) => !name.startsWith('consent/'))
+    expect(files.map(({ file }) => file).sort()).toEqual(expected.sort())
+    for (let remaining = files.length; remaining > 0; ) {
+      const batch = await call('applyImport', {})
+      expect(batch.rejected).toEqual([])
+      remaining = batch.remaining
+    }
+    await app.close()
+    expectFolderToContain(dataFolder, this.exported)
+  }
+
   /** Repeats a replay on the command line, which exits with code 0 if the run is identical. */
   async replay(name: string): Promise<{ code: number; reason: string | null }> {
     const file = path.join(this.#folder, `${name}.orrery`)
@@ -98,11 +124,31 @@ export function openDataFolder(
     if ('failure' in response) throw new Error(`${method}: ${response.failure.message}`)
     return response.result as ApiResult<M>
   }
-  /** Starts a run and waits for its result. */
-  async function runToEnd(request: ApiParams<'startRun'>): Promise<RunResult> {
+  async function runToReport(request: ApiParams<'startRun'>): Promise<ApiEventPayload<'done'>> {
     const { run } = await call('startRun', request)
     const findReport = () => finishedRuns.find((report) => report.run === run)
-    return (await vi.waitUntil(findReport, { timeout: 120_000 })).result
+    return vi.waitUntil(findReport, { timeout: 120_000 })
   }
-  return { app, call, runToEnd, dataFolder, notices }
+  /** Starts a run and waits for its result. */
+  const runToEnd = async (request: ApiParams<'startRun'>): Promise<RunResult> =>
+    (await runToReport(request)).result
+  /** Opens a replay file and repeats its run, as the window does. */
+  async function repeatReplay(text: string) {
+    const { replay, revision } = await call('readReplay', { text })
+    const { lab, variant, scenario, seed, knobs, faults, exercise, code } = replay
+    const isEdited = Object.keys(code ?? {}).length > 0
+    const report = await runToReport({
+      lab,
+      ...(revision === undefined ? {} : { revision }),
+      ...(exercise ? { exercise } : {}),
+      ...(isEdited ? { variant: 'mine', base: variant, code } : { variant }),
+      scenario,
+      seed,
+      knobs,
+      faults: [...faults],
+      history: true,
+    })
+    return { ...report, replay }
+  }
+  return { app, call, runToEnd, repeatReplay, dataFolder, notices }
 }
