@@ -1,10 +1,11 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { parsePatch } from './app/exercise/parse-patch.ts'
-import { listTestFiles } from './tests/support/suites.ts'
+import { listQuickFiles, listUnitTestFiles, needsIsolation } from './scripts/test-plan.mjs'
 
-const { labFiles, excludedFiles } = listTestFiles(process.env.ORRERY_SUITE)
-const globalSetup = 'tests/support/global-setup.ts'
+const isQuick = process.env.ORRERY_SUITE === 'quick'
+const files = isQuick ? listQuickFiles() : [...listUnitTestFiles(), 'tests/**/*.test.{ts,tsx}']
+const unitFiles = files.filter((file) => !file.startsWith('tests/'))
 
 export default defineConfig({
   // Tests import lab exercises directly. Elsewhere, only the lab compiler resolves the `orrery`
@@ -24,26 +25,29 @@ export default defineConfig({
   ],
   test: {
     projects: [
-      // These tests share modules between files, because they replace no module and no global.
-      { extends: true, test: { name: 'app', include: ['app/**/*.test.ts'], isolate: false } },
       {
         extends: true,
-        test: { name: 'unit', include: ['{workers,main,renderer,bench}/**/*.test.{ts,tsx}'] },
+        test: {
+          name: 'unit',
+          include: unitFiles.filter((file) => !needsIsolation(file)),
+          isolate: false,
+        },
       },
+      { extends: true, test: { name: 'isolated', include: unitFiles.filter(needsIsolation) } },
       {
         extends: true,
         test: {
           name: 'integration',
-          include: ['tests/**/*.test.ts'],
-          exclude: excludedFiles,
-          globalSetup,
+          include: files.filter((file) => file.startsWith('tests/')),
+          globalSetup: 'tests/support/global-setup.ts',
+          maxConcurrency: 2,
         },
       },
-      { extends: true, test: { name: 'labs', include: labFiles, globalSetup, maxConcurrency: 2 } },
     ],
+    setupFiles: 'tests/support/seed-property-tests.ts',
     // A test that ends without an assertion fails, such as one that loops over an empty list.
     expect: { requireAssertions: true },
-    tags: [{ name: 'slow', description: 'Only `npm run test:full` has time for this test.' }],
+    tags: [{ name: 'slow', description: '`npm test` leaves this test to the rotation.' }],
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
     // Runs use separate processes, so more test workers than cores would only slow each other down.

@@ -10,6 +10,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { labFiles } from './test-plan.mjs'
 import {
   createProgramStep,
   createVitestStep,
@@ -63,7 +64,7 @@ function listTestSteps() {
   const steps = []
   // The files run sequentially because each one already uses all cores.
   if (ownLabs.length > 0)
-    steps.push(createVitestStep('labs', ['--project=labs', '--no-file-parallelism'], environment))
+    steps.push(createVitestStep('labs', [...labFiles, '--no-file-parallelism'], environment))
   if (positionals.length === 0 && shard.number === shard.total)
     steps.push(createVitestStep('reference simulator', ['tests/reference-model'], environment))
   return [...steps, ...(isSharded ? shippedLabs.map(createShardStep) : [])]

@@ -80,10 +80,9 @@ function countVitestResults({ numPassedTests, numFailedTests, testResults }) {
   const unloaded = testResults.filter(
     ({ status, assertionResults }) => status === 'failed' && assertionResults.length === 0,
   )
-  // A slow test that the command leaves to `test:full` is not counted.
   const skipped = testResults
     .flatMap(({ assertionResults }) => assertionResults)
-    .filter(({ status, tags }) => !['passed', 'failed'].includes(status) && !tags.includes('slow'))
+    .filter(({ status }) => !['passed', 'failed'].includes(status))
   return {
     passed: numPassedTests,
     failed: numFailedTests + unloaded.length,
@@ -114,7 +113,7 @@ function countPlaywrightResults({ stats }) {
  * @param {readonly string[]} args
  * @param {Environment} environment
  */
-export function createBrowserStep(args, environment = {}, title = 'browser tests') {
+export function createBrowserStep(args, environment = {}, title = 'window tests') {
   const command = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json', ...args]
   /** @param {string} file */
   const run = async (file) =>
@@ -123,15 +122,16 @@ export function createBrowserStep(args, environment = {}, title = 'browser tests
   return createStep(title, () => runWithReport(run, countPlaywrightResults))
 }
 
+const knip = 'node_modules/knip/bin/knip.js'
+export const unusedCodeStep = createProgramStep('unused code', [knip, '--no-progress'])
+
 const biome = 'node_modules/@biomejs/biome/bin/biome'
 
 /** @param {readonly string[]} labs Restricts the checks, unless it is empty. */
 export function listStaticSteps(labs = []) {
   const folders = labs.length === 0 ? ['.'] : labs.map((id) => `patterns/${id}`)
-  const unusedCode = ['node_modules/knip/bin/knip.js', '--no-progress']
   return [
     createProgramStep('lint', [biome, 'ci', ...folders]),
-    ...(labs.length === 0 ? [createProgramStep('unused code', unusedCode)] : []),
     createProgramStep('type check', ['scripts/typecheck.mjs', ...labs]),
   ]
 }

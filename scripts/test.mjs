@@ -1,8 +1,9 @@
 /**
- * `npm test` runs the static checks, the unit and integration tests, every lab, and the browser
- * tests that are tagged `@smoke`. A failed step does not stop later steps, except with `--bail`.
- * `--all-browser-tests` adds the remaining browser tests.
+ * `npm test` runs the static checks, the unit tests, one run of every lab, the integration tests
+ * that `test-plan.mjs` names, and the window test that is tagged `@smoke`. `--ci` adds Knip and this
+ * commit's share of all other tests. A failed step does not stop later steps, except with `--bail`.
  */
+import { getSampleSeed, planRotation } from './test-plan.mjs'
 import {
   createBrowserStep,
   createVitestStep,
@@ -10,28 +11,34 @@ import {
   listStaticSteps,
   parseCommandLine,
   runSteps,
+  unusedCodeStep,
 } from './test-steps.mjs'
+import { listUnitSteps } from './test-unit-steps.mjs'
 
-const usage = 'npm test -- [--bail] [--all-browser-tests]'
+const usage = 'npm test -- [--bail] [--ci] [--all-browser-tests]'
 const { values, positionals } = parseCommandLine(usage, {
   bail: { type: 'boolean' },
+  ci: { type: 'boolean' },
   'all-browser-tests': { type: 'boolean' },
 })
 if (positionals.length > 0)
   exitWithUsageError('npm test takes no names. Use npm run test:lab or npm run test:full for that.')
 
-const bail = values.bail ? ['--bail=1'] : []
-const suite = { ORRERY_SUITE: 'quick' }
+const seed = getSampleSeed()
+const share = values.ci ? planRotation()(seed) : []
+process.stdout.write(`ORRERY_SAMPLE_SEED=${seed}\n`)
+for (const { kind, name } of share) process.stdout.write(`  ${kind}: ${name}\n`)
+
 await runSteps(
   [
-    createVitestStep('labs', ['--project=labs', ...bail], suite),
     ...listStaticSteps(),
     createVitestStep(
-      'unit and integration tests',
-      ['--project=!labs', '--tagsFilter=!slow', ...bail],
-      suite,
+      'unit tests, labs, and integration tests',
+      ['--tagsFilter=!slow', ...(values.bail ? ['--bail=1'] : [])],
+      { ORRERY_SUITE: 'quick' },
     ),
     createBrowserStep(values['all-browser-tests'] ? [] : ['--grep=@smoke']),
+    ...(values.ci ? [unusedCodeStep, ...listUnitSteps(share, 'required and rotating tests')] : []),
   ],
   values.bail,
 )

@@ -3,8 +3,8 @@
  * tests sample the runs of each lab. `npm run test:determinism` covers all runs.
  */
 import { beforeAll, expect, test } from 'vitest'
+import { getSampleSeed } from '../../scripts/test-plan.mjs'
 import { readLabRecords } from '../labs/verification/lab-records.mjs'
-import { getSampleSeed } from '../support/test-scope.ts'
 import { localeConfigurations, runtimeConfigurations } from './configurations.mjs'
 import { buildProgram, fingerprints, jitless } from './program.mjs'
 import { describeFingerprintChanges, goldenSeeds } from './runs.ts'

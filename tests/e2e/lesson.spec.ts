@@ -7,9 +7,9 @@ import { AppPageObject } from './panes.ts'
 // The lesson animates the run between its steps, which the other specs turn off.
 test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 
-test('pauses at a question, answers it with the run, and follows the lesson', {
-  tag: '@smoke',
-}, async ({ orrery }) => {
+test('pauses at a question, answers it with the run, and follows the lesson', async ({
+  orrery,
+}) => {
   orrery.preferExplore()
   const page = await orrery.open(copyLabWithFixtureLesson(orrery, 'transactional-outbox'), {
     viewport: { width: 1440, height: 900 },

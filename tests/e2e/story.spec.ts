@@ -8,9 +8,7 @@ const crash = 'Order service crash before publishing'
 // The viewport must fit a whole file, because the editor renders only the visible lines.
 test.use({ viewport: { width: 2200, height: 1700 } })
 
-test('takes a new user from the catalogue to their own code', { tag: '@smoke' }, async ({
-  orrery,
-}) => {
+test('takes a new user from the catalogue to their own code', async ({ orrery }) => {
   const panes = new AppPageObject(await orrery.open('', { colorScheme: 'dark' }))
   await expect.poll(() => panes.isDark()).toBe(true)
   await panes.page.emulateMedia({ colorScheme: 'light' })

@@ -6,10 +6,7 @@ import { AppPageObject } from './panes.ts'
 
 test.use({ viewport: { width: 1440, height: 900 } })
 
-test('paints the page in the chosen theme before any script loads', { tag: '@smoke' }, async ({
-  page,
-  orrery,
-}) => {
+test('paints the page in the chosen theme before any script loads', async ({ page, orrery }) => {
   orrery.preferExplore({ theme: 'dark' })
   await page.emulateMedia({ colorScheme: 'light' })
   // Block all assets so that only the HTML loads.

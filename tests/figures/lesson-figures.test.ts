@@ -3,13 +3,11 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, test } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
-import { allLabIds, getSampleSeed, isFullTestRun, selectedLabIds } from '../support/test-scope.ts'
+import { selectedLabIds } from '../support/test-scope.ts'
 
-const tested = isFullTestRun ? allLabIds : [allLabIds[getSampleSeed() % allLabIds.length]!]
-
-for (const lab of tested) {
+for (const lab of selectedLabIds) {
   const title = `no text in the figures of ${lab} overlaps, is clipped, or is too small`
-  test.runIf(selectedLabIds.includes(lab))(title, async () => {
+  test(title, async () => {
     const args = ['scripts/figures.mjs', lab, '--check']
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: repositoryRoot })
     expect(stdout).toMatch(/^Drew [1-9]\d* figures\.\n$/)

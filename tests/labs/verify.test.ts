@@ -1,60 +1,29 @@
 /**
  * Verifies the selected labs. `test:lab` runs the stages whose record is stale and renews it.
- * `test:full` and `test:deep` run every stage and further checks, and write nothing.
+ * The other commands run further checks and write nothing. `answers.test.ts` does their grading.
  */
 import { afterAll, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { describeFingerprintChanges } from '../determinism/runs.ts'
 import {
   canRunLabOnThisMachine,
   installedPostgresBinaries,
   requiresPostgresServer,
 } from '../fixtures/postgres-server.ts'
-import { isDeepTestRun, isFullTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
-import { checkExercises } from './verification/check-exercises.ts'
+import { isDeepTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
 import { checkLesson } from './verification/check-lesson.ts'
 import * as robustness from './verification/check-robustness.ts'
 import { checkScenarios } from './verification/check-scenarios.ts'
-import { executeGoldenRuns } from './verification/golden-runs.ts'
-import { readLabRecords, writeLabRecord } from './verification/lab-records.mjs'
 import {
   closeLabSessions,
   collectProblems,
   type LabCheck,
   withLabSession,
 } from './verification/lab-session.ts'
-import { hashStageInputs, type StageName, stageNames } from './verification/stage-inputs.ts'
+import { renewRecord } from './verification/renew-record.ts'
 
-const records = readLabRecords()
-const stages: Record<StageName, LabCheck> = {
-  scenarios: checkScenarios,
-  lesson: checkLesson,
-  exercises: checkExercises,
-}
-const acceptsEngineChange = process.env.ORRERY_ENGINE_CHANGED === '1'
 const options = { timeout: isDeepTestRun ? 0 : 1_800_000, concurrent: !isDeepTestRun }
 
 afterAll(closeLabSessions)
-
-/** A stage is recorded only if it passes, so a failure in one stage does not repeat the others. */
-const renewRecord: LabCheck = async (session) => {
-  const { id } = session.lab
-  const { fingerprints, problems } = await executeGoldenRuns(session)
-  const changes = describeFingerprintChanges(records, { [id]: fingerprints })
-  if (records[id]?.shipped === fingerprints.shipped && !acceptsEngineChange)
-    problems.push(...changes)
-  if (problems.length > 0) return problems
-  const inputs = hashStageInputs(session.lab, fingerprints.runs)
-  const verified: Record<string, string> = {}
-  for (const stage of stageNames) {
-    const isCurrent = records[id]?.verified[stage] === inputs[stage]
-    const found = isCurrent ? [] : await stages[stage](session)
-    if (found.length === 0) verified[stage] = inputs[stage]
-    problems.push(...found)
-  }
-  writeLabRecord(id, { ...fingerprints, verified })
-  return problems
-}
 
 for (const id of selectedLabIds) {
   const lab = readLabFiles(labsFolder, id)
@@ -70,7 +39,7 @@ for (const id of selectedLabIds) {
       },
     )
 
-  if (!isFullTestRun) {
+  if (process.env.ORRERY_SUITE === 'lab') {
     testLab('passes the stages whose inputs have changed', [renewRecord])
     continue
   }
@@ -87,7 +56,6 @@ for (const id of selectedLabIds) {
     ])
     testLab('passes orrery verify', [robustness.checkCompleteVerification])
   } else {
-    testLab('accepts every reference solution and rejects every starting code', [checkExercises])
     testLab('passes a sample of orrery verify', [robustness.checkVerificationSample])
   }
 }

@@ -1,9 +1,10 @@
-/** Tests a lab beyond its scenarios. Only `test:full` and `test:deep` have time for this. */
+/** Tests a lab beyond its scenarios. `npm test` and `test:lab` have no time for this. */
 import path from 'node:path'
 import { isCheckViolated, type LabFiles } from '../../../app/protocol/run-types.ts'
 import type { LabSpec } from '../../../app/sdk/orrery.d.ts'
+import { getSampleSeed } from '../../../scripts/test-plan.mjs'
 import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
-import { getSampleSeed, isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
+import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
 import { collectProblems, type LabCheck } from './lab-session.ts'
 
 const maxSampledFaults = 120
@@ -27,12 +28,12 @@ export const checkKnobRanges: LabCheck = (session) => {
   })
 }
 
-/** Samples the fault runs, answers, and mutants of `orrery verify`, fewer if runs are expensive. */
+/** Samples the fault runs and mutants of `orrery verify`, fewer if runs are expensive. */
 export const checkVerificationSample: LabCheck = async (session) => {
   const { description, services, isOnServer } = session
   const { events } = await session.runBaseline('pattern', description.scenarios[0]!.id)
   const seed = getSampleSeed()
-  return collectProblems(['faults', 'solutions', 'mutants'], async (only) => {
+  return collectProblems(['faults', 'mutants'], async (only) => {
     const isFaults = only === 'faults'
     const size = isFaults ? maxSampledFaults : getAnswerSampleSize(events, services, isOnServer)
     const eventBudget = getTestEventBudget(isFaults ? 'faults' : 'solution', services, isOnServer)

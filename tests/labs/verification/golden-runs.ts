@@ -15,14 +15,14 @@ import type { LabSession } from './lab-session.ts'
  */
 export async function executeGoldenRuns(
   session: LabSession,
-  isSelected: (run: GoldenRun) => boolean = () => true,
+  select: (runs: GoldenRun[]) => GoldenRun[] = (runs) => runs,
 ): Promise<{ fingerprints: LabFingerprints; problems: string[] }> {
   const { lab, description, supervisor } = session
   const scenarios = Object.fromEntries(description.scenarios.map((item) => [item.id, item]))
   const goldenRuns = listGoldenRuns(lab, scenarios)
   const runs: Record<string, string> = {}
   const problems: string[] = []
-  for (const run of goldenRuns.filter(isSelected)) {
+  for (const run of select(goldenRuns)) {
     const key = formatGoldenRunKey(run)
     const { result } = await supervisor.run({ lab, ...run, knobs: {} }).done
     if (result.error !== null) throw new Error(`${key}: ${result.error.message}`)

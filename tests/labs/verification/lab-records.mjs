@@ -1,12 +1,22 @@
 /**
  * Reads and writes the verification records in `tests/labs/records`. A record holds a lab's golden
- * fingerprints and, for each stage of its verification, the hash of the inputs that passed.
+ * fingerprints, the result of each answer, and the hash of the inputs of each stage that passed.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 
 /**
+ * @typedef {object} AnswerResult
+ * @property {string} answer
+ * @property {'passed' | 'failed'} verdict
+ * @property {string | null} check The failed check. It is null if the answer passed or aborted.
+ * @property {'tested' | 'not-needed' | 'no-server' | 'aborted'} races
+ */
+
+/**
+ * @typedef {{ readonly inputs: string, readonly answers: readonly AnswerResult[] }} ExerciseRecord
  * @typedef {import('../../determinism/runs.ts').LabFingerprints & {
  *   readonly verified: Readonly<Record<string, string>>
+ *   readonly exercises?: Readonly<Record<string, ExerciseRecord>>
  * }} LabRecord
  */
 
@@ -27,5 +37,9 @@ export function readLabRecords() {
  * @param {LabRecord} record
  */
 export function writeLabRecord(id, record) {
-  writeFileSync(new URL(`${id}.json`, folder), `${JSON.stringify(record, null, 2)}\n`)
+  // Each answer is written on one line.
+  const text = JSON.stringify(record, null, 2).replace(/\{\n +"answer":.*?\n +\}/gs, (answer) =>
+    answer.replace(/\n +/g, ' '),
+  )
+  writeFileSync(new URL(`${id}.json`, folder), `${text}\n`)
 }

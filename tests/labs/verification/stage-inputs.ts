@@ -1,5 +1,6 @@
 /** Hashes what each stage of a lab's verification depends on. */
 import { createHash } from 'node:crypto'
+import { isImportedPatch } from '../../../app/exercise/exercise-folder.ts'
 import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { readLabFiles } from '../../../workers/read-labs.ts'
 import type { LabFingerprints } from '../../determinism/runs.ts'
@@ -13,24 +14,6 @@ import { type LabRecord, readLabRecords } from './lab-records.mjs'
 
 export const stageNames = ['scenarios', 'lesson', 'exercises'] as const
 export type StageName = (typeof stageNames)[number]
-
-/** This code can change a stage's result without changing a fingerprint. */
-const evaluatorSources: Readonly<Record<StageName, readonly string[]>> = {
-  scenarios: [],
-  lesson: ['event-selectors', 'number-format', 'resolve-event-link', 'resolve-live-number'].map(
-    (name) => `app/note/${name}.ts`,
-  ),
-  exercises: [
-    'workers/simulation/grade-exercise.ts',
-    'workers/simulation/sweep/test-races.ts',
-    'app/sweep/race-candidates.ts',
-    'app/exercise/draw-default-faults.ts',
-    'app/exercise/failed-requests.ts',
-    'app/exercise/find-grading-failure.ts',
-    'app/exercise/metric-targets.ts',
-    'app/exercise/plan-grading-runs.ts',
-  ],
-}
 
 const proseFields = new Set([
   ...['alias', 'title', 'section', 'task', 'checklist', 'constraints'],
@@ -61,19 +44,6 @@ function hashProgram(program: SourceSyntaxNode): string {
   return hash([text])
 }
 
-function hashEvaluator(file: string): string {
-  const { program } = parseRepositoryFile(file)
-  // Moving another file must not invalidate every record.
-  const body = (program.body as SourceSyntaxNode[]).filter(
-    ({ type }) => type !== 'ImportDeclaration',
-  )
-  return hashProgram({ ...program, body })
-}
-
-const evaluatorHashes = new Map(
-  stageNames.map((stage) => [stage, hash(evaluatorSources[stage].map(hashEvaluator))]),
-)
-
 function getStageOfFile(name: string): StageName {
   if (name.endsWith('.md') || name === 'views.ts') return 'lesson'
   return /^exercises(\.ts$|\/)/.test(name) ? 'exercises' : 'scenarios'
@@ -96,7 +66,6 @@ export function hashStageInputs(
   const hashStage = (name: StageName) =>
     hash([
       JSON.stringify(runs),
-      evaluatorHashes.get(name)!,
       ...hashes.flatMap(({ stage, digest }) => ([name, 'scenarios'].includes(stage) ? digest : [])),
     ])
   return {
@@ -104,6 +73,20 @@ export function hashStageInputs(
     lesson: hashStage('lesson'),
     exercises: hashStage('exercises'),
   }
+}
+
+/** An exercise does not depend on the folders of the others, unless patches are imported. */
+export function hashExerciseInputs(
+  { id, files }: LabFiles,
+  runs: LabFingerprints['runs'],
+  exercise: string,
+): string {
+  const isUsed = (name: string) =>
+    !name.startsWith('exercises/') ||
+    name.startsWith(`exercises/${exercise}/`) ||
+    isImportedPatch(files, name)
+  const used = Object.entries(files).filter(([name]) => isUsed(name))
+  return hashStageInputs({ id, files: Object.fromEntries(used) }, runs).exercises
 }
 
 /** Returns the stages whose inputs have changed since they passed. */

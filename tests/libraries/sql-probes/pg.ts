@@ -44,7 +44,14 @@ async function probeValues(pool: pg.Pool): Promise<unknown> {
     summarize(await pool.query({ text: 'select $1::int as n', values: [7], types })),
     await pool.query({ text: 'select 1', types: broken }).catch(describeError),
     await run(pool, 'select $1::jsonb', [[1, 2]]).then((error) => (error as { code: string }).code),
-    await run(pool, 'explain (costs off, format json) select 1'),
+    // The other fields of a plan depend on the version of PostgreSQL.
+    await pool
+      .query('explain (costs off, format json) select 1')
+      .then(({ command, rowCount, rows }) => [
+        command,
+        rowCount,
+        rows[0]['QUERY PLAN'][0].Plan['Node Type'],
+      ]),
     await run(pool, 'select $1', 5 as never),
     [pg.escapeIdentifier('a"b'), pg.escapeLiteral("it's"), pg.escapeLiteral('a\\b')],
   ]

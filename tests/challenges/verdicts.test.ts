@@ -1,10 +1,13 @@
-/** Declares the tests of one challenge. Each one has its own file, so they run in parallel. */
+/** Judges the reference designs, other valid designs, and invalid designs of the challenges. */
 import path from 'node:path'
-import { afterAll, expect, test } from 'vitest'
+import { afterAll, describe, type TestContext, test } from 'vitest'
+import type { Challenge } from '../../app/challenge/challenge-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
+import { readSelection } from '../support/test-scope.ts'
 import {
   type ChallengeCases,
   createCaseJudge,
+  type DesignCase,
   listDesignCases,
   listOutcomes,
 } from './design-cases.ts'
@@ -13,21 +16,48 @@ const root = path.join(import.meta.dirname, '../..')
 /** No lab is recommended if these fail only because a handler throws. */
 const objectives = ['availability', 'latency', 'audit']
 
-export function testChallenge(id: string, cases: ChallengeCases): void {
-  const challenge = readChallenges(path.join(root, 'patterns')).find((item) => item.id === id)!
-  const { judge, submitRenamed, close } = createCaseJudge(root)
-  afterAll(close)
+const selection = readSelection('ORRERY_DESIGNS')
 
-  test('has a second passing design and at least eight invalid ones', () => {
+const idleJudges: ReturnType<typeof createCaseJudge>[] = []
+afterAll(() => {
+  for (const { close } of idleJudges) close()
+})
+
+/** Concurrent tests get separate lab processes, which later tests reuse. */
+function borrowJudge({ onTestFinished }: TestContext) {
+  const judge = idleJudges.pop() ?? createCaseJudge(root)
+  onTestFinished(() => void idleJudges.push(judge))
+  return judge
+}
+
+/** `bank/stage-2` selects a reference design, and `bank/3-of-10` selects every tenth design. */
+function isSelected(id: string, { name, fails }: DesignCase, index: number): boolean {
+  if (selection === undefined) return true
+  return selection.some((selector) => {
+    const share = /^(.+)\/(\d+)-of-(\d+)$/.exec(selector)
+    if (share === null) return selector === `${id}/${name}` && fails === undefined
+    return share[1] === id && index % Number(share[3]) === Number(share[2]) - 1
+  })
+}
+
+for (const challenge of readChallenges(path.join(root, 'patterns'))) {
+  const { cases } = await import(`./designs/${challenge.id}.ts`)
+  describe.concurrent(challenge.id, () => testChallenge(challenge, cases))
+}
+
+function testChallenge(challenge: Challenge, cases: ChallengeCases): void {
+  test('has a second passing design and at least eight invalid ones', ({ expect }) => {
     expect(cases.designs.filter(({ fails }) => fails === undefined).length).toBeGreaterThan(0)
     expect(cases.designs.filter(({ fails }) => fails !== undefined).length).toBeGreaterThan(7)
   })
 
-  for (const item of listDesignCases(cases)) {
+  for (const [index, item] of listDesignCases(cases).entries()) {
+    if (!isSelected(challenge.id, item, index)) continue
     const { name, stage, fails } = item
     const outcome = fails === undefined ? 'passes' : `fails ${fails} in`
     test(`${name} ${outcome} stage ${stage}`, { timeout: 300_000 }, async (context) => {
-      const verdict = await judge(challenge, item)
+      const { expect } = context
+      const verdict = await borrowJudge(context).judge(challenge, item)
       const lacksServer = verdict.requirements.some(({ remedy }) => remedy === 'install-postgres')
       if (lacksServer && verdict.passed) {
         expect(verdict.complete).toBe(false)
@@ -52,7 +82,9 @@ export function testChallenge(id: string, cases: ChallengeCases): void {
     if (item.variable === undefined) continue
     test(`renamed copies of ${name} get one verdict in stage ${stage}`, {
       timeout: 900_000,
-    }, async () => {
+    }, async (context) => {
+      const { expect } = context
+      const { submitRenamed } = borrowJudge(context)
       const verdicts = []
       for (const variable of ['payer', 'debtor', 'origin']) {
         const verdict = await submitRenamed(challenge, item, variable)

@@ -1,0 +1,57 @@
+import { expect, test } from 'vitest'
+import {
+  answersFile,
+  designsFile,
+  divideUnits,
+  labFiles,
+  listAllUnits,
+  listQuickFiles,
+  planRotation,
+  slowUnitSeconds,
+} from '../../scripts/test-plan.mjs'
+import { readRepositoryFile, repositorySourceFiles } from '../support/source-files.ts'
+
+const selectShare = planRotation()
+const shares = Array.from({ length: 200 }, (_, seed) => selectShare(seed))
+const rotating = new Set(shares.flat().map(({ name }) => name))
+const quick = listQuickFiles()
+const units = listAllUnits()
+const testFiles = repositorySourceFiles.filter((file) => /\.(test|spec)\.\w+$/.test(file))
+
+test('every test file is in npm test or in the rotation', () => {
+  const covered = new Set([...quick, ...rotating, ...labFiles, answersFile, designsFile])
+  expect(testFiles.length).toBeGreaterThan(400)
+  expect(testFiles.filter((file) => !covered.has(file))).toEqual([])
+})
+
+test('the rotation reaches every lab, exercise, design, and slow test', () => {
+  const slow = quick.filter((file) => /tags: .*slow/.test(readRepositoryFile(file)))
+  const others = units.map(({ name }) => name).filter((name) => !quick.includes(name))
+  const missing = [...slow, ...others].filter((name) => !rotating.has(name))
+  expect(missing.filter((name) => !import.meta.url.endsWith(name))).toEqual([])
+})
+
+test('every share tests the released data, consent, and a stage of each challenge', () => {
+  const releases = testFiles.filter((file) => file.startsWith('tests/compatibility/release-'))
+  const challenges = repositorySourceFiles.flatMap(
+    (file) => /^patterns\/_challenges\/([^/]+)\/challenge\.ts$/.exec(file)?.[1] ?? [],
+  )
+  expect(releases.length).toBeGreaterThan(3)
+  expect(challenges.length).toBeGreaterThan(5)
+  const required = [...releases, ...challenges, 'tests/e2e/consent.spec.ts']
+  for (const share of shares) {
+    const names = share.map(({ name }) => name.replace(/\/stage-\d$/, ''))
+    expect(names).toEqual(expect.arrayContaining(required))
+  }
+})
+
+test('the plan names only tests that exist', () => {
+  const known = new Set([...testFiles, ...units.map(({ name }) => name)])
+  const named = [...quick, ...labFiles, answersFile, designsFile, ...Object.keys(slowUnitSeconds)]
+  expect(named.filter((name) => !known.has(name))).toEqual([])
+})
+
+test('shards contain every unit once', () => {
+  const sharded = divideUnits(units, 7).flat()
+  expect(sharded.map(({ name }) => name).sort()).toEqual(units.map(({ name }) => name).sort())
+})
