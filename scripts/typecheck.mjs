@@ -45,8 +45,11 @@ function check(folder, project) {
   return new Promise((resolve, reject) => {
     const cacheFile = path.join(cacheFolder, `${folder.replaceAll('/', '.')}.json`)
     const cacheArgs = ['--incremental', '--tsBuildInfoFile', cacheFile]
-    const child = spawn(process.execPath, [compiler, '-p', project, ...cacheArgs], {
+    // Two projects already run at a time, and parallel checkers would repeat each other's work.
+    const args = [compiler, '-p', project, '--checkers', '1', ...cacheArgs]
+    const child = spawn(process.execPath, args, {
       cwd: root,
+      env: { GOGC: '400', ...process.env },
       stdio: ['ignore', 'pipe', 'inherit'],
     })
     createInterface(child.stdout).on('line', (line) => console.log(restoreVariantPath(line)))
