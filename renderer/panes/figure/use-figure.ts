@@ -1,6 +1,5 @@
 /** Derives the figure of the displayed run, and follows the cues of the lesson. */
 import { useEffect, useMemo, useRef } from 'react'
-import type { TraceReader } from '../../../app/trace/reader.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import type { RunStore } from '../../workspace/current-run/run-store.ts'
@@ -10,6 +9,7 @@ import { type FigureCue, figureCueStore } from './figure-cue.ts'
 import { playFigure } from './figure-playback.ts'
 import { FigureRun, type Period } from './frame.ts'
 import { type FigurePlan, getFigurePeriod, planFigure } from './plan-figure.ts'
+import { bindCue, resolveCue } from './resolve-cue.ts'
 import { chosenViewStore } from './use-displayed-view.ts'
 
 export interface Figure {
@@ -22,8 +22,6 @@ export interface Figure {
   readonly isOutdated: boolean
 }
 
-/** A cue applies only to the run that was displayed when it was given. */
-const cuedRuns = new WeakMap<FigureCue, TraceReader>()
 const playedCues = new WeakSet<FigureCue>()
 
 /** Returns null until a run of the open lab has ended. */
@@ -48,8 +46,8 @@ export function useFigure(): Figure | null {
   const plan = useMemo(() => run && planFigure(view, run), [view, run])
 
   const latestCue = useStore(figureCueStore, ({ cue }) => cue)
-  if (latestCue !== null && !cuedRuns.has(latestCue)) cuedRuns.set(latestCue, store.state.reader)
-  const cue = latestCue !== null && cuedRuns.get(latestCue) === reader ? latestCue : null
+  if (latestCue !== null) bindCue(latestCue, store.state)
+  const cue = latestCue && state && resolveCue(latestCue, state)
   const period = useMemo(
     () => run && plan && getFigurePeriod(plan, run, cue?.row ?? 0),
     [run, plan, cue],
