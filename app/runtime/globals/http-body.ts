@@ -1,4 +1,5 @@
 /** The body of a `Request` or a `Response`. A body is always held in memory as a whole. */
+import { reportRefusal } from '../report-refusal.ts'
 import type { AbortSignal } from './abort.ts'
 import { DOMException } from './event-target.ts'
 import type { Headers } from './headers.ts'
@@ -12,9 +13,11 @@ export type BodyContent = string | Uint8Array
 const formContentType = 'application/x-www-form-urlencoded'
 
 const createUnsupportedError = (feature: string) =>
-  new TypeError(
-    `${feature} is not available in the simulation. ` +
-      'Use a complete body: a string, JSON, bytes, or URLSearchParams.',
+  reportRefusal(
+    new TypeError(
+      `${feature} is not available in the simulation. ` +
+        'Use a complete body: a string, JSON, bytes, or URLSearchParams.',
+    ),
   )
 
 const toBytes = (content: BodyContent): Uint8Array =>

@@ -8,6 +8,7 @@ import { ScheduledActionCode } from '../../engine/scheduler/event-action-codes.t
 import type { Simulation } from '../../engine/simulation.ts'
 import { locateLine } from '../../engine/source-locations.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
+import { sendRefusalsTo } from '../report-refusal.ts'
 import { toTimerDelay } from '../sdk/timer-delay.ts'
 import { installAsyncGeneratorMethods } from './async-generators.ts'
 import {
@@ -48,6 +49,7 @@ export function enterLabContext(definition: object): void {
 export function setActiveSimulation(sim: Simulation | null): void {
   leaveLabCode()
   running = sim
+  sendRefusalsTo(sim)
   setAsyncContext(0, null)
   fallbackRandom = new SeededRandom(sim?.seed ?? 0, 0)
   // Reset the last match, which `RegExp` stores globally.

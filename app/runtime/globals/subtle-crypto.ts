@@ -1,4 +1,5 @@
 /** Implements `crypto.subtle` and `CryptoKey`. Only digests and HMAC are supported. */
+import { reportRefusal } from '../report-refusal.ts'
 import { DOMException } from './event-target.ts'
 import type { HostFunctions } from './host-functions.ts'
 import { decodeBase64, encodeBase64 } from './installed-globals.ts'
@@ -77,7 +78,7 @@ function assertHmac(algorithm: Algorithm): void {
   const name = getName(algorithm)
   if (name.toUpperCase() === 'HMAC') return
   const message = `${name} is not available in the simulation. Use HMAC (HS256, HS384, or HS512).`
-  throw new DOMException(message, 'NotSupportedError')
+  throw reportRefusal(new DOMException(message, 'NotSupportedError'))
 }
 
 function createUnknownHashError(name: string): DOMException {

@@ -1,6 +1,8 @@
 /** Connects the client of a component to its service. */
+
 import { asyncContext } from '../../engine/async-context.ts'
 import type { DeployedService } from '../../engine/instances/instance.ts'
+import { reportRefusal } from '../report-refusal.ts'
 import { describeValue } from '../sdk/call-site.ts'
 import type { CallFunction } from '../sdk/rpc.ts'
 import { isRecord } from '../sdk/validate-arguments.ts'
@@ -48,5 +50,7 @@ export function readOptions(
     unknown === false
       ? `the options must be an object, but received ${describeValue(options)}`
       : `the option '${unknown}' is not available`
-  throw new TypeError(`${caller}(): ${problem}. Available options: ${names.join(', ')}.`)
+  throw reportRefusal(
+    new TypeError(`${caller}(): ${problem}. Available options: ${names.join(', ')}.`),
+  )
 }

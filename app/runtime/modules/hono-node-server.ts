@@ -1,4 +1,5 @@
 /** Implements `@hono/node-server` with the SDK's `serve`. The port is only reported back. */
+import { reportRefusal } from '../report-refusal.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 
 interface ServerOptions {
@@ -18,9 +19,11 @@ export function createHonoNodeServerModule({ getBinding }: BuiltinModuleContext)
       /** The server emits no events, because listening cannot fail. */
       on: () => server,
       close: () => {
-        throw new TypeError(
-          'server.close() is not available in the simulation. To drain an instance, use ' +
-            'platform.stop() or a stop fault.',
+        throw reportRefusal(
+          new TypeError(
+            'server.close() is not available in the simulation. To drain an instance, use ' +
+              'platform.stop() or a stop fault.',
+          ),
         )
       },
     }

@@ -1,8 +1,9 @@
 /** Reports the use of Node.js APIs that the simulation does not implement. */
+import { reportRefusal } from '../report-refusal.ts'
 
 export function createUnsupportedError(feature: string, advice: string): Error {
   const error = new Error(`${feature} is not available in the simulation. ${advice}`)
-  return Object.assign(error, { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' })
+  return reportRefusal(Object.assign(error, { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' }))
 }
 
 /** Returns exports that throw when they are called or constructed. */

@@ -1,9 +1,11 @@
 /** Restricts a metered service to the resources that its design declares and pays for. */
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import type { InstanceMeter } from '../../engine/metering/meter-interface.ts'
 import { measureMessageBytes } from '../../engine/metering/payload-size.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import type { MeterSpec } from '../../sdk/orrery.d.ts'
+import { reportRefusal } from '../report-refusal.ts'
 import type { BrokerClient } from './messaging.ts'
 
 /**
@@ -32,8 +34,8 @@ export function authorizeMeteredCall(
 /** Throws a TypeError if the instance is metered, because its machines are fixed. */
 export function rejectMeteredPlatformUse({ meter }: ServiceInstance, name: string): void {
   if (meter === null) return
-  throw new TypeError(
-    `${name} is not available. To change the number of instances, edit system.ts.`,
+  throw reportRefusal(
+    new TypeError(`${name} is not available. To change the number of instances, edit system.ts.`),
   )
 }
 

@@ -1,4 +1,5 @@
 /** The public interface of `pg.Client`. */
+import { reportRefusal } from '../../report-refusal.ts'
 import {
   type ClientConfig,
   ClientConnection,
@@ -82,8 +83,10 @@ export function createClientClass(
       }
       const config: QueryArgument = typeof query === 'string' ? { text: query } : query
       if (typeof config.submit === 'function') {
-        throw new TypeError(
-          'Cursors, query streams, and COPY streams are not available in the simulation. Read the rows in pages with LIMIT, or use DECLARE and FETCH in a transaction',
+        throw reportRefusal(
+          new TypeError(
+            'Cursors, query streams, and COPY streams are not available in the simulation. Read the rows in pages with LIMIT, or use DECLARE and FETCH in a transaction',
+          ),
         )
       }
       const hasOnlyCallback = typeof values === 'function'

@@ -1,0 +1,27 @@
+/** Turns the refusal of a feature into a warning at the running code, which may catch the error. */
+import { asyncContext } from '../engine/async-context.ts'
+import { warnAboutLimit } from '../engine/limit-warnings.ts'
+import type { Simulation } from '../engine/simulation.ts'
+import { encodeLine } from '../engine/source-locations.ts'
+import { findErrorSourceLocation } from './locate-error.ts'
+
+/** A realm runs one simulation at a time. */
+let sim: Simulation | null = null
+
+export function sendRefusalsTo(simulation: Simulation | null): void {
+  sim = simulation
+}
+
+/** Warns once per run that the running code uses something that the simulation lacks. */
+export function warnAtRunningCode(message: string): void {
+  if (!sim?.current?.alive) return
+  const frame = findErrorSourceLocation(new Error())
+  const line = encodeLine(frame.file, frame.line ?? 0) || asyncContext.line
+  warnAboutLimit({ sim, instance: sim.current, line }, message)
+}
+
+/** Returns its argument, as in `throw reportRefusal(new TypeError(message))`. */
+export function reportRefusal<Refusal extends { message: string }>(error: Refusal): Refusal {
+  warnAtRunningCode(error.message)
+  return error
+}
