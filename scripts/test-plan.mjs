@@ -20,6 +20,7 @@ const toTestPaths = (names) => names.map((name) => `tests/${name}.test.ts`)
 
 /** The integration tests of `npm test`, which omits their tests with the tag `slow`. */
 export const quickIntegrationFiles = toTestPaths([
+  'figures/layouts',
   'http/services',
   'integration/contract',
   'integration/grading',
