@@ -26,7 +26,7 @@ export async function saveThumbnails(root: string): Promise<void> {
       )
       await page.evaluate('document.fonts.ready')
       const box = (await page.locator('figure > svg').boundingBox())!
-      const clip = { ...box, scale: widthPx / box.width }
+      const clip = { ...box, height: figureSizes.smallest[1], scale: widthPx / box.width }
       const { data } = await session.send('Page.captureScreenshot', {
         format: 'webp',
         quality: 70,

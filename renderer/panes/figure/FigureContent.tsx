@@ -5,6 +5,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { FigureDrawing } from './FigureDrawing.tsx'
 import { FigureTransport } from './FigureTransport.tsx'
 import { clamp, createFrame, drawingSize, type Frame } from './frame.ts'
+import { faultTrackPx } from './parts/FaultTrack.tsx'
 import { getFigureCaption } from './plan-figure.ts'
 import type { Figure } from './use-figure.ts'
 import './figure.css'
@@ -26,9 +27,13 @@ interface FigureContentProps {
 export function FigureContent({ figure, name, isOverview = false }: FigureContentProps) {
   const { plan, isOutdated } = figure
   const { ref, widthPx, heightPx } = useElementSize<HTMLDivElement>()
-  const fit = Math.min(1, widthPx / drawingSize.minWidth, heightPx / drawingSize.minHeight)
+  const fit = Math.min(
+    1,
+    widthPx / drawingSize.minWidth,
+    heightPx / (drawingSize.minHeight + faultTrackPx),
+  )
   const scale = Math.max(isOverview ? minOverviewScale : minReadableScale, fit)
-  const frame = getFrame(figure, widthPx / scale, heightPx / scale, isOverview)
+  const frame = getFrame(figure, widthPx / scale, heightPx / scale - faultTrackPx, isOverview)
   const caption = getFigureCaption(plan, frame)
   const width = frame.width * scale
   const moments = [...(plan.view?.data.moments ?? plan.view?.captions ?? [])].map(

@@ -1,4 +1,5 @@
 import type { FigureKind, Frame } from './frame.ts'
+import { FaultTrack, faultTrackPx } from './parts/FaultTrack.tsx'
 import { StripePatterns } from './parts/shapes.tsx'
 
 /** Draws one frame of a figure. Its caption is also its accessible name. */
@@ -10,7 +11,7 @@ export function FigureDrawing(props: {
   scale: number
 }) {
   const { kind, data, frame, caption, scale } = props
-  const { width, height } = frame
+  const [width, height] = [frame.width, frame.height + faultTrackPx]
   return (
     <svg
       className="figure-drawing"
@@ -22,6 +23,7 @@ export function FigureDrawing(props: {
     >
       <StripePatterns />
       <kind.Drawing data={data} frame={frame} />
+      <FaultTrack frame={frame} />
     </svg>
   )
 }

@@ -1,5 +1,8 @@
 /** A frame is everything that a drawing needs besides its data: a size and a moment of a run. */
 import type { ReactNode } from 'react'
+import { collectFaultMarks, type FaultMarks } from '../../../app/trace/fault-marks.ts'
+import { isSeparatedByPartition } from '../../../app/trace/fault-target-names.ts'
+import type { TraceLane } from '../../../app/trace/format.ts'
 import { OutageIndex, type OutageKind } from '../../../app/trace/indexes/outages.ts'
 import type { TraceReader } from '../../../app/trace/reader.ts'
 import { getServiceColorByName } from '../../base/theme/colours.ts'
@@ -27,6 +30,7 @@ export class FigureRun {
   readonly endMs: number
   readonly #services: readonly string[]
   readonly #outages: OutageIndex
+  #faultMarks: FaultMarks | undefined
 
   /** `services` is in the order that determines their colors. */
   constructor(reader: TraceReader, endMs: number, services: readonly string[]) {
@@ -51,6 +55,28 @@ export class FigureRun {
   /** Returns the color of a service, or of an instance such as `server#2`. */
   getColor(name: string): string {
     return getServiceColorByName(this.#services, name.replace(/#.*/, ''))
+  }
+
+  get faultMarks(): FaultMarks {
+    this.#faultMarks ??= collectFaultMarks(this.reader)
+    return this.#faultMarks
+  }
+
+  /** Returns whether a partition separates two machines at a row. `*` stands for all others. */
+  isCut(a: string, b: string, row: number): boolean {
+    const getLane = (name: string): TraceLane =>
+      this.reader.lanes.find((lane) => lane.name === name) ?? {
+        name,
+        service: name,
+        kind: 'service',
+      }
+    return this.faultMarks.faults.some(
+      ({ kind, target, peer, from, to }) =>
+        kind === 'partition' &&
+        from <= row &&
+        row < to &&
+        isSeparatedByPartition({ a: target, b: peer }, getLane(a), getLane(b)),
+    )
   }
 
   /** Returns the outages of an instance as ranges of events. `to` is infinite if it never ends. */
@@ -96,6 +122,8 @@ export interface Frame extends FrameInput {
   isFocus(event: number): boolean
   /** Returns the fault or lifecycle state of an instance now, apart from partitions. */
   getOutage(instance: string): OutageKind | null
+  /** Returns whether a partition separates two machines now. `*` stands for all others. */
+  isCut(a: string, b: string): boolean
 }
 
 export const clamp = (value: number, min: number, max: number): number =>
@@ -128,6 +156,7 @@ export function createFrame(input: FrameInput): Frame {
     isFocus: (event) =>
       focusEvent > 0 &&
       (event === focusEvent || (focusRequest > 0 && run.getRequest(event) === focusRequest)),
+    isCut: (a, b) => run.isCut(a, b, row),
     getOutage: (instance) =>
       run
         .listOutages(instance)

@@ -22,6 +22,13 @@ export function getRoutePoint(points: readonly Point[], share: number): Point {
   return getCurvePoint(points[index]!, points[index + 1]!, position - index)
 }
 
+export const padBox = ({ x, y, width, height }: Box, by = 4): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+})
+
 export interface DotGrid {
   readonly columns: number
   readonly rows: number

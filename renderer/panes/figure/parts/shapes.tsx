@@ -1,8 +1,8 @@
 /** Each kind of thing has one shape in every figure. */
 import type { ReactNode } from 'react'
-import { t } from '../../../base/i18n/translate.ts'
-import type { Frame } from '../frame.ts'
+import { type Frame, marginPx } from '../frame.ts'
 import { type Tone, tones } from './colors.ts'
+import { describeOutage } from './outage-words.ts'
 import { Label, measureText } from './text.tsx'
 
 export interface Point {
@@ -12,6 +12,11 @@ export interface Point {
 export interface Box extends Point {
   readonly width: number
   readonly height: number
+}
+
+/** A mark with an event leads to that event's history. Other elements can set `data-event`. */
+interface Traceable {
+  readonly event?: number | undefined
 }
 
 /** Returns the fill for something that is stale or, with the tone `failure`, down. */
@@ -42,19 +47,20 @@ export function StripePatterns() {
  * or incorrect, and `failed` if it got none.
  */
 export function RequestDot(
-  props: Point & {
-    tone?: Tone
-    state?: 'normal' | 'hollow' | 'wrong' | 'failed'
-    radius?: number
-    isFocus?: boolean
-  },
+  props: Point &
+    Traceable & {
+      tone?: Tone
+      state?: 'normal' | 'hollow' | 'wrong' | 'failed'
+      radius?: number
+      isFocus?: boolean
+    },
 ) {
   const { x, y, tone = 'subject', state = 'normal', radius: r = 5, isFocus } = props
   const cross = `M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`
   const exclamation = `M${x} ${y - r * 0.52}v${r * 0.55}m0 ${r * 0.48}v0.1`
   const fill = state === 'wrong' ? tones.failure.line : tones[tone].line
   return (
-    <>
+    <g data-event={props.event}>
       {isFocus && <circle cx={x} cy={y} r={r + 3.5} className="figure-focus" />}
       {state === 'failed' && <path d={cross} stroke={tones.failure.line} strokeWidth={r * 0.45} />}
       {state === 'hollow' && (
@@ -69,22 +75,24 @@ export function RequestDot(
       )}
       {(state === 'normal' || state === 'wrong') && <circle cx={x} cy={y} r={r} fill={fill} />}
       {state === 'wrong' && <path d={exclamation} stroke="var(--paper)" strokeWidth={r * 0.28} />}
-    </>
+    </g>
   )
 }
 
 /** An outline with a tone: a row, a table cell, or a bar. Dashes mean that it is missing. */
 export function Cell(
-  props: Box & {
-    tone?: Tone
-    state?: 'normal' | 'missing' | 'stale' | 'violation'
-    radius?: number
-  },
+  props: Box &
+    Traceable & {
+      tone?: Tone
+      state?: 'normal' | 'missing' | 'stale' | 'violation'
+      radius?: number
+    },
 ) {
   const { x, y, width, height, tone = 'subject', state = 'normal', radius = 2 } = props
   const isStriped = state === 'stale' || state === 'violation'
   return (
     <rect
+      data-event={props.event}
       x={x}
       y={y}
       width={Math.max(0, width)}
@@ -99,11 +107,13 @@ export function Cell(
 }
 
 /** A message with its payload, centered on a point. */
-export function MessagePill({ x, y, text, tone }: Point & { text: string; tone?: Tone }) {
+export function MessagePill(props: Point & Traceable & { text: string; tone?: Tone }) {
+  const { x, y, text, tone, event } = props
   const width = Math.min(180, measureText(text, { isMono: true })) + 20
   return (
     <>
       <Cell
+        event={event}
         x={x - width / 2}
         y={y - 12}
         width={width}
@@ -164,12 +174,7 @@ export function InstanceBox(
   const outage = frame.getOutage(name)
   const isDown = outage === 'crash'
   const isAbsent = outage === 'gone' || outage === 'starting'
-  const faults: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-    slow: t('figure.slow'),
-  }
-  const fault = faults[outage ?? '']
+  const fault = describeOutage(outage ?? (frame.isCut(name, '*') ? 'partition' : null))
   const baseline = props.titleY ?? y + Math.min(23, height / 2 + 5)
   const titleWidth = Math.min(width - 37, measureText(title, { size: 14, isBold: true }))
   const note = fault ?? props.note ?? ''
@@ -177,13 +182,14 @@ export function InstanceBox(
   return (
     <>
       <rect
+        data-machine={name}
         x={x}
         y={y}
         width={width}
         height={height}
         rx={8}
         fill={isDown ? getStripes('failure') : isAbsent ? 'none' : tones.context.fill}
-        stroke={tones[isDown ? 'failure' : 'context'].line}
+        stroke={tones[fault ? 'failure' : 'context'].line}
         strokeWidth={1.25}
         strokeDasharray={isAbsent ? '4 3' : undefined}
       />
@@ -216,12 +222,8 @@ export function InstanceBox(
 }
 
 /** A server's core. The arc shows the progress of the request that it is working on. */
-export function BusyRing({
-  x,
-  y,
-  progress,
-  tone = 'subject',
-}: Point & { progress: number | null; tone?: Tone }) {
+export function BusyRing(props: Point & Traceable & { progress: number | null; tone?: Tone }) {
+  const { x, y, progress, event, tone = 'subject' } = props
   const circumference = 2 * Math.PI * 11
   return (
     <>
@@ -237,7 +239,7 @@ export function BusyRing({
             strokeDasharray={`${progress * circumference} ${circumference}`}
             transform={`rotate(-90 ${x} ${y})`}
           />
-          <RequestDot x={x} y={y} tone={tone} />
+          <RequestDot x={x} y={y} tone={tone} event={event} />
         </>
       )}
     </>
@@ -260,7 +262,23 @@ export function ArrowHead({
   )
 }
 
-/** Outlines a part of the drawing while a lesson link names it. */
-export function Highlight({ frame, part, ...box }: Box & { frame: Frame; part: string }) {
-  return frame.part === part && <rect {...box} rx={8} className="figure-highlight" />
+/** A straight arrow whose tip is at `to`. */
+export function Arrow(props: { from: Point; to: Point; tone?: Tone; width?: number }) {
+  const { from, to, tone = 'context', width = 1.5 } = props
+  const angle = Math.atan2(to.y - from.y, to.x - from.x)
+  const end = `${to.x - 6 * Math.cos(angle)} ${to.y - 6 * Math.sin(angle)}`
+  return (
+    <>
+      <path d={`M${from.x} ${from.y}L${end}`} stroke={tones[tone].line} strokeWidth={width} />
+      <ArrowHead {...to} angle={(angle * 180) / Math.PI} tone={tone} />
+    </>
+  )
+}
+
+/** Outlines a part while a lesson link names it. By default, it spans the drawing's width. */
+export function Highlight(props: Partial<Box> & { frame: Frame; part: string }) {
+  const { frame, part, y, height, x = marginPx - 8, width = frame.width - 2 * x } = props
+  return (
+    frame.part === part && <rect {...{ x, y, width, height }} rx={8} className="figure-highlight" />
+  )
 }

@@ -20,7 +20,7 @@ export function measureText(text: string, { size = 13, isBold, isMono }: TextSty
   return ems * size * (isBold ? 1.03 : 1)
 }
 
-function shorten(text: string, maxWidth: number, style: TextStyle): string {
+export function shortenText(text: string, maxWidth: number, style: TextStyle = {}): string {
   if (measureText(text, style) <= maxWidth) return text
   let kept = text
   while (kept !== '' && measureText(`${kept}…`, style) > maxWidth) kept = kept.slice(0, -1)
@@ -64,10 +64,19 @@ export function Label(props: LabelProps) {
       textAnchor={anchor}
       className={[isMono && 'figure-mono', hasHalo && 'figure-halo'].filter(Boolean).join(' ')}
     >
-      {maxWidth === undefined ? children : shorten(children, maxWidth, props)}
+      {maxWidth === undefined ? children : shortenText(children, maxWidth, props)}
     </text>
   )
 }
+
+/** Returns the properties that center a label in a box. */
+export const centerText = ({
+  x,
+  y,
+  width,
+  height,
+}: Record<'x' | 'y' | 'width' | 'height', number>) =>
+  ({ x: x + width / 2, y: y + height / 2 + 4.5, anchor: 'middle' }) as const
 
 /** The number that makes a figure's point, followed by what it counts. */
 export function BigNumber(props: {

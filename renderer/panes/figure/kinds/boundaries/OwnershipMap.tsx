@@ -7,14 +7,7 @@ import type {
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import {
-  ArrowHead,
-  type Box,
-  Cell,
-  InstanceBox,
-  MessagePill,
-  RequestDot,
-} from '../../parts/shapes.tsx'
+import { Arrow, type Box, Cell, InstanceBox, MessagePill, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { connectBoxes } from './lay-out-boundaries.ts'
@@ -51,7 +44,12 @@ export function OwnershipMap(props: { map: BoundaryMap; frame: Frame; lanesTop: 
         if (!from || !to || from === to) return null
         const isPaired = arrows.has(`${to.id} ${from.id}`)
         return (
-          <Arrow key={id} {...{ crossings, frame, isPaired }} from={place(from)} to={place(to)} />
+          <Crossings
+            key={id}
+            {...{ crossings, frame, isPaired }}
+            from={place(from)}
+            to={place(to)}
+          />
         )
       })}
       {map.marks?.map(({ event, text }) => {
@@ -99,7 +97,7 @@ function Card({ card, frame, ...box }: Box & { card: BoundaryCard; frame: Frame 
     const isWrong = lines[0]?.state === 'wrong'
     return (
       <>
-        <Cell {...box} radius={12} tone={isWrong ? 'failure' : 'context'} />
+        <Cell event={card.event} {...box} radius={12} tone={isWrong ? 'failure' : 'context'} />
         <Label x={x + width / 2} y={y + height / 2 - 12} anchor="middle" maxWidth={width - 20}>
           {title}
         </Label>
@@ -118,7 +116,13 @@ function Card({ card, frame, ...box }: Box & { card: BoundaryCard; frame: Frame 
   }
   return (
     <>
-      <rect {...box} fill="var(--paper)" stroke={tones.subject.line} strokeWidth={1.25} />
+      <rect
+        {...box}
+        fill="var(--paper)"
+        data-event={card.event}
+        stroke={tones.subject.line}
+        strokeWidth={1.25}
+      />
       <Cell {...box} height={headerPx - 2} radius={0} />
       <Label x={x + 12} y={y + 19} {...heading}>
         {title}
@@ -173,7 +177,7 @@ function Lines({
   })
 }
 
-interface ArrowProps {
+interface CrossingsProps {
   readonly crossings: readonly BoundaryCrossing[]
   readonly frame: Frame
   readonly from: Box
@@ -182,7 +186,7 @@ interface ArrowProps {
   readonly isPaired: boolean
 }
 
-function Arrow({ crossings, frame, from, to, isPaired }: ArrowProps) {
+function Crossings({ crossings, frame, from, to, isPaired }: CrossingsProps) {
   const [start, end] = connectBoxes(from, to)
   const angle = Math.atan2(end.y - start.y, end.x - start.x)
   const shift = isPaired ? 14 : 0
@@ -203,20 +207,23 @@ function Arrow({ crossings, frame, from, to, isPaired }: ArrowProps) {
     <>
       {!latest && <path d={`M${tail.x} ${tail.y}L${tip.x} ${tip.y}`} stroke="var(--line)" />}
       {latest && (
-        <>
-          <path
-            d={`M${tail.x} ${tail.y}L${tip.x - 7 * Math.cos(angle)} ${tip.y - 7 * Math.sin(angle)}`}
-            stroke={tones[tone].line}
-            strokeWidth={latest.label === undefined ? clamp(1 + arrived.length * 0.6, 2, 4) : 2}
-          />
-          <ArrowHead {...tip} angle={(angle * 180) / Math.PI} tone={tone} />
-        </>
+        <Arrow
+          from={tail}
+          to={tip}
+          tone={tone}
+          width={latest.label === undefined ? clamp(1 + arrived.length * 0.6, 2, 4) : 2}
+        />
       )}
       {crossings.slice(arrived.length).map(({ event }) => (
-        <RequestDot key={event} {...getPoint(frame.approach(event))} />
+        <RequestDot key={event} event={event} {...getPoint(frame.approach(event))} />
       ))}
       {latest && (
-        <MessagePill {...middle} text={latest.label ?? String(arrived.length)} tone={tone} />
+        <MessagePill
+          event={latest.event}
+          {...middle}
+          text={latest.label ?? String(arrived.length)}
+          tone={tone}
+        />
       )}
       {latest?.note !== undefined && (
         <Label

@@ -3,12 +3,13 @@ import { useMemo } from 'react'
 import type { BoundariesData, BoundaryRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import { clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { fitDotGrid, getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
 import { Cell, ClientPill, InstanceBox, MessagePill, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { getDotStyle, groupOutcomes, listEnded } from './boundaries-state.ts'
 import {
   listFrames,
@@ -96,13 +97,14 @@ function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
         return (
           <g key={name}>
             <TrackLabel y={y} title={name} />
-            <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
+            <TrackLine frame={frame} y={y} />
             {ended.map(
               (request) =>
                 request.path[0] === name &&
                 frame.run.getMs(request.endEvent) >= frame.period.fromMs && (
                   <RequestDot
                     key={request.event}
+                    event={request.event}
                     x={frame.getX(frame.run.getMs(request.endEvent))}
                     y={y}
                     radius={data.requests.length > maxLabeled ? 4.5 : 7}
@@ -217,7 +219,13 @@ function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode })
         const statusWidth = Math.min(width / 2, measureText(status, { isBold: true, size }))
         return (
           <g key={id}>
-            <RequestDot x={x + 17} y={baseline - 4.5} radius={5.5} {...getDotStyle(first)} />
+            <RequestDot
+              event={first.event}
+              x={x + 17}
+              y={baseline - 4.5}
+              radius={5.5}
+              {...getDotStyle(first)}
+            />
             <Label
               x={x + 29}
               y={baseline}
@@ -244,6 +252,7 @@ function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode })
       {queue.slice(0, grid.capacity).map(({ event }, i) => (
         <RequestDot
           key={event}
+          event={event}
           x={x + 12 + ((i % grid.columns) + 0.5) * grid.pitch}
           y={y + height - 10 - (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
           radius={grid.radius}
@@ -292,13 +301,20 @@ function Travelers({ data, frame, places }: PartProps) {
           )}
           {request === labeled ? (
             <MessagePill
+              event={event}
               x={x}
               y={point.y}
               text={text}
               tone={hasEnded && verdict === 'violation' ? 'failure' : tone}
             />
           ) : (
-            <RequestDot x={x} y={point.y} tone={tone} state={hasEnded ? state : 'normal'} />
+            <RequestDot
+              event={event}
+              x={x}
+              y={point.y}
+              tone={tone}
+              state={hasEnded ? state : 'normal'}
+            />
           )}
         </g>
       )

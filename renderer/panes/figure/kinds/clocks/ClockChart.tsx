@@ -10,6 +10,7 @@ import {
   type Period,
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { ArrowHead, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
@@ -157,6 +158,7 @@ export function ClockChart({ data, frame, ids, pair, top }: ChartProps) {
         .map((id) => (
           <RequestDot
             key={id.event}
+            event={id.event}
             {...getPoint(id)}
             radius={isHarm(id) ? Math.max(6, radius) : radius}
             tone={isAhead(id) ? 'other' : id.clock === emphasized ? 'subject' : 'context'}
@@ -172,7 +174,7 @@ export function ClockChart({ data, frame, ids, pair, top }: ChartProps) {
       {steps.slice(0, 1).map((step) => (
         <StepLabel key={step.reading.event} {...{ step, frame, getY }} />
       ))}
-      <Legend data={data} frame={frame} ids={visible} top={ceiling} />
+      <ClockLegend data={data} frame={frame} ids={visible} top={ceiling} />
     </>
   )
 }
@@ -244,40 +246,20 @@ function ClockLine(props: Omit<StepProps, 'step'> & { stretch: Stretch; isEmphas
   )
 }
 
-function Legend({ data, frame, ids, top }: Omit<ChartProps, 'pair'>) {
+function ClockLegend({ data, frame, ids, top }: Omit<ChartProps, 'pair'>) {
   const names = [...new Set(data.clocks.map(({ name }) => name))].slice(0, 2)
+  const wrong = { state: 'wrong' } as const
   const entries = [
     ...names.map((name, i) => ({
       text: t('clocksFigure.clock', { name: formatName(name) }),
       dot: { tone: i === 0 ? 'subject' : 'context' } as const,
     })),
-    ...[
-      {
-        isShown: ids.some(isAhead),
-        text: t('clocksFigure.ahead'),
-        dot: { tone: 'other' } as const,
-      },
-      {
-        isShown: ids.some(({ original }) => original),
-        text: t('clocksFigure.duplicate'),
-        dot: { state: 'wrong' } as const,
-      },
-      {
-        isShown: ids.some(isMisordered),
-        text: t('clocksFigure.misordered'),
-        dot: { state: 'wrong' } as const,
-      },
-    ].filter(({ isShown }) => isShown),
+    ids.some(isAhead) && { text: t('clocksFigure.ahead'), dot: { tone: 'other' } as const },
+    ids.some(({ original }) => original) && { text: t('clocksFigure.duplicate'), dot: wrong },
+    ids.some(isMisordered) && { text: t('clocksFigure.misordered'), dot: wrong },
   ]
   // The lines rise to the right, so the top left is empty unless a clock jumps ahead.
   const y = data.measure === 'lead' ? frame.height - axisHeightPx - 60 : top + 8
   const x = data.measure === 'lead' ? frame.width - marginPx - 280 : axisLeftPx + 20
-  return entries.map(({ text, dot }, i) => (
-    <g key={text}>
-      <RequestDot x={x} y={y + 20 * i} {...dot} />
-      <Label x={x + 13} y={y + 20 * i + 4.5} hasHalo maxWidth={266}>
-        {text}
-      </Label>
-    </g>
-  ))
+  return <Legend x={x - 6} y={y + 4.5} pitch={20} maxWidth={266} items={entries} />
 }

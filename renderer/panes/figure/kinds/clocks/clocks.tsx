@@ -118,7 +118,7 @@ function IdCard({
       </Label>
       {fields.map(({ name, value, left, width }) => (
         <g key={left}>
-          <Cell x={x + left} y={30} width={width} height={42} tone={tone} />
+          <Cell event={id.event} x={x + left} y={30} width={width} height={42} tone={tone} />
           <Label
             x={x + left + width / 2}
             y={57}

@@ -33,11 +33,19 @@ export function TtlBar({ copy, frame, ...box }: Box & { copy: CopyChange; frame:
 }
 
 export function EntryCell({ span, ...box }: Box & { span: Span | undefined; radius?: number }) {
-  if (span?.status === 'reserved') return <Cell {...box} tone="cost" state="missing" />
+  if (span?.status === 'reserved')
+    return <Cell event={span.copy.event} {...box} tone="cost" state="missing" />
   if (!span || !hasValue(span))
-    return <Cell {...box} tone={span?.isLostWrite ? 'failure' : 'context'} state="missing" />
+    return (
+      <Cell
+        event={span?.copy.event}
+        {...box}
+        tone={span?.isLostWrite ? 'failure' : 'context'}
+        state="missing"
+      />
+    )
   const state = span.status === 'stale' ? 'violation' : 'normal'
-  return <Cell {...box} tone={getTone(span.copy.version)} state={state} />
+  return <Cell event={span.copy.event} {...box} tone={getTone(span.copy.version)} state={state} />
 }
 
 /** The values that a copy has had, as a band along the time axis. */
@@ -96,6 +104,7 @@ export function ReadDot(props: Point & { read: CopyRead; frame: Frame; radius: n
   const state = (frame.has(read.endEvent) && harm) || usual
   return (
     <RequestDot
+      event={read.event}
       x={x}
       y={y}
       radius={state === 'wrong' ? radius + 1 : radius}

@@ -1,9 +1,10 @@
 /** The history of distant caches: the source, and the copy and the latency at each place. */
 import type { CopiesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, clamp, type DrawingProps, marginPx } from '../../frame.ts'
+import { clamp, type DrawingProps } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { CopyBand, formatWholeMs, isInPeriod, type LayoutProps, ReadDot } from './CopyParts.tsx'
 
 type Edge = Omit<LayoutProps, 'frame'> & { edge: { name: string; place: string } }
@@ -61,7 +62,7 @@ export function EdgesHistory(
                   : ''
               }
             />
-            <path d={`M${axisLeftPx} ${base}H${frame.width - marginPx}`} stroke="var(--line)" />
+            <TrackLine frame={frame} y={base} />
             {key !== undefined && (
               <CopyBand
                 spans={histories.get(key)?.spans ?? []}
@@ -120,7 +121,7 @@ function Fetches({
         title={t('copiesFigure.within', { name: data.source.name })}
         detail={t('copiesFigure.peakRate', { count: peak })}
       />
-      <path d={`M${axisLeftPx} ${bottom}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={bottom} />
       {[...counts].map(([ms, count]) => (
         <rect
           key={ms}

@@ -139,7 +139,9 @@ function Edge(props: EdgeProps & { box: Box; sourceX: number }) {
         const share = frame.approach(read.event, 0.4)
         const x = interpolate(placeRight + 6, box.x - 7, share)
         if (share > 0 && share < 1)
-          return <RequestDot key={read.event} x={x} y={y} radius={4} tone="context" />
+          return (
+            <RequestDot key={read.event} event={read.event} x={x} y={y} radius={4} tone="context" />
+          )
         const isAtEdge = share === 1 && frame.depart(read.endEvent, 0.4) < 1
         const backX = interpolate(x, placeRight + 6, frame.depart(read.endEvent, 0.4))
         return (
@@ -156,6 +158,7 @@ function Edge(props: EdgeProps & { box: Box; sourceX: number }) {
         return (
           <RequestDot
             key={sentEvent}
+            event={sentEvent}
             x={x}
             y={y}
             state={remaining < 1 ? 'normal' : 'hollow'}
@@ -299,7 +302,7 @@ function Source({ data, frame, box }: { data: CopiesData; frame: Frame; box: Box
       </Label>
       {original ? (
         <>
-          <Cell {...cell} tone={getTone(original.version)} />
+          <Cell event={original.event} {...cell} tone={getTone(original.version)} />
           <File {...cell} name={original.key} value={original.value} version={original.version} />
         </>
       ) : (
@@ -316,6 +319,7 @@ function Source({ data, frame, box }: { data: CopiesData; frame: Frame; box: Box
           {waiting.slice(0, grid.capacity).map(({ event }, i) => (
             <RequestDot
               key={event}
+              event={event}
               x={queue.x + ((i % grid.columns) + 0.5) * grid.pitch}
               y={queue.y + (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
               radius={grid.radius}

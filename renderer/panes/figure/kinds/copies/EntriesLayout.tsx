@@ -4,7 +4,7 @@ import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
 import {
   ArrowHead,
   type Box,
@@ -113,14 +113,14 @@ export function EntriesLayout(props: LayoutProps) {
             {data.cache && data.copies && (
               <Entry box={cell} name={key} span={span} frame={frame} isSmall={isGrid} />
             )}
-            {original && <Cell {...row} tone={getTone(original.version)} />}
+            {original && <Cell event={original.event} {...row} tone={getTone(original.version)} />}
             {original && !isGrid && (
               <>
                 <KeyAndValue box={row} name={key} value={original.value} />
                 <Comparison x={source.x - 15} y={y} span={span} size={7} />
               </>
             )}
-            {span?.status === 'stale' && <Highlight frame={frame} part="stale" {...pad(cell)} />}
+            {span?.status === 'stale' && <Highlight frame={frame} part="stale" {...padBox(cell)} />}
           </g>
         )
       })}
@@ -138,13 +138,6 @@ export function EntriesLayout(props: LayoutProps) {
     </>
   )
 }
-
-const pad = ({ x, y, width, height }: Box): Box => ({
-  x: x - 4,
-  y: y - 4,
-  width: width + 8,
-  height: height + 8,
-})
 
 function KeyAndValue({ box, name, value }: { box: Box; name: string; value: string }) {
   const y = box.y + box.height / 2 + 4.5
@@ -267,7 +260,7 @@ function Client({ data, frame, histories, layout }: Props) {
         const share = result ? frame.approach(event, hops) : 0
         if (share === 0 || share === 1) return null
         const point = getCurvePoint(from, getTarget(key), share)
-        return <RequestDot key={event} {...point} radius={3.5} tone="context" />
+        return <RequestDot key={event} event={event} {...point} radius={3.5} tone="context" />
       })}
       {target && (
         <>
@@ -280,7 +273,7 @@ function Client({ data, frame, histories, layout }: Props) {
             <Highlight
               frame={frame}
               part={current.result!}
-              {...pad(getRow(cache, Math.max(0, data.keys.indexOf(current.key))))}
+              {...padBox(getRow(cache, Math.max(0, data.keys.indexOf(current.key))))}
             />
           )}
         </>
@@ -331,11 +324,12 @@ function Queue({ data, frame, layout }: Props) {
         const share = frame.approach(event, hops)
         if (share === 0 || share === 1) return null
         const x = interpolate(startX + 16, cache.x, share)
-        return <RequestDot key={event} x={x} y={laneY} radius={3.5} tone="cost" />
+        return <RequestDot key={event} event={event} x={x} y={laneY} radius={3.5} tone="cost" />
       })}
       {shown.map(({ event }, i) => (
         <RequestDot
           key={event}
+          event={event}
           x={source.x - 9 - Math.floor(i / rows) * 11}
           y={laneY + ((i % rows) - (rows - 1) / 2) * 11}
           radius={4.5}

@@ -156,6 +156,7 @@ function Slot(props: {
       <rect
         {...box}
         rx={2}
+        data-event={copy?.event}
         fill={isCurrent ? tones.subject.fill : 'var(--paper)'}
         stroke={tones[isCurrent ? 'subject' : 'context'].line}
         strokeWidth={isCurrent ? 2 : 1}

@@ -41,11 +41,12 @@ export function FieldsHistory(props: { fields: CopyFields; frame: Frame; top: nu
         .filter(({ event }) => frame.has(event))
         .map(({ event, amount, isFailure }) => {
           if (amount === undefined)
-            return <RequestDot key={event} x={getX(event)} y={zero} state="failed" />
+            return <RequestDot key={event} event={event} x={getX(event)} y={zero} state="failed" />
           const height = Math.max(2, (Math.abs(amount) / max) * (zero - top - 6))
           return (
             <Cell
               key={event}
+              event={event}
               x={getX(event) - 6}
               y={amount < 0 ? zero : zero - height}
               width={12}

@@ -168,9 +168,11 @@ export function FieldsLayout({ data, frame }: DrawingProps<CopiesData>) {
       {sent.map((field, index) => (
         <FieldRow key={field.name} field={field} box={getRow(left, index)} />
       ))}
-      {wire.map((field, index) => (
-        <WireRow key={routes[index]!.entry.y} field={field} box={getRow(middle, index)} />
-      ))}
+      <g data-event={message?.event}>
+        {wire.map((field, index) => (
+          <WireRow key={routes[index]!.entry.y} field={field} box={getRow(middle, index)} />
+        ))}
+      </g>
       {decoded.map((field, index) => (
         <FieldRow
           key={field.name}

@@ -3,9 +3,11 @@ import type { CopyRead } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import {
   EntryCell,
   formatWholeMs,
@@ -46,26 +48,18 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
       })
       .join('')
   const legend = [
-    { state: 'normal', text: t('copiesFigure.hits', { count: counts.hits }) },
-    { state: 'hollow', text: t('copiesFigure.misses', { count: counts.misses }) },
+    { dot: {}, text: t('copiesFigure.hits', { count: counts.hits }) },
+    { dot: { state: 'hollow' }, text: t('copiesFigure.misses', { count: counts.misses }) },
   ] as const
   return (
     <>
       <Label x={marginPx} y={top + 14} size={14} isBold>
         {t('copiesFigure.reads')}
       </Label>
-      {data.cache &&
-        legend.map(({ state, text }, i) => (
-          <g key={state}>
-            <RequestDot x={marginPx + 5} y={top + 31 + 19 * i} state={state} radius={4.5} />
-            <Label x={marginPx + 16} y={top + 35 + 19 * i} maxWidth={96}>
-              {text}
-            </Label>
-          </g>
-        ))}
+      {data.cache && <Legend x={marginPx} y={top + 35} pitch={19} maxWidth={96} items={legend} />}
       {lanes.map((name, lane) => (
         <g key={name}>
-          <path d={`M${axisLeftPx} ${getY(lane)}H${frame.width - marginPx}`} stroke="var(--line)" />
+          <TrackLine frame={frame} y={getY(lane)} />
           {pitch >= 17 && (
             <Label
               x={axisLeftPx - 5}
@@ -97,7 +91,14 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
         data.queries
           .filter(({ event }) => isInPeriod(event, frame))
           .map(({ event }) => (
-            <RequestDot key={event} x={getX(event)} y={getY(2)} radius={radius} tone="cost" />
+            <RequestDot
+              key={event}
+              event={event}
+              x={getX(event)}
+              y={getY(2)}
+              radius={radius}
+              tone="cost"
+            />
           ))}
       {reads.map((read) => (
         <ReadDot

@@ -13,7 +13,8 @@ import {
 } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { Comparison, CopyBand, EntryCell, getExtent, type LayoutProps } from './CopyParts.tsx'
+import { OutageBars } from '../../parts/tracks.tsx'
+import { Comparison, CopyBand, EntryCell, type LayoutProps } from './CopyParts.tsx'
 import { getCurrentRead, getSpan, getTone } from './copies-state.ts'
 
 const maxKeys = 3
@@ -89,7 +90,12 @@ export function StoresLayout(props: LayoutProps) {
         return (
           <g key={key}>
             {original && (
-              <Cell {...left} tone={getTone(original.version)} radius={model === 'rows' ? 0 : 9} />
+              <Cell
+                event={original.event}
+                {...left}
+                tone={getTone(original.version)}
+                radius={model === 'rows' ? 0 : 9}
+              />
             )}
             {original && <Original box={left} field={stores.field} record={original} />}
             {span && <EntryCell span={span} {...right} radius={9} />}
@@ -171,7 +177,14 @@ function Outbox({ stores, frame, layout: { source } }: PartProps) {
       <rect {...box} fill="var(--paper)" stroke="var(--line2)" />
       {rows.slice(0, capacity).map(({ event }, i) => (
         <g key={event}>
-          <Cell x={box.x + 3 + i * 38} y={box.y + 3} width={35} height={22} tone="cost" />
+          <Cell
+            event={event}
+            x={box.x + 3 + i * 38}
+            y={box.y + 3}
+            width={35}
+            height={22}
+            tone="cost"
+          />
           <Label
             x={box.x + 20.5 + i * 38}
             y={box.y + 18.5}
@@ -223,7 +236,15 @@ function Update({ data, frame, histories, layout, id, y }: PartProps & { id: str
       {data.cache && (!update || Math.abs(x - middle) > 38) && (
         <Comparison x={middle} y={y} span={getSpan(history, frame)} size={10} />
       )}
-      {update && <MessagePill x={x} y={y} text={value ?? '…'} tone={getTone(update.version)} />}
+      {update && (
+        <MessagePill
+          event={update.event}
+          x={x}
+          y={y}
+          text={value ?? '…'}
+          tone={getTone(update.version)}
+        />
+      )}
       {update && frame.has(update.event) && <RequestDot x={copy.x - 10} y={y} state="failed" />}
     </>
   )
@@ -248,7 +269,7 @@ function Answers({ data, stores, frame, layout }: PartProps) {
     if (box === undefined) return null
     const x = box.x + box.width / 2
     return (
-      <g key={use}>
+      <g key={use} data-event={read.event}>
         <path d={`M${x} ${y - 24}v14`} stroke="var(--line2)" />
         <rect
           {...box}
@@ -285,9 +306,7 @@ function History({ data, frame, histories, layout: { historyTop: top } }: PartPr
   const pitch = (frame.height - axisHeightPx - top) / (maxKeys + 1)
   const height = Math.min(pitch - 5, 28)
   const name = data.cache?.name ?? ''
-  const outages = frame.run
-    .listOutages(name)
-    .filter(({ kind, from }) => kind === 'crash' && frame.has(from))
+
   return (
     <>
       <TrackLabel y={top + height / 2} title={name} />
@@ -295,19 +314,7 @@ function History({ data, frame, histories, layout: { historyTop: top } }: PartPr
         d={`M${axisLeftPx} ${top + height / 2}H${frame.getX(frame.nowMs)}`}
         stroke="var(--line2)"
       />
-      {outages.map(({ from, to }) => {
-        const extent = getExtent(frame.run.getMs(from), frame.run.getMs(to), frame)
-        return (
-          <g key={from}>
-            <Cell {...extent} y={top} height={height} tone="failure" state="stale" />
-            {extent.width > 90 && (
-              <Label x={extent.x + 6} y={top + height / 2 + 4.5} isBold ink="failure">
-                {t('figure.down')}
-              </Label>
-            )}
-          </g>
-        )
-      })}
+      <OutageBars {...{ frame, name, height }} y={top} />
       {data.keys.slice(0, maxKeys).map((key, i) => {
         const y = top + (i + 1) * pitch
         return (
@@ -338,7 +345,7 @@ function Costs({ stores, frame, layout: { historyTop } }: PartProps) {
       return `M${x} ${y + ((n % 3) - 1.5) * (side + 1)}h${side}v${side}h${-side}z`
     })
     return (
-      <g key={query}>
+      <g key={query} data-event={event}>
         {frame.isFocus(event) && (
           <rect
             x={marginPx - 8}

@@ -3,7 +3,9 @@ import type { CopyStep, CopyUpdate } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { inks, tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import {
+  Arrow,
   ArrowHead,
   type Box,
   Cell,
@@ -67,7 +69,7 @@ export function VersionsLayout(props: LayoutProps) {
         const box = { ...getExtent(frame.run.getMs(event), toMs, frame), y: sourceY, height: barPx }
         return (
           <g key={event}>
-            <Cell {...box} tone={getTone(version)} />
+            <Cell event={event} {...box} tone={getTone(version)} />
             <BarLabel box={box} words={[formatVersion(version), value]} />
           </g>
         )
@@ -166,7 +168,7 @@ function Holders({ data, frame, name, history }: Props) {
       <InstanceBox {...source} frame={frame} name={data.source.name} />
       {original && (
         <>
-          <Cell {...sourceRow} tone={getTone(original.version)} />
+          <Cell event={original.event} {...sourceRow} tone={getTone(original.version)} />
           <Row box={sourceRow} name={name} value={original.value} version={original.version} />
           <Label x={sourceRow.x} y={126}>
             {t('copiesFigure.current')}
@@ -194,8 +196,7 @@ function Holders({ data, frame, name, history }: Props) {
       )}
       {read && (
         <>
-          <path d={`M${exit} 66h74`} stroke="var(--line2)" strokeWidth={1.25} />
-          <ArrowHead x={exit + 80} y={66} />
+          <Arrow from={{ x: exit, y: 66 }} to={{ x: exit + 80, y: 66 }} />
           {share > 0 && <RequestDot x={exit + 38 * share} y={66} radius={4} tone="context" />}
           <ReadDot x={exit + 38} y={66} read={read} frame={frame} radius={6.5} />
           <Label x={exit + 38} y={48} anchor="middle">
@@ -231,14 +232,14 @@ function Reads({ frame, history, y, fromY }: Props & { y: number; fromY: number 
       {reads.map((read) => (
         <ReadDot key={read.event} x={getX(read.event)} y={y} read={read} frame={frame} radius={6} />
       ))}
-      {(['hit', 'miss'] as const).map((result, i) => (
-        <g key={result}>
-          <RequestDot x={marginPx + 5 + 64 * i} y={y + 24} state={i ? 'hollow' : 'normal'} />
-          <Label x={marginPx + 15 + 64 * i} y={y + 28}>
-            {t(`copiesFigure.${result}`)}
-          </Label>
-        </g>
-      ))}
+      <Legend
+        x={marginPx}
+        y={y + 28}
+        items={[
+          { text: t('copiesFigure.hit'), dot: {} },
+          { text: t('copiesFigure.miss'), dot: { state: 'hollow' } },
+        ]}
+      />
       {left !== undefined && (
         <path d={`M${left - 5} ${y + 11}v4H${right! + 5}v-4`} stroke={tones.failure.line} />
       )}
@@ -286,7 +287,7 @@ function Update({ update, frame, layout }: { update: CopyUpdate; frame: Frame; l
         <rect x={to.x - 16} y={endY + 3} width={32} height={5} rx={2.5} fill="var(--ink)" />
       )}
       {method === undefined && to.x - from.x > 30 && (
-        <MessagePill {...pill} text={formatVersion(version)} tone={tone} />
+        <MessagePill event={event} {...pill} text={formatVersion(version)} tone={tone} />
       )}
       {method !== undefined && hasArrived && (
         <Label x={to.x - 8} y={layout.cacheY - 10} anchor="end" isMono ink={tone} maxWidth={80}>

@@ -19,11 +19,11 @@ import {
 } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { LatencyDots, TrackLine } from '../../parts/tracks.tsx'
 import { countUpTo, type FlowData, type FlowEdge, type FlowNode } from './collect-flow.ts'
 import { layOutFlow } from './lay-out-flow.ts'
 
 const maxDotsPerEdge = 10
-const maxPlottedRequests = 600
 
 export const flow: FigureKind<FlowData> = {
   Drawing: FlowDrawing,
@@ -104,6 +104,7 @@ function Edge(props: { edge: FlowEdge; route: readonly Point[]; busiest: number;
           ((first + i) % step === 0 || frame.isFocus(event)) && (
             <RequestDot
               key={event}
+              event={event}
               {...getRoutePoint(route, 0.1 + 0.85 * frame.depart(event))}
               isFocus={frame.isFocus(event)}
             />
@@ -195,18 +196,11 @@ function Node({ node, box, frame }: { node: FlowNode; box: Box; frame: Frame }) 
 function Latencies({ data, frame, top }: DrawingProps<FlowData> & { top: number }) {
   const { run, coverRow } = frame
   const bottom = frame.height - axisHeightPx - 5
-  const { points, maxMs } = useMemo(() => {
-    const step = Math.ceil(data.requests.length / maxPlottedRequests)
-    const points = data.requests
-      .filter(
-        ({ endEvent }, i) =>
-          i % step === 0 && endEvent !== undefined && endEvent <= (coverRow ?? endEvent),
-      )
-      .map((request) => ({
-        ...request,
-        ms: run.getMs(request.endEvent) - run.getMs(request.event),
-      }))
-    return { points, maxMs: roundUp(Math.max(1, ...points.map(({ ms }) => ms))) }
+  const maxMs = useMemo(() => {
+    const latencies = data.requests
+      .filter(({ endEvent = Infinity }) => endEvent <= (coverRow ?? data.lastEvent))
+      .map(({ event, endEvent }) => run.getMs(endEvent) - run.getMs(event))
+    return roundUp(latencies.reduce((max, ms) => Math.max(max, ms), 1))
   }, [data, run, coverRow])
   return (
     <>
@@ -215,23 +209,17 @@ function Latencies({ data, frame, top }: DrawingProps<FlowData> & { top: number 
         title={t('flowFigure.latency')}
         detail={t('flowFigure.ofEachRequest')}
       />
-      <path d={`M${axisLeftPx} ${top}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={top} />
       <Label x={axisLeftPx - 8} y={top + 4} anchor="end" ink="faint">
         {formatMs(maxMs)}
       </Label>
-      {points.map(
-        ({ event, endEvent, ms, isFailure }) =>
-          frame.has(endEvent) && (
-            <RequestDot
-              key={event}
-              x={frame.getX(run.getMs(endEvent))}
-              y={bottom - ((bottom - top) * ms) / maxMs}
-              radius={points.length > 60 ? 2.5 : 4}
-              state={isFailure ? 'failed' : 'normal'}
-              isFocus={frame.isFocus(event)}
-            />
-          ),
-      )}
+      <LatencyDots
+        {...{ frame, maxMs }}
+        requests={data.requests}
+        ceiling={top}
+        floor={bottom}
+        at="endEvent"
+      />
     </>
   )
 }

@@ -137,6 +137,7 @@ function Dots(props: {
     .map(({ event, abandonEvent }, i) => (
       <RequestDot
         key={event}
+        event={event}
         x={box.x + ((i % grid.columns) + 0.5) * grid.pitch}
         y={box.y + (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
         radius={grid.radius}
@@ -253,6 +254,7 @@ function Rejected({ data, frame, layout, hops }: PartProps & { hops: number }) {
         return (
           <RequestDot
             key={event}
+            event={event}
             {...point}
             state="hollow"
             radius={interpolate(5, grid.radius, share)}
@@ -272,7 +274,7 @@ function Travelers({ data, breaker, frame, layout, hops }: PartProps & { hops: n
       {data.requests.map(({ event }) => {
         const share = frame.approach(event, hops)
         const x = interpolate(clientsRight + 8, hingeX - 14, share)
-        return share > 0 && share < 1 && <RequestDot key={event} x={x} y={wireY} />
+        return share > 0 && share < 1 && <RequestDot key={event} event={event} x={x} y={wireY} />
       })}
       {breaker.calls.map(({ event, endEvent, arrivedEvent, isProbe, isFailure }) => {
         if (!frame.has(event)) return null
@@ -282,11 +284,11 @@ function Travelers({ data, breaker, frame, layout, hops }: PartProps & { hops: n
         const isBlocked = arrivedEvent === undefined
         const toX = isBlocked ? cutX - 20 : server.x - (isProbe ? 26 : 8)
         const x = interpolate(hingeX + leverPx + (isProbe ? 32 : 14), toX, share)
-        if (!isProbe) return <RequestDot key={event} x={x} y={wireY} />
+        if (!isProbe) return <RequestDot key={event} event={event} x={x} y={wireY} />
         const state = isFailure && frame.has(endEvent) ? 'failed' : 'normal'
         return (
           <g key={event}>
-            <RequestDot x={x} y={wireY} radius={7} tone="other" state={state} />
+            <RequestDot event={event} x={x} y={wireY} radius={7} tone="other" state={state} />
             {breaker.calls.findLast((call) => call.isProbe && frame.has(call.event))?.event ===
               event && (
               <Label x={x + 10} y={wireY - 16} anchor="end" ink="other" isBold hasHalo>

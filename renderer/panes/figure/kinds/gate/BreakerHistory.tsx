@@ -82,6 +82,7 @@ export function BreakerHistory(props: BreakerProps & { waits: readonly Wait[]; t
         return (
           <RequestDot
             key={event}
+            event={event}
             x={frame.getX((frame.run.getMs(event) + endMs) / 2)}
             y={modesY + bandPx / 2}
             radius={4.5}
@@ -161,14 +162,7 @@ function Responses({ data, frame, top, bottom }: TrackProps) {
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="latency"
-        x={marginPx - 8}
-        y={top - 4}
-        width={frame.width - 2 * marginPx + 16}
-        height={bottom - top + 6}
-      />
+      <Highlight frame={frame} part="latency" y={top - 4} height={bottom - top + 6} />
     </>
   )
 }

@@ -6,6 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { getCurrentLevel, projectLevel } from './gate-state.ts'
 
 type TrackProps = DrawingProps<GateData> & { top: number; bottom: number }
@@ -86,13 +87,14 @@ function Decisions(props: TrackProps) {
         title={t('gateFigure.requestsOf')}
         detail={t('gateFigure.from', { subject: data.clients.subject })}
       />
-      <path d={`M${axisLeftPx} ${bottom + 1}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={bottom + 1} />
       {[...columns].flatMap(([column, stacked]) =>
         stacked.map(
           ({ event, rejectedWith, admittedEvent }, i) =>
             frame.has(event) && (
               <RequestDot
                 key={event}
+                event={event}
                 x={column}
                 y={bottom - (i + 0.5) * pitch}
                 radius={clamp(pitch * 0.45, 2.2, 4.8)}
@@ -142,7 +144,7 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
         title={t('gateFigure.level', { shape: store.shape })}
         detail={t('gateFigure.range', { max: Math.ceil(max) })}
       />
-      <path d={`M${axisLeftPx} ${bottom}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={bottom} />
       <path
         d={`M${axisLeftPx} ${bottom}${path}V${bottom}z`}
         fill={tone.fill}
@@ -194,6 +196,7 @@ function Latencies(props: TrackProps) {
       {bars.map(({ event, x, ms, isFailure }) => (
         <rect
           key={event}
+          data-event={event}
           x={x - width / 2}
           y={getY(ms)}
           width={width}
@@ -215,14 +218,7 @@ function Latencies(props: TrackProps) {
           {String(Math.round(ms))}
         </Label>
       ))}
-      <Highlight
-        frame={frame}
-        part="latency"
-        x={marginPx - 8}
-        y={top - 14}
-        width={frame.width - 2 * marginPx + 16}
-        height={bottom - top + 16}
-      />
+      <Highlight frame={frame} part="latency" y={top - 14} height={bottom - top + 16} />
     </>
   )
 }

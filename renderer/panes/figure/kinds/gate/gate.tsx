@@ -11,10 +11,9 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { fitDotGrid, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { fitDotGrid, getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
 import {
   ArrowHead,
-  type Box,
   BusyRing,
   ClientPill,
   Highlight,
@@ -144,9 +143,18 @@ function GateDrawing({ data, frame }: DrawingProps<GateData>) {
       <Queue data={data} frame={frame} layout={layout} />
       {data.requests.map((request) => {
         const point = locateMovingRequest(request, frame, layout, hops)
-        return point && <RequestDot key={request.event} {...point} tone={getTone(request)} />
+        return (
+          point && (
+            <RequestDot
+              key={request.event}
+              event={request.event}
+              {...point}
+              tone={getTone(request)}
+            />
+          )
+        )
       })}
-      <Highlight frame={frame} part="limiter" {...pad(limiter, 4)} />
+      <Highlight frame={frame} part="limiter" {...padBox(limiter, 4)} />
       <GateHistory
         data={data}
         frame={frame}
@@ -156,13 +164,6 @@ function GateDrawing({ data, frame }: DrawingProps<GateData>) {
     </>
   )
 }
-
-const pad = ({ x, y, width, height }: Box, by: number): Box => ({
-  x: x - by,
-  y: y - by,
-  width: width + 2 * by,
-  height: height + 2 * by,
-})
 
 /** Returns the position of a request on its way to the limiter or from there to the queue. */
 function locateMovingRequest(
@@ -240,6 +241,7 @@ function Pile({
         return (
           <RequestDot
             key={event}
+            event={event}
             {...point}
             state="hollow"
             radius={grid.radius}
@@ -290,6 +292,7 @@ function Queue({ data, frame, layout }: DrawingProps<GateData> & { layout: Layou
       {waiting.slice(0, grid.capacity).map((request, i) => (
         <RequestDot
           key={request.event}
+          event={request.event}
           x={queue.x + queue.width - 3 - (Math.floor(i / grid.rows) + 0.5) * grid.pitch}
           y={queue.y + queue.height / 2 + ((i % grid.rows) - (grid.rows - 1) / 2) * grid.pitch}
           radius={grid.radius}

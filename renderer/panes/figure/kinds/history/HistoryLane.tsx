@@ -4,9 +4,9 @@ import type {
   HistoryViewOperation,
 } from '../../../../../app/protocol/lab-views.ts'
 import type { HistoryMark, HistoryPhase } from '../../../../../app/sdk/orrery.d.ts'
-import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { describeOutage } from '../../parts/outage-words.ts'
 import { type Box, Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
 import { TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
@@ -104,13 +104,16 @@ export function HistoryLane(props: LaneProps) {
     <>
       <path d={`M${axisLeftPx} ${bar.bottom}H${right}`} stroke="var(--line)" />
       <Outages {...props} />
-      <TrackLabel y={bar.top + bar.height / 2 - (isThick ? 0 : 3)} title={row.name} />
+      <g data-machine={row.instance}>
+        <TrackLabel y={bar.top + bar.height / 2 - (isThick ? 0 : 3)} title={row.name} />
+      </g>
       {bars.map(({ x, width, operation, text, isInside, isWrong }) => {
         const box = { x, y: bar.top, width, height: bar.height }
         const isUnknown = operation.endMs === undefined && data.clients === undefined
         return (
           <g key={operation.index}>
             <Cell
+              event={operation.event}
               {...box}
               tone={isWrong ? 'failure' : (operation.tone ?? 'subject')}
               state={isUnknown && frame.coverRow === null ? 'missing' : 'normal'}
@@ -140,6 +143,7 @@ export function HistoryLane(props: LaneProps) {
       {marks.map(({ event, x, label, status }, i) => (
         <RequestDot
           key={i}
+          event={event}
           x={x}
           y={label && isThick ? bar.top : label ? bar.top + bar.height / 2 : bar.bottom}
           radius={status ? 6 : label ? 4.5 : 3}
@@ -238,13 +242,10 @@ function Phases({ data, frame, row, lane }: LaneProps) {
 function Outages({ frame, row, lane }: LaneProps) {
   const { run } = frame
   const bar = getBar(lane)
-  const names: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-  }
+
   if (row.instance === undefined) return null
   return run.listOutages(row.instance).map(({ kind, from, to }, i) => {
-    const name = names[kind]
+    const name = kind === 'crash' || kind === 'pause' ? describeOutage(kind) : undefined
     const extent = frame.has(from) && getExtent(frame, run.getMs(from), run.getMs(to))
     if (name === undefined || !extent) return null
     const top = Math.max(lane.top + 2, bar.top - 30)

@@ -43,7 +43,7 @@ export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { to
         .map((slot) => (
           <Cell key={slot} {...getBox(slot, 0)} tone="context" state="missing" />
         ))}
-      {present.map(({ slot, text, tone = 'subject', status }, i) => {
+      {present.map(({ event, slot, text, tone = 'subject', status }, i) => {
         const line = lines.get(slot) ?? 0
         lines.set(slot, line + 1)
         if (!isVisible(slot) || line > (capacity ? 0 : 1)) return null
@@ -51,6 +51,7 @@ export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { to
         return (
           <g key={i}>
             <Cell
+              event={event}
               {...box}
               tone={status ? 'failure' : tone}
               state={status === 'missing' ? 'missing' : 'normal'}
@@ -72,14 +73,7 @@ export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { to
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="tally"
-        x={marginPx - 8}
-        y={top}
-        width={frame.width - 2 * marginPx + 16}
-        height={measureTally(data) - 2}
-      />
+      <Highlight frame={frame} part="tally" y={top} height={measureTally(data) - 2} />
     </>
   )
 }
@@ -96,14 +90,7 @@ export function ValueTracks({ names, top, pitch, ...props }: TracksProps) {
       {names.map((name, i) => (
         <Track key={name} {...props} name={name} y={top + i * pitch + 5} height={pitch - 8} />
       ))}
-      <Highlight
-        frame={props.frame}
-        part="values"
-        x={marginPx - 8}
-        y={top + 1}
-        width={props.frame.width - 2 * marginPx + 16}
-        height={names.length * pitch}
-      />
+      <Highlight frame={props.frame} part="values" y={top + 1} height={names.length * pitch} />
     </>
   )
 }
@@ -121,13 +108,20 @@ function Track(props: DrawingProps<HistoryViewData> & { name: string; y: number;
   return (
     <>
       <TrackLabel y={y + height / 2} title={name} />
-      {values.map(({ text, tone = 'subject', isFailure }, i) => {
+      {values.map(({ event, text, tone = 'subject', isFailure }, i) => {
         const x = Math.min(edges[i]!, currentX)
         const width = (i === values.length - 1 ? end : Math.min(edges[i + 1]!, currentX)) - x
         const isLegible = width >= Math.min(60, measureText(text, valueStyle) + 4)
         return (
           <g key={i}>
-            <Cell x={x} y={y} width={width} height={height} tone={isFailure ? 'failure' : tone} />
+            <Cell
+              event={event}
+              x={x}
+              y={y}
+              width={width}
+              height={height}
+              tone={isFailure ? 'failure' : tone}
+            />
             {isLegible && (
               <Label
                 x={x + width / 2}

@@ -148,7 +148,7 @@ export function LogCell(
   const text = { x: box.x + box.width / 2, anchor: 'middle' } as const
   const offset = hasValue && hasTerm ? Math.min(9, height / 4) : 0
   return (
-    <g>
+    <g data-event={entry.event}>
       <title>{`${entry.index}: ${value}`}</title>
       <rect
         {...box}
@@ -205,7 +205,7 @@ function RowEnd(props: RowProps) {
     if (right - x < 2 * half) return null
     const pillX = interpolate(right - half, x + half, ease(frame.approach(arriving.event)))
     const tone = isLeader ? getTermTone(term) : 'context'
-    return <MessagePill x={pillX} y={y} text={arriving.value} tone={tone} />
+    return <MessagePill event={arriving.event} x={pillX} y={y} text={arriving.value} tone={tone} />
   }
   return lines.map(({ text, isFailure }, i) => (
     <Label

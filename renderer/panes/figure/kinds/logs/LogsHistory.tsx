@@ -31,14 +31,7 @@ export function LogsHistory(props: LogsProps) {
       <Leaders {...props} />
       {data.requests && (
         <>
-          <Highlight
-            frame={frame}
-            part="clients"
-            x={12}
-            y={top + trackPx + 2}
-            width={right - 6}
-            height={2 * trackPx}
-          />
+          <Highlight frame={frame} part="clients" y={top + trackPx + 2} height={2 * trackPx} />
           <Requests {...props} isRead={false} y={top + 1.5 * trackPx + 2} />
           <Requests {...props} isRead y={top + 2.5 * trackPx + 2} />
         </>
@@ -216,6 +209,7 @@ function Requests({ data, frame, layout, isRead, y }: LogsProps & { isRead: bool
       {marks.map(({ event, x, outcome, isFocus }) => (
         <RequestDot
           key={event}
+          event={event}
           {...{ x, isFocus }}
           y={dotY}
           state={dotStates[outcome]}

@@ -1,7 +1,7 @@
 /** The network between replicas: its partitions, and the messages that travel on it. */
 import type { ReplicaMessage } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { clamp, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { ArrowHead, MessagePill, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
@@ -11,16 +11,6 @@ import { getTermTone, type LogsLayout, type LogsProps } from './lay-out-logs.ts'
 const restHops = 0.5
 
 /** Compares times and not events, because the links of a partition are cut one after another. */
-const isCut = ({ run }: Frame, a: string, b: string, ms: number): boolean =>
-  run
-    .listOutages(a)
-    .some(
-      ({ kind, from, to, peer }) =>
-        kind === 'partition' &&
-        (peer === b || peer === '*') &&
-        run.getMs(from) <= ms &&
-        ms < run.getMs(to),
-    )
 
 /** An arc to the left of the replicas, which reaches further out for rows that are far apart. */
 function getArc({ names, replicaX: x, getY }: LogsLayout, from: string, to: string) {
@@ -40,7 +30,7 @@ function getArc({ names, replicaX: x, getY }: LogsLayout, from: string, to: stri
 export function Partitions({ data, frame, layout }: LogsProps) {
   const { names, pitch, right, getY } = layout
   const pairs = names.flatMap((a, i) =>
-    names.slice(i + 1).map((b) => ({ a, b, isCut: isCut(frame, a, b, frame.nowMs) })),
+    names.slice(i + 1).map((b) => ({ a, b, isCut: frame.isCut(a, b) })),
   )
   const crosses = (name: string, { a, b }: { a: string; b: string }) =>
     getY(a) <= getY(name) && getY(name) < getY(b)
@@ -106,7 +96,7 @@ function getProgress(message: ReplicaMessage, { frame, layout }: LogsProps): num
   const sentMs = frame.run.getMs(event)
   const share = frame.depart(event, restHops)
   // A message that is lost or held up stops halfway and disappears.
-  if (endEvent === undefined || isCut(frame, from, to, sentMs))
+  if (endEvent === undefined || frame.run.isCut(from, to, event))
     return share < 1 ? share * (0.5 / countRows(layout, message)) : null
   return clamp((frame.nowMs - sentMs) / (frame.run.getMs(endEvent) - sentMs || 1), 0, 0.999)
 }
@@ -133,11 +123,13 @@ export function Messages(props: LogsProps) {
   }
   return (
     <>
-      {visible.map(({ id, share, arc, term, to }) => {
+      {visible.map(({ id, event, share, arc, term, to }) => {
         const tone = getTermTone(term)
         if (!pills.has(id))
           return (
-            share < 1 && <RequestDot key={id} {...arc.getPoint(share)} tone={tone} radius={4} />
+            share < 1 && (
+              <RequestDot key={id} event={event} {...arc.getPoint(share)} tone={tone} radius={4} />
+            )
           )
         return (
           <g key={id}>
@@ -152,9 +144,13 @@ export function Messages(props: LogsProps) {
           </g>
         )
       })}
-      {visible.map(({ id, text = '', term }) => {
+      {visible.map(({ id, event, text = '', term }) => {
         const point = pills.get(id)
-        return point && <MessagePill key={id} {...point} text={text} tone={getTermTone(term)} />
+        return (
+          point && (
+            <MessagePill key={id} event={event} {...point} text={text} tone={getTermTone(term)} />
+          )
+        )
       })}
     </>
   )

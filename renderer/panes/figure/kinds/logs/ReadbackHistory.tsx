@@ -73,7 +73,7 @@ function Track(props: Props & { name: string; y: number; height: number }) {
         const left = Math.max((stale || span).x + 6, ...readXs.map((x) => (x < right ? x + 12 : 0)))
         return (
           <g key={event}>
-            <Cell {...span} tone={ageTones[age]} />
+            <Cell event={event} {...span} tone={ageTones[age]} />
             {stale && <Cell {...stale} state="stale" />}
             {measureText(text) <= right - left && (
               <Label x={right} y={y + height / 2 + 4.5} anchor="end" ink="strong">
@@ -89,6 +89,7 @@ function Track(props: Props & { name: string; y: number; height: number }) {
         return (
           <RequestDot
             key={event}
+            event={event}
             x={readXs[i]!}
             y={y + height / 2}
             radius={isWrong ? 8 : 6}

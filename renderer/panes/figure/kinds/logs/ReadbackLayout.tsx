@@ -109,9 +109,7 @@ function ReadbackDrawing({ data, frame }: DrawingProps<LogsData>) {
       <Highlight
         frame={frame}
         part="lag"
-        x={marginPx - 8}
         y={historyTop - 4}
-        width={frame.width - 2 * marginPx + 16}
         height={frame.height - historyTop - 18}
       />
       <ReadbackHistory {...{ readback, session, frame, names }} top={historyTop} />
@@ -214,7 +212,7 @@ function Calls(props: Props & { names: string[]; saveCard: Box; reloadCard: Box 
     const sentMs = frame.run.getMs(event)
     const share = clamp((frame.nowMs - sentMs) / (frame.run.getMs(endEvent) - sentMs || 1), 0, 1)
     const pill = isRead ? rest : getCurvePoint(from, rest, ease(Math.min(1, 0.4 + 3 * share)))
-    return { id, from, to, rest, tone, text, isRead, hasText, share, pill } as const
+    return { id, event, from, to, rest, tone, text, isRead, hasText, share, pill } as const
   })
   const isSingleWrite = shapes.filter(({ isRead }) => !isRead).length === 1
   return (
@@ -232,9 +230,14 @@ function Calls(props: Props & { names: string[]; saveCard: Box; reloadCard: Box 
         </g>
       ))}
       {shapes.map(
-        ({ id, pill, rest, text, tone, hasText }) =>
+        ({ id, event, pill, rest, text, tone, hasText }) =>
           hasText && (
-            <MessagePill key={id} {...(isSingleWrite ? pill : rest)} {...{ text, tone }} />
+            <MessagePill
+              key={id}
+              event={event}
+              {...(isSingleWrite ? pill : rest)}
+              {...{ text, tone }}
+            />
           ),
       )}
     </>
@@ -278,6 +281,7 @@ function Store(props: Props & { log: ReplicaLog }) {
         note={isLeader === undefined ? '' : role}
       />
       <Cell
+        event={version?.event}
         {...row}
         tone={ageTones[version?.age ?? 'newer']}
         state={isStale ? 'stale' : 'normal'}

@@ -126,7 +126,15 @@ function TopicDrawing({ data, frame }: DrawingProps<LogsData>) {
           share < 0.5
             ? getCurvePoint(outlet, entrance, 2 * share)
             : { x: interpolate(logX, to.x + to.width / 2, 2 * share - 1), y: to.y + height + 4 }
-        return <RequestDot key={record.event} {...point} tone={getTone(record)} radius={6} />
+        return (
+          <RequestDot
+            key={record.event}
+            event={record.event}
+            {...point}
+            tone={getTone(record)}
+            radius={6}
+          />
+        )
       })}
       <Consumers {...{ data, frame, partitions, top, bottom, right, getY }} />
       {isListed ? (
@@ -150,14 +158,7 @@ function TopicDrawing({ data, frame }: DrawingProps<LogsData>) {
               },
             )}
           />
-          <Highlight
-            frame={frame}
-            part="order"
-            x={12}
-            y={bottom + 8}
-            width={frame.width - 24}
-            height={80}
-          />
+          <Highlight frame={frame} part="order" y={bottom + 8} height={80} />
         </>
       ) : (
         <LagHistory data={data} frame={frame} top={bottom + 62} />

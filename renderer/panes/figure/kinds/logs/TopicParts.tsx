@@ -24,7 +24,7 @@ export function RecordCell({ record, tone, ...box }: Box & { record: ShownRecord
   const hasText = box.height >= 34 && fits(key) && fits(value)
   const middle = box.y + box.height / 2
   return (
-    <>
+    <g data-event={record.event}>
       {isWaiting ? (
         <rect {...box} rx={2} fill={tones[tone].line} />
       ) : (
@@ -53,7 +53,7 @@ export function RecordCell({ record, tone, ...box }: Box & { record: ShownRecord
           state="wrong"
         />
       )}
-    </>
+    </g>
   )
 }
 
@@ -155,14 +155,7 @@ export function LagHistory({ data, frame, top }: DrawingProps<LogsData> & { top:
         fill="var(--subject-mid)"
         stroke={tones.subject.line}
       />
-      <Highlight
-        frame={frame}
-        part="lag"
-        x={12}
-        y={top - 4}
-        width={frame.width - 24}
-        height={floor - top + 6}
-      />
+      <Highlight frame={frame} part="lag" y={top - 4} height={floor - top + 6} />
       <TimeAxis frame={frame} top={top + 4} />
     </>
   )

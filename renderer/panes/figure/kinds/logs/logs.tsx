@@ -122,7 +122,7 @@ function Header({ data, layout }: LogsProps) {
 /** Counts the copies of each entry of the leader's log, or of the longest one, as a row of dots. */
 function Copies({ data: { majority }, frame, layout }: LogsProps) {
   if (majority === undefined) return null
-  const { state, indexes, cellPx, getX, copiesY: y, logX, right } = layout
+  const { state, indexes, cellPx, getX, copiesY: y, logX } = layout
   const total = state.replicas.length
   const log =
     state.leader ?? state.replicas.toSorted((a, b) => b.entries.size - a.entries.size).at(0)
@@ -131,7 +131,7 @@ function Copies({ data: { majority }, frame, layout }: LogsProps) {
   const detailX = marginPx + measureText(title, { size: 14, isBold: true }) + 8
   return (
     <>
-      <Highlight frame={frame} part="majority" x={12} y={y - 14} width={right - 6} height={28} />
+      <Highlight frame={frame} part="majority" y={y - 14} height={28} />
       <Label x={marginPx} y={y + 5} size={14} isBold>
         {title}
       </Label>
@@ -202,7 +202,7 @@ function Erased({ data, frame, layout }: LogsProps) {
   const height = Math.min(38, layout.cellHeight)
   return (
     <>
-      <Highlight frame={frame} part="conflict" x={12} y={y - 22} width={right - 6} height={44} />
+      <Highlight frame={frame} part="conflict" y={y - 22} height={44} />
       <Label x={marginPx} y={y + 5} size={14} isBold ink={ink}>
         {title}
       </Label>

@@ -4,7 +4,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { type Frame, interpolate } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { ArrowHead, type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { centerText, Label } from '../../parts/text.tsx'
 import { alignWords, limitWords } from './align-words.ts'
 import { hops, type PlaceProps } from './MessagePlaces.tsx'
 
@@ -19,16 +19,20 @@ function chooseRouting({ routings = [], featured }: MessagesData, frame: Frame) 
   return focus ?? last ?? past.at(-1)
 }
 
-function Word(props: Box & { text: string; tone: Tone; isMissing?: boolean }) {
-  const { text, tone, isMissing, ...box } = props
+function Word(props: Box & { text: string; tone: Tone; isMissing?: boolean; event?: number }) {
+  const { text, tone, isMissing, event, ...box } = props
   return (
     <>
       <rect {...box} rx={6} fill="var(--raised)" />
-      <Cell {...box} tone={tone} radius={6} state={isMissing ? 'missing' : 'normal'} />
+      <Cell
+        event={event}
+        {...box}
+        tone={tone}
+        radius={6}
+        state={isMissing ? 'missing' : 'normal'}
+      />
       <Label
-        x={box.x + box.width / 2}
-        y={box.y + box.height / 2 + 5}
-        anchor="middle"
+        {...centerText(box)}
         size={isMissing || box.width < 100 ? 13 : 16}
         ink={tone === 'failure' ? 'failure' : 'strong'}
         isMono={!isMissing}
@@ -69,7 +73,13 @@ export function MessageExchange(props: PlaceProps) {
         const { x, width } = getColumn(i)
         return (
           <g key={x}>
-            <Word {...{ x, width, text }} y={area.y + 25} height={34} tone="subject" />
+            <Word
+              {...{ x, width, text }}
+              event={routing?.event}
+              y={area.y + 25}
+              height={34}
+              tone="subject"
+            />
             <path d={`M${x + width / 2} ${area.y + 59}v14`} stroke="var(--line2)" />
             <ArrowHead x={x + width / 2} y={box.y} angle={90} />
             <path

@@ -3,9 +3,11 @@ import type { MessagesData, MessageTrack } from '../../../../../app/sdk/orrery.d
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { Cell, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Legend } from '../../parts/Legend.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label } from '../../parts/text.tsx'
+import { OutageBars, TrackLine } from '../../parts/tracks.tsx'
 import { listLengths } from './follow-messages.ts'
 import type { Board } from './MessagePlaces.tsx'
 
@@ -26,34 +28,20 @@ export function MessageHistory(board: Board) {
   const { data, frame } = board
   const top = frame.height - measureHistory(data, frame.height)
   const firstY = top + (data.legend ? legendHeight : 0)
-  let [x, y] = [data.tracks.length > 0 ? axisLeftPx : marginPx, firstY]
+  let y = firstY
   return (
     <>
-      {data.legend?.map(({ tone, label }) => {
-        const left = x
-        x += measureText(label) + 40
-        return (
-          <g key={label}>
-            <Cell x={left} y={top + 3} width={14} height={12} tone={tone} />
-            <Label x={left + 20} y={top + 14}>
-              {label}
-            </Label>
-          </g>
-        )
-      })}
+      <Legend
+        x={data.tracks.length > 0 ? axisLeftPx : marginPx}
+        y={top + 14}
+        items={data.legend?.map(({ tone, label }) => ({ text: label, cell: { tone } })) ?? []}
+      />
       {data.tracks.map((track) => {
         const height = measureTrack(track, frame.height)
         y += height
         return <Track key={track.title} {...board} {...{ track, height }} top={y - height} />
       })}
-      <Highlight
-        frame={frame}
-        part="history"
-        x={marginPx - 8}
-        y={top - 4}
-        width={frame.width - 2 * marginPx + 16}
-        height={y - top + 6}
-      />
+      <Highlight frame={frame} part="history" y={top - 4} height={y - top + 6} />
       {data.tracks.length > 0 && <TimeAxis frame={frame} top={firstY} />}
     </>
   )
@@ -96,40 +84,19 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   const isEmptyBetween = (from: number, to: number) =>
     !backlog && ![...shown, ...bars].some(({ event }) => from < event && event < to)
   // A service keeps working during a partition, but the broker is then out of reach.
-  const outageKinds = ['crash', 'pause', ...(instance === 'broker' ? ['partition'] : [])]
+  const outageKinds = instance === 'broker' ? (['crash', 'partition'] as const) : undefined
   return (
     <>
       <TrackLabel y={middle} title={title} {...(detail && { detail })} />
-      <path
-        d={`M${axisLeftPx} ${detail ? floor : middle}H${frame.width - marginPx}`}
-        stroke="var(--line)"
+      <TrackLine frame={frame} y={detail ? floor : middle} />
+      <OutageBars
+        frame={frame}
+        name={instance}
+        y={top + 1}
+        height={height - 2}
+        kinds={outageKinds}
+        isClear={isEmptyBetween}
       />
-      {(instance === undefined ? [] : run.listOutages(instance))
-        .filter(({ kind, from }) => outageKinds.includes(kind) && frame.has(from))
-        .map(({ kind, from, to, peer }) => (
-          <g key={`${from} ${peer}`}>
-            <rect
-              x={getX(from)}
-              y={top + 1}
-              width={getX(to) - getX(from)}
-              height={height - 2}
-              fill={getStripes('failure')}
-              stroke={tones.failure.line}
-              strokeWidth={0.75}
-            />
-            {getX(to) - getX(from) > 100 && isEmptyBetween(from, to) && (
-              <Label x={getX(from) + 8} y={middle + 4.5} ink="failure" hasHalo>
-                {t(
-                  kind === 'crash'
-                    ? 'figure.down'
-                    : kind === 'pause'
-                      ? 'figure.paused'
-                      : 'messagesFigure.unreachable',
-                )}
-              </Label>
-            )}
-          </g>
-        ))}
       {steps.length > 0 && (
         <path
           d={`M${axisLeftPx} ${floor}${steps.join('')}H${frame.getX(frame.nowMs)}V${floor}z`}
@@ -142,6 +109,7 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
         .map(({ event, endEvent, tone }) => (
           <Cell
             key={event}
+            event={event}
             x={getX(event)}
             y={top + 3}
             width={getX(endEvent) - getX(event)}
@@ -160,6 +128,7 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
       {shown.map(({ event, durationMs = 0, isFailure }) => (
         <RequestDot
           key={event}
+          event={event}
           x={getX(event)}
           y={maxMs ? floor - (height - 12) * Math.min(1, durationMs / maxMs) : middle}
           radius={isFailure ? 4.5 : 3.5}

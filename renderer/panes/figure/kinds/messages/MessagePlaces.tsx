@@ -49,11 +49,25 @@ function Item(props: PlaceProps & Point & { stay: Stay; width: number }) {
   const isRed = isFailing(props, stay)
   const isFocus = frame.isFocus(props.stays.find(({ id }) => id === stay.id)!.event)
   if (place.shape === 'line' || places.get(stay.from ?? '')?.shape === 'line')
-    return <RequestDot x={x} y={y} radius={8} state={isRed ? 'wrong' : 'normal'} {...{ isFocus }} />
+    return (
+      <RequestDot
+        event={stay.event}
+        x={x}
+        y={y}
+        radius={8}
+        state={isRed ? 'wrong' : 'normal'}
+        {...{ isFocus }}
+      />
+    )
   const box = { x: x - width / 2, y: y - pillHeight / 2, width, height: pillHeight }
   return (
     <>
-      <Cell {...box} radius={11} tone={isRed ? 'failure' : (place.tone ?? 'subject')} />
+      <Cell
+        event={stay.event}
+        {...box}
+        radius={11}
+        tone={isRed ? 'failure' : (place.tone ?? 'subject')}
+      />
       {isFocus && <rect {...box} rx={11} className="figure-focus" />}
       <Label x={x} y={y + 4.5} anchor="middle" ink={isRed ? 'failure' : 'strong'} isMono>
         {stay.id}

@@ -17,7 +17,7 @@ interface PlacedRoute {
 
 /** Returns the positions of the items on all routes, without those that would cover another. */
 function listTravelers({ frame, stays }: Board, routes: readonly PlacedRoute[]) {
-  const travelers: (Point & PlacedRoute)[] = []
+  const travelers: (Point & PlacedRoute & { event: number })[] = []
   for (const placed of routes) {
     const { from, to, points } = placed
     if (isTable(from) && isTable(to)) continue
@@ -29,7 +29,7 @@ function listTravelers({ frame, stays }: Board, routes: readonly PlacedRoute[]) 
       if (share === 0 || share === 1) continue
       const { x, y } = getPointAlong(points, inset + (1 - 2 * inset) * share)
       if (travelers.every((other) => Math.hypot(other.x - x, other.y - y) >= 22))
-        travelers.push({ ...placed, x, y })
+        travelers.push({ ...placed, event, x, y })
     }
   }
   return travelers
@@ -48,13 +48,14 @@ export function MessageRoutes(board: Board) {
       {routes.map((placed) => (
         <Route key={`${placed.from.name} ${placed.to.name}`} {...placed} frame={frame} />
       ))}
-      {listTravelers(board, routes).map(({ route, from, to, x, y }) => {
+      {listTravelers(board, routes).map(({ route, from, to, event, x, y }) => {
         if (route.errors || from.shape === 'line' || to.shape === 'line')
-          return <RequestDot key={`${x} ${y}`} x={x} y={y} />
+          return <RequestDot key={`${x} ${y}`} event={event} x={x} y={y} />
         const tone = [from, to].find(({ shape }) => shape === 'hub')?.tone ?? 'subject'
         return (
           <Cell
             key={`${x} ${y}`}
+            event={event}
             x={x - 9}
             y={y - 6}
             width={18}

@@ -34,9 +34,7 @@ export function MessageSequence(board: Board) {
     <>
       {lanes.slice(1).map(({ name, area }, i) => {
         const before = lanes[i]!
-        const isCut = frame.run
-          .listOutages(name)
-          .some(({ peer, from, to }) => peer === before.name && frame.has(from) && !frame.has(to))
+        const isCut = frame.isCut(name, before.name)
         const x = (before.area.x + before.area.width + area.x) / 2
         return (
           isCut && (
@@ -91,7 +89,7 @@ function Step({ frame, places, step, y }: Board & { step: MessageStep; y: number
     return (
       frame.has(event) && (
         <>
-          <Cell x={x} y={y - 13} width={width} height={21} tone={tone} />
+          <Cell event={event} x={x} y={y - 13} width={width} height={21} tone={tone} />
           <Label x={x + width / 2} y={y + 2} anchor="middle" ink={ink} isBold>
             {text}
           </Label>
@@ -106,7 +104,7 @@ function Step({ frame, places, step, y }: Board & { step: MessageStep; y: number
   }
   const end = interpolate(from, to, status === 'lost' ? 0.93 : 1)
   return (
-    <>
+    <g data-event={event}>
       <path d={`M${from} ${y + 3}H${end}`} stroke={tones[tone].line} strokeWidth={1.75} />
       {status === 'lost' ? (
         <RequestDot x={end} y={y + 3} state="failed" />
@@ -122,7 +120,7 @@ function Step({ frame, places, step, y }: Board & { step: MessageStep; y: number
       >
         {text}
       </Label>
-    </>
+    </g>
   )
 }
 
@@ -168,6 +166,7 @@ export function Tally(props: PlaceProps) {
               return (
                 <g key={stay.event}>
                   <Cell
+                    event={stay.event}
                     {...{ x, tone, height }}
                     y={y - height / 2}
                     width={width - 4}

@@ -2,7 +2,7 @@
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp } from '../../frame.ts'
 import { Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { findNote, listPresent, type PlaceProps } from './MessagePlaces.tsx'
 import { getTone } from './MessageTables.tsx'
 
@@ -33,6 +33,7 @@ export function MessageSlots(props: PlaceProps) {
     return (
       <g key={id}>
         <Cell
+          event={stay.event}
           {...box}
           {...{ tone, radius }}
           state={stay.status === 'missing' ? 'missing' : 'normal'}
@@ -41,9 +42,7 @@ export function MessageSlots(props: PlaceProps) {
           <rect {...box} rx={radius} className="figure-focus" />
         )}
         <Label
-          x={x + box.width / 2}
-          y={y + box.height / 2 + 4.5}
-          anchor="middle"
+          {...centerText(box)}
           ink={tone === 'failure' ? 'failure' : tone === 'context' ? 'faint' : 'strong'}
           isMono
         >

@@ -88,7 +88,12 @@ function Entry(props: {
   const text = status === 'missing' ? '?' : id
   return (
     <>
-      <Cell {...box} {...{ tone, radius }} state={status === 'missing' ? 'missing' : 'normal'} />
+      <Cell
+        event={stay.event}
+        {...box}
+        {...{ tone, radius }}
+        state={status === 'missing' ? 'missing' : 'normal'}
+      />
       {isFocus && !isFailure && <rect {...box} rx={radius} className="figure-focus" />}
       <Label x={box.x + 10} y={y + 4.5} isMono ink={isFailure ? 'failure' : 'strong'}>
         {text}

@@ -49,7 +49,7 @@ export function PagesCosts({ data, frame, area, shown }: HistoryProps & { shown:
         const us = (frame.run.getMs(endEvent) - frame.run.getMs(startEvent)) * 1_000
         const ink = event === shown.event ? 'strong' : 'normal'
         return (
-          <g key={event}>
+          <g key={event} data-event={event}>
             <Label x={barX - 10} y={y} anchor="end" ink={ink} isMono maxWidth={255}>
               {label}
             </Label>
@@ -95,7 +95,7 @@ export function PagesLatencies({ data, frame, area }: HistoryProps) {
         const height = isFailure ? fullHeight : getHeight(ms)
         const box = { x: x - width / 2, y: bottom - height, width, height }
         return (
-          <g key={event}>
+          <g key={event} data-event={event}>
             <rect {...box} rx={1} fill={isFailure ? tones.failure.fill : tones.subject.line} />
             {isFailure && <RequestDot x={x} y={box.y + 7} state="failed" radius={3.5} />}
             {frame.isFocus(endEvent!) && <rect {...box} rx={1} className="figure-focus" />}

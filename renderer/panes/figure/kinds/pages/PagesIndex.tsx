@@ -3,7 +3,7 @@ import type { RelationAccesses } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, interpolate } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, type Box, Cell, type Point } from '../../parts/shapes.tsx'
+import { Arrow, ArrowHead, type Box, Cell, type Point } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { PageShapes } from './PageShapes.tsx'
 import type { Layout, PageGrid } from './pages-layout.ts'
@@ -106,13 +106,7 @@ export function PagesIndex(props: IndexProps & { index: RelationAccesses }) {
 
 function Descent({ from, to, share }: { from: Point; to: Point; share: number }) {
   const tip = { x: interpolate(from.x, to.x, share), y: interpolate(from.y, to.y - 1, share) }
-  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
-  return (
-    <>
-      <path d={getLine(from, tip)} stroke={tones.cost.line} strokeWidth={2.5} />
-      <ArrowHead {...tip} tone="cost" angle={angle} />
-    </>
-  )
+  return <Arrow from={from} to={tip} tone="cost" width={2.5} />
 }
 
 /** Magnifies the matching entries of the leaves, and draws their pointers into the table. */
@@ -226,12 +220,7 @@ export function PagesScan(props: IndexProps & { isCovered: boolean }) {
       <Label x={getTop(root).x} y={layout.entries.y + 22} anchor="middle" size={15} ink="strong">
         {t('pagesFigure.scan')}
       </Label>
-      <path
-        d={`M${table.x + 2} ${tip.y}H${tip.x - 6}`}
-        stroke={tones.cost.line}
-        strokeWidth={2.5}
-      />
-      <ArrowHead {...tip} tone="cost" />
+      <Arrow from={{ x: table.x + 2, y: tip.y }} to={tip} tone="cost" width={2.5} />
     </>
   )
 }

@@ -2,8 +2,9 @@
 import type { PageSample } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, Cell, getStripes } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label } from '../../parts/text.tsx'
 
 const fills = { needed: tones.subject.fill, read: tones.cost.fill, stale: getStripes('failure') }
 
@@ -73,30 +74,15 @@ export function StoreSample({ sample, area }: { sample: PageSample; area: Box })
           <rect key={`${box.x}/${box.y}`} {...box} rx={2} stroke={tones.context.line} />
         ))
       )}
-      {uses.map((use, i) => {
-        const x = uses.slice(0, i).reduce((sum, it) => sum + measureText(legend[it]) + 30, area.x)
-        const y = area.y + area.height
-        return (
-          <g key={use}>
-            <rect
-              x={x}
-              y={y - 13}
-              width={12}
-              height={12}
-              fill={fills[use]}
-              stroke={tones.context.line}
-            />
-            <Label
-              x={x + 17}
-              y={y - 2}
-              ink={use === 'stale' ? 'failure' : 'normal'}
-              maxWidth={area.x + area.width - x - 17}
-            >
-              {legend[use]}
-            </Label>
-          </g>
-        )
-      })}
+      <Legend
+        x={area.x}
+        y={area.y + area.height - 2}
+        items={uses.map((use) => ({
+          text: legend[use],
+          fill: fills[use],
+          ink: use === 'stale' ? 'failure' : 'normal',
+        }))}
+      />
     </>
   )
 }

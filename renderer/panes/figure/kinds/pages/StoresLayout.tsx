@@ -4,7 +4,7 @@ import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Arrow, type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
 import { PageShapes } from './PageShapes.tsx'
@@ -71,8 +71,7 @@ export function StoresLayout(props: StoresProps) {
       ))}
       {transfer && (count > 0 || frame.coverRow === null) && (
         <>
-          <path d={`M${from} ${y}H${to - 6}`} stroke={tones.other.line} strokeWidth={2.5} />
-          <ArrowHead x={to} y={y} tone="other" />
+          <Arrow from={{ x: from, y }} to={{ x: to, y }} tone="other" width={2.5} />
           {share > 0 && <RequestDot x={interpolate(from, to, share)} y={y} tone="other" />}
           <Label
             x={(from + to) / 2}
@@ -90,22 +89,8 @@ export function StoresLayout(props: StoresProps) {
         </>
       )}
       <History {...props} top={height + 10} />
-      <Highlight
-        frame={frame}
-        part="table"
-        x={marginPx - 8}
-        y={2}
-        width={frame.width - 2 * marginPx + 16}
-        height={height + 2}
-      />
-      <Highlight
-        frame={frame}
-        part="history"
-        x={marginPx - 8}
-        y={height + 5}
-        width={frame.width - 2 * marginPx + 16}
-        height={111}
-      />
+      <Highlight frame={frame} part="table" y={2} height={height + 2} />
+      <Highlight frame={frame} part="history" y={height + 5} height={111} />
     </>
   )
 }
@@ -238,6 +223,7 @@ function History({ data, frame, stores, top }: StoresProps & { top: number }) {
         return (
           <Cell
             key={event}
+            event={event}
             x={x}
             y={top + 3}
             width={Math.max(2, end - x)}
@@ -256,6 +242,7 @@ function History({ data, frame, stores, top }: StoresProps & { top: number }) {
         return (
           <rect
             key={event}
+            data-event={event}
             x={frame.getX(run.getMs(event))}
             y={bottom - height}
             width={4}

@@ -3,6 +3,7 @@ import type { LoadSample, QueuesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, ClientPill, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs, roundUp } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
@@ -10,7 +11,6 @@ import {
   describeLine,
   getStationName,
   Lane,
-  Legend,
   LineCount,
   ServerBox,
   serverWidth,
@@ -129,9 +129,10 @@ function CurveDrawing({ data, frame }: DrawingProps<QueuesData>) {
       </Label>
       {hasLate && (
         <Legend
+          anchor="end"
           x={left.x + width}
           y={left.y - 34}
-          items={[{ text: t('queuesFigure.late'), tone: 'failure' }]}
+          items={[{ text: t('queuesFigure.late'), dot: { tone: 'failure' } }]}
         />
       )}
       {data.alarmMs !== undefined && (

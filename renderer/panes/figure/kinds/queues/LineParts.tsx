@@ -4,7 +4,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, interpolate } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import {
-  ArrowHead,
+  Arrow,
   type Box,
   BusyRing,
   InstanceBox,
@@ -71,6 +71,7 @@ export function ServerBox(
       )}
       {frame.getOutage(name) !== 'crash' && (
         <BusyRing
+          event={served?.event}
           x={x + serverWidth - 21}
           y={y + 45}
           progress={served ? clamp((frame.nowMs - startMs) / durationMs, 0, 1) : null}
@@ -82,22 +83,19 @@ export function ServerBox(
 }
 
 export function Wire({ from, to, y }: { from: number; to: number; y: number }) {
-  return (
-    <>
-      <path d={`M${from} ${y}H${to - 6}`} stroke="var(--line2)" />
-      <ArrowHead x={to - 1} y={y} />
-    </>
-  )
+  return <Arrow from={{ x: from, y }} to={{ x: to - 1, y }} width={1} />
 }
 
 export const Lane = (box: Box) => <rect {...box} rx={6} fill="var(--raised)" stroke="var(--line)" />
 
 /** A call whose caller has given up. It keeps its color, on the background of a failure. */
-function AbandonedDot({ x, y, pitch, tone }: Point & { pitch: number; tone: Tone }) {
+export function AbandonedDot(props: Point & { pitch: number; tone: Tone; event?: number }) {
+  const { x, y, pitch, tone, event } = props
   const r = pitch * 0.24
   return (
     <>
       <rect
+        data-event={event}
         x={x - pitch / 2}
         y={y - pitch / 2}
         width={pitch}
@@ -155,10 +153,11 @@ export function WaitingLine(props: WaitingLineProps) {
         if (place === null) return null
         const [key, point, tone] = [visit.event, getPoint(place), getTone?.(visit)]
         return frame.has(visit.endEvent) ? (
-          <AbandonedDot key={key} {...point} pitch={pitch} tone={tone ?? 'failure'} />
+          <AbandonedDot key={key} event={key} {...point} pitch={pitch} tone={tone ?? 'failure'} />
         ) : (
           <RequestDot
             key={key}
+            event={key}
             {...point}
             radius={radius}
             tone={tone ?? 'subject'}
@@ -191,6 +190,7 @@ export function WaitingLine(props: WaitingLineProps) {
         return (
           <RequestDot
             key={visit.event}
+            event={visit.event}
             x={interpolate(fromX, to.x, share)}
             y={interpolate(middle, to.y, share ** 3)}
             radius={radius * (0.6 + 0.4 * share)}
@@ -222,27 +222,4 @@ export function LineCount(props: Point & { frame: Frame; waiting: readonly Queue
       )}
     </>
   )
-}
-
-/** Names the colors in a row that ends at `x`. */
-export function Legend(
-  props: Point & { items: readonly { text: string; tone: Tone; isAbandoned?: boolean }[] },
-) {
-  let left = props.x + 16
-  return props.items.toReversed().map(({ text, tone, isAbandoned }) => {
-    left -= measureText(text) + 32
-    const point = { x: left + 5, y: props.y - 4.5 }
-    return (
-      <g key={text}>
-        {isAbandoned ? (
-          <AbandonedDot {...point} pitch={16} tone={tone} />
-        ) : (
-          <RequestDot {...point} tone={tone} />
-        )}
-        <Label x={left + 17} y={props.y}>
-          {text}
-        </Label>
-      </g>
-    )
-  })
 }

@@ -12,17 +12,10 @@ import {
 } from '../../frame.ts'
 import type { Tone } from '../../parts/colors.ts'
 import { fitDotGrid, getCurvePath } from '../../parts/geometry.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, Cell, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
-import {
-  CallerBox,
-  Legend,
-  LineCount,
-  ServerBox,
-  serverWidth,
-  WaitingLine,
-  Wire,
-} from './LineParts.tsx'
+import { CallerBox, LineCount, ServerBox, serverWidth, WaitingLine, Wire } from './LineParts.tsx'
 import { chooseHops, computeLine, countOutcomes } from './line-state.ts'
 import { QueueLatencies } from './QueueLatencies.tsx'
 
@@ -107,9 +100,10 @@ function PoolDrawing({ data, frame }: DrawingProps<QueuesData>) {
       <InstanceBox {...box} frame={frame} name={pools[0]?.owner ?? ''} />
       {rowCount > 1 && (
         <Legend
+          anchor="end"
           x={x + box.width - 12}
           y={box.y + 23}
-          items={stations.map((text) => ({ text, tone: getTone(data, text) }))}
+          items={stations.map((text) => ({ text, dot: { tone: getTone(data, text) } }))}
         />
       )}
       {pools.map((pool, i) => {
@@ -223,6 +217,7 @@ function Pool(
             <Cell {...cell} tone={visit ? 'cost' : 'context'} radius={3} />
             {visit && (
               <RequestDot
+                event={visit.event}
                 x={cell.x + cell.width / 2}
                 y={cell.y + cell.height / 2}
                 radius={pitch * (frame.has(visit.endEvent) ? 0.2 : 0.28)}
@@ -275,6 +270,7 @@ function Pile(
         return (
           <RequestDot
             key={event}
+            event={event}
             x={interpolate(from.x, box.x + ((i % grid.columns) + 0.5) * grid.pitch, share)}
             y={interpolate(
               from.y,

@@ -1,11 +1,10 @@
 import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
-import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-
-const maxPlottedRequests = 800
+import { LatencyDots } from '../../parts/tracks.tsx'
 
 /** Each request lands on the chart when it ends, above the time at which it was sent. */
 export function QueueLatencies(
@@ -22,7 +21,7 @@ export function QueueLatencies(
   const maxMs = data.timeoutMs ?? roundUp(ended.reduce((max, { ms }) => Math.max(max, ms), 1))
   const [ceiling, floor] = [top + 40, frame.height - axisHeightPx - 4]
   const right = frame.width - marginPx
-  const step = Math.ceil(requests.length / maxPlottedRequests)
+
   const marks = data.marks?.filter(({ event }) => frame.has(event)).slice(-3) ?? []
   return (
     <>
@@ -48,19 +47,7 @@ export function QueueLatencies(
       <Label x={axisLeftPx - 10} y={floor + 4} anchor="end">
         0
       </Label>
-      {ended.map(
-        ({ event, ms, isFailure, isRejected }, i) =>
-          i % step === 0 && (
-            <RequestDot
-              key={event}
-              x={frame.getX(run.getMs(event))}
-              y={floor - (floor - ceiling) * Math.min(1, ms / maxMs)}
-              radius={isFailure || isRejected ? 4 : 2.5}
-              state={isFailure ? 'failed' : isRejected ? 'hollow' : 'normal'}
-              isFocus={frame.isFocus(event)}
-            />
-          ),
-      )}
+      <LatencyDots {...{ frame, requests, ceiling, floor, maxMs }} at="event" />
       {marks.map(({ event, text }, i) => {
         const x = frame.getX(run.getMs(event))
         const y = ceiling + 22 + 17 * i
@@ -80,14 +67,7 @@ export function QueueLatencies(
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="latency"
-        x={marginPx - 8}
-        y={top + 2}
-        width={right - marginPx + 16}
-        height={floor - top + 4}
-      />
+      <Highlight frame={frame} part="latency" y={top + 2} height={floor - top + 4} />
       <TimeAxis frame={frame} top={ceiling + 12} />
     </>
   )

@@ -11,15 +11,16 @@ import {
 } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
 import { fitDotGrid } from '../../parts/geometry.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { ArrowHead, type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import {
+  AbandonedDot,
   CallerBox,
   describeLine,
   getStationName,
   Lane,
-  Legend,
   LineCount,
   ServerBox,
   serverWidth,
@@ -54,12 +55,16 @@ function RetriesDrawing({ data, frame }: DrawingProps<QueuesData>) {
   return (
     <>
       <Legend
+        anchor="end"
         x={frame.width - marginPx}
         y={18}
         items={[
-          { text: t('queuesFigure.firstAttempt'), tone: 'subject' },
-          { text: t('queuesFigure.retry'), tone: 'other' },
-          { text: t('queuesFigure.stillQueued'), tone: 'other', isAbandoned: true },
+          { text: t('queuesFigure.firstAttempt'), dot: { tone: 'subject' } },
+          { text: t('queuesFigure.retry'), dot: { tone: 'other' } },
+          {
+            text: t('queuesFigure.stillQueued'),
+            mark: <AbandonedDot x={0} y={0} pitch={16} tone="other" />,
+          },
         ]}
       />
       <RetryLoop {...{ data, frame, lane, hops }} />
@@ -115,7 +120,10 @@ function RetryLoop(props: DrawingProps<QueuesData> & { lane: Box; hops: number }
       {retries.map(({ event }) => {
         const share = frame.approach(event, 2 * hops)
         const x = interpolate(hasBackoff ? tray.x : right - 12, left + 12, share)
-        return share > 0 && share < 1 && <RequestDot key={event} x={x} y={y} tone="other" />
+        return (
+          share > 0 &&
+          share < 1 && <RequestDot key={event} event={event} x={x} y={y} tone="other" />
+        )
       })}
       {hasBackoff && <Cell {...tray} tone="other" radius={6} />}
       {hasBackoff &&
@@ -124,6 +132,7 @@ function RetryLoop(props: DrawingProps<QueuesData> & { lane: Box; hops: number }
           .map(({ event }, i) => (
             <RequestDot
               key={event}
+              event={event}
               x={tray.x + 6 + (Math.floor(i / grid.rows) + 0.5) * grid.pitch}
               y={y + ((i % grid.rows) - (grid.rows - 1) / 2) * grid.pitch}
               radius={grid.radius}

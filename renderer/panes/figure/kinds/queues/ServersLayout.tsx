@@ -13,7 +13,7 @@ import {
 import { tones } from '../../parts/colors.ts'
 import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import {
-  ArrowHead,
+  Arrow,
   BusyRing,
   Highlight,
   InstanceBox,
@@ -73,14 +73,18 @@ function ServersDrawing({ data, frame }: DrawingProps<QueuesData>) {
       <Label x={inletX} y={inletTop - 9} anchor="middle" maxWidth={dispatcherWidth + 20}>
         {dispatcher.inflow}
       </Label>
-      <path d={`M${inletX} ${inletTop}V${box.y - 6}`} stroke="var(--line2)" />
-      <ArrowHead x={inletX} y={box.y - 1} angle={90} />
+      <Arrow from={{ x: inletX, y: inletTop }} to={{ x: inletX, y: box.y - 1 }} width={1} />
       {data.requests.map(({ event }) => {
         const share = frame.approach(event, hops)
         return (
           share > 0 &&
           share < 1 && (
-            <RequestDot key={event} x={inletX} y={interpolate(inletTop + 4, box.y - 8, share)} />
+            <RequestDot
+              key={event}
+              event={event}
+              x={inletX}
+              y={interpolate(inletTop + 4, box.y - 8, share)}
+            />
           )
         )
       })}
@@ -179,7 +183,7 @@ function Station(props: StationProps) {
           way < 0.5
             ? getCurvePoint(from, to, 2 * way)
             : { x: interpolate(to.x, box.x - 14, 2 * way - 1), y: to.y }
-        return <RequestDot key={event} {...point} />
+        return <RequestDot key={event} event={event} {...point} />
       })}
       <Line frame={frame} waiting={waiting} right={box.x - 4} y={to.y} />
       <InstanceBox {...box} frame={frame} name={name}>
@@ -190,6 +194,7 @@ function Station(props: StationProps) {
         )}
         {frame.getOutage(name) === null && (
           <BusyRing
+            event={served?.event}
             x={box.x + stationWidth - 22}
             y={box.y + height / 2}
             progress={progress ?? null}
@@ -222,6 +227,7 @@ function Line({
     .map((visit, i) => (
       <RequestDot
         key={visit.event}
+        event={visit.event}
         x={right - (i + 0.5) * pitch}
         y={y}
         radius={Math.min(7, pitch * 0.45)}
@@ -260,7 +266,14 @@ function LaneNotes(
       )}
       {probes.map(({ event, isFailure }, i) =>
         isFailure ? (
-          <RequestDot key={event} x={marksX + i * 15} y={y - 4} state="failed" radius={4.5} />
+          <RequestDot
+            key={event}
+            event={event}
+            x={marksX + i * 15}
+            y={y - 4}
+            state="failed"
+            radius={4.5}
+          />
         ) : (
           <path
             key={event}

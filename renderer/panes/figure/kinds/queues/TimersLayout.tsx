@@ -9,6 +9,7 @@ import {
   marginPx,
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
@@ -16,7 +17,6 @@ import {
   describeLine,
   getStationName,
   Lane,
-  Legend,
   LineCount,
   ServerBox,
   serverWidth,
@@ -207,11 +207,12 @@ function ResponseTimes(
         {t('queuesFigure.responseTimes')}
       </Label>
       <Legend
+        anchor="end"
         x={right}
         y={top + 22}
         items={[
-          { text: t('queuesFigure.waitingTime'), tone: 'other' },
-          { text: t('queuesFigure.processingTime'), tone: 'subject' },
+          { text: t('queuesFigure.waitingTime'), dot: { tone: 'other' } },
+          { text: t('queuesFigure.processingTime'), dot: { tone: 'subject' } },
         ]}
       />
       <g strokeWidth={width} strokeLinecap="butt">
@@ -233,6 +234,7 @@ function ResponseTimes(
         })}
       {!hasRows && timed && shown.includes(timed) && (
         <RequestDot
+          event={timed.event}
           x={frame.getX(run.getMs(timed.event))}
           y={getY(measureVisit(timed, frame).totalMs)}
           radius={3.5}
@@ -286,6 +288,7 @@ function RequestRow(props: {
       </Label>
       <rect
         x={frame.getX(sentMs)}
+        data-event={visit.event}
         y={y - height / 2}
         width={frame.getX(sentMs + totalMs) - frame.getX(sentMs)}
         height={height}

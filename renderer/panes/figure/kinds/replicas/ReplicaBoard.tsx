@@ -3,6 +3,7 @@ import type { ReplicaLink, ReplicaRow, ReplicasData } from '../../../../../app/s
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend, swatchBox } from '../../parts/Legend.tsx'
 import { ArrowHead, type Box, Cell, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText, wrapText } from '../../parts/text.tsx'
 import { getCenterX, legendPx, type ReplicasLayout } from './lay-out-replicas.ts'
@@ -71,10 +72,17 @@ export function ReplicaBoard(props: BoardProps) {
     <>
       {holders}
       {[...links].map(([key, link]) => (
-        <Arrow key={key} link={link} layout={layout} />
+        <LabeledLink key={key} link={link} layout={layout} />
       ))}
       <TravelingRows {...props} grids={grids} />
-      <Legend {...props} />
+      <Legend
+        x={marginPx}
+        y={layout.historyTop - legendPx + 20}
+        items={(data.legend ?? []).map((row) => ({
+          text: row.text,
+          mark: <Swatch row={row} box={swatchBox} />,
+        }))}
+      />
     </>
   )
 }
@@ -108,7 +116,9 @@ function Row({ row, box, isFocus }: { row: ReplicaRow; box: Box; isFocus: boolea
   const keyWidth = Math.min(box.width, measureText(key, { isMono: true }))
   return (
     <>
-      <Swatch row={row} box={box} />
+      <g data-event={row.event}>
+        <Swatch row={row} box={box} />
+      </g>
       {isFocus && <rect {...box} rx={2} className="figure-focus" />}
       {box.height >= 15 && (
         <Label
@@ -138,7 +148,7 @@ function Row({ row, box, isFocus }: { row: ReplicaRow; box: Box; isFocus: boolea
   )
 }
 
-function Arrow({ link, layout }: { link: ReplicaLink; layout: ReplicasLayout }) {
+function LabeledLink({ link, layout }: { link: ReplicaLink; layout: ReplicasLayout }) {
   const [source, target] = [layout.boxes.get(link.from), layout.boxes.get(link.to)]
   if (source === undefined || target === undefined || link.text === '') return null
   const [from, to] = connectBoxes(source, target)
@@ -202,22 +212,5 @@ function TravelingRows(props: BoardProps & { grids: ReadonlyMap<string, RowGrid>
     const y = interpolate(getTravelY(start), getTravelY(end), ease(share))
     const box = { x: x - 7, y: y - 4, width: 14, height: 8 }
     return <rect key={route} {...box} rx={4} fill={tones[tone].line} stroke="var(--paper)" />
-  })
-}
-
-function Legend({ data, layout }: BoardProps) {
-  const y = layout.historyTop - legendPx + 9
-  let end = marginPx
-  return data.legend?.map((item) => {
-    const x = end
-    end += measureText(item.text) + 38
-    return (
-      <g key={item.text}>
-        <Swatch row={item} box={{ x, y, width: 20, height: 13 }} />
-        <Label x={x + 26} y={y + 11}>
-          {item.text}
-        </Label>
-      </g>
-    )
   })
 }

@@ -86,9 +86,12 @@ function Route(props: ClientsProps & { box: Box; request: ReplicaRequest }) {
         strokeWidth={1.5}
       />
       <ArrowHead x={endX} y={holder.y} angle={90} tone={tone} />
-      {!isAnswered && hasRouter && <RequestDot {...getPoint(there)} tone={tone} />}
+      {!isAnswered && hasRouter && (
+        <RequestDot event={request.event} {...getPoint(there)} tone={tone} />
+      )}
       {!isAnswered && !hasRouter && (
         <MessagePill
+          event={request.event}
           x={getPoint(there).x}
           y={interpolate(top + 13, holder.y - 20, there)}
           text={request.text}
@@ -96,7 +99,12 @@ function Route(props: ClientsProps & { box: Box; request: ReplicaRequest }) {
         />
       )}
       {isAnswered && back < 1 && (
-        <RequestDot {...getPoint(0.8 * (1 - back))} tone={tone} state={getDotState(request)} />
+        <RequestDot
+          event={request.event}
+          {...getPoint(0.8 * (1 - back))}
+          tone={tone}
+          state={getDotState(request)}
+        />
       )}
     </>
   )

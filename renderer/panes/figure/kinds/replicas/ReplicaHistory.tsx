@@ -6,6 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { historyHeaderPx, type ReplicasLayout } from './lay-out-replicas.ts'
 import { getDotState } from './ReplicaClients.tsx'
 import { hasLines, isHarmful, placeCards } from './replicas-state.ts'
@@ -120,7 +121,7 @@ function Lane({ data, frame, layout, client, y }: HistoryProps & { client: strin
         title={client}
         {...(isSample && { detail: t('replicasFigure.oneOf', counts) })}
       />
-      <path d={`M${axisLeftPx} ${middle}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={middle} />
       {requests
         .filter(({ event }) => frame.has(event))
         .map(({ event, endEvent, tone = 'subject' }) => (
@@ -138,6 +139,7 @@ function Lane({ data, frame, layout, client, y }: HistoryProps & { client: strin
           return (
             <RequestDot
               key={request.event}
+              event={request.event}
               x={x}
               y={middle}
               tone={request.tone ?? 'subject'}
@@ -190,6 +192,7 @@ function Card(props: {
       <rect
         {...box}
         rx={6}
+        data-event={request.event}
         fill={source === undefined && !request.outcome ? tones[tone].fill : 'var(--paper)'}
         stroke={tones[source === undefined || isHarmed ? tone : 'context'].line}
         strokeWidth={isFocus ? 2.25 : 1.25}

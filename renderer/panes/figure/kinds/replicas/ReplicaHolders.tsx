@@ -9,7 +9,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { getCenterX, type ReplicasLayout } from './lay-out-replicas.ts'
 import { type Contents, chooseKeys } from './replicas-state.ts'
 
@@ -45,13 +45,7 @@ function MissingHolder({ title, box }: { title: string; box: Box }) {
   return (
     <>
       <Cell {...box} tone="context" state="missing" radius={8} />
-      <Label
-        x={getCenterX(box)}
-        y={box.y + box.height / 2 + 5}
-        anchor="middle"
-        ink="faint"
-        maxWidth={box.width}
-      >
+      <Label {...centerText(box)} ink="faint" maxWidth={box.width}>
         {title}
       </Label>
     </>
@@ -169,7 +163,12 @@ function Row({ label, row, ...box }: Box & { label: string; row: ReplicaRow | un
   return (
     <>
       {state === 'lost' && <rect {...box} fill="var(--paper)" />}
-      <Cell {...box} tone={tone} state={isGone || state === 'lost' ? 'missing' : 'normal'} />
+      <Cell
+        event={row?.event}
+        {...box}
+        tone={tone}
+        state={isGone || state === 'lost' ? 'missing' : 'normal'}
+      />
       <Label
         x={box.x + 8}
         y={middle + 5}

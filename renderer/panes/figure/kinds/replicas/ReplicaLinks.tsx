@@ -3,7 +3,7 @@ import type { ReplicasData, ReplicaTransfer } from '../../../../../app/sdk/orrer
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, hopShare, interpolate } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, MessagePill, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { Arrow, ArrowHead, MessagePill, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { getBottom, getCenterX, type ReplicasLayout } from './lay-out-replicas.ts'
 
@@ -93,19 +93,11 @@ export function ReplicaLinks(props: LinksProps) {
   )
 }
 
-const isCut = ({ names }: Link, frame: Frame) =>
-  frame.run
-    .listOutages(names[0])
-    .some(
-      ({ kind, peer, from, to }) =>
-        kind === 'partition' && peer === names[1] && frame.has(from) && !frame.has(to),
-    )
-
 function LinkLine(props: { link: Link; frame: Frame; oneWayLabel: string | undefined }) {
   const { link, frame, oneWayLabel } = props
   const { left, right, y, riseY } = link
   const middle = (left + right) / 2
-  const cut = isCut(link, frame)
+  const cut = frame.isCut(...link.names)
   const start = riseY === undefined ? `M${left} ${y}` : `M${left} ${riseY}V${y - 8}q0 8 8 8`
   const end = riseY === undefined ? `H${right}` : `H${right - 8}q8 0 8 -8V${riseY}`
   const gapPx = cut ? 32 : riseY === undefined ? 88 : 0
@@ -154,14 +146,20 @@ function LinkMessages({ link, ...props }: LinksProps & { link: Link }) {
     )
     if (moving === undefined) return null
     const { transfer } = moving
-    const share = isCut(link, props.frame) ? 0 : moving.share
+    const share = props.frame.isCut(...names) ? 0 : moving.share
     const isRightward = transfer.from === names[0]
     const half = Math.min(180, measureText(transfer.text, { isMono: true })) / 2 + 10
     const x = interpolate(left + half + 14, right - half - 14, isRightward ? share : 1 - share)
     const tip = { x: x + (isRightward ? 1 : -1) * (half + 11), y: track.y }
     return (
       <g key={track.y}>
-        <MessagePill x={x} y={track.y} text={transfer.text} tone={transfer.tone ?? 'subject'} />
+        <MessagePill
+          event={transfer.event}
+          x={x}
+          y={track.y}
+          text={transfer.text}
+          tone={transfer.tone ?? 'subject'}
+        />
         <Tip {...tip} transfer={transfer} frame={props.frame} angle={isRightward ? 0 : 180} />
       </g>
     )
@@ -188,11 +186,11 @@ function StoreLinks(props: LinksProps) {
     const middle = (top + store.y) / 2
     return (
       <g key={name}>
-        <path d={`M${x} ${top}V${store.y - 6}`} stroke={tones[tone].line} strokeWidth={1.5} />
-        <ArrowHead x={x} y={store.y} angle={90} tone={tone} />
+        <Arrow from={{ x, y: top }} to={{ x, y: store.y }} tone={tone} />
         {transfer && (
           <>
             <RequestDot
+              event={transfer.event}
               x={x}
               y={hasFailed ? middle : interpolate(top + 6, store.y - 15, share)}
               tone={tone}

@@ -2,7 +2,7 @@
 import { t } from '../../../../base/i18n/translate.ts'
 import { ease, interpolate } from '../../frame.ts'
 import { type Box, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { centerText, Label } from '../../parts/text.tsx'
 import { groupPaths, ownerWidth, type RingProps } from './lay-out-ring.ts'
 import { isPresent, listStays, type Stay } from './ring-state.ts'
 
@@ -44,7 +44,14 @@ function Owner({ data, frame, layout, name }: RingProps & { name: string }) {
         </Label>
       )}
       {waiting.slice(0, room).map(({ event }, i) => (
-        <RequestDot key={event} x={laneX + 5 + 11 * i} y={queueY} radius={4.5} tone="cost" />
+        <RequestDot
+          key={event}
+          event={event}
+          x={laneX + 5 + 11 * i}
+          y={queueY}
+          radius={4.5}
+          tone="cost"
+        />
       ))}
       {waiting.length > 2 && (
         <Label x={laneX + 8 + 11 * Math.min(room, waiting.length)} y={queueY + 4.5} isBold>
@@ -135,17 +142,9 @@ function StoredKeys(props: RingProps) {
         const { stay, color, box } = item
         return (
           <g key={`${stay.owner} ${stay.slot}`}>
-            <rect {...box} rx={2} fill={color} />
+            <rect {...box} rx={2} fill={color} data-event={stay.event} />
             {labeled.includes(item) && box.width >= 24 && box.height >= 16 && (
-              <Label
-                x={box.x + box.width / 2}
-                y={box.y + box.height / 2 + 4.5}
-                anchor="middle"
-                ink="inverse"
-                isMono
-                isBold
-                maxWidth={box.width}
-              >
+              <Label {...centerText(box)} ink="inverse" isMono isBold maxWidth={box.width}>
                 {stay.key}
               </Label>
             )}

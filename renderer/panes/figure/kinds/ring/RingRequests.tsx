@@ -4,9 +4,10 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { getCurvePath } from '../../parts/geometry.ts'
-import { ArrowHead, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { ArrowHead, Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, wrapText } from '../../parts/text.tsx'
+import { LatencyDots } from '../../parts/tracks.tsx'
 import type { RingProps } from './lay-out-ring.ts'
 
 const minScaleMs = 500
@@ -75,24 +76,8 @@ export function RingLatencies({ data, frame, layout: { bottom, right } }: RingPr
         title={data.requestsTitle ?? t('ringFigure.latency')}
         detail={t('ringFigure.slowest', { time: formatMs(Math.round(slowestMs)) })}
       />
-      {ended.map(({ event, endEvent, ms, outcome }) => (
-        <RequestDot
-          key={event}
-          x={frame.getX(run.getMs(endEvent))}
-          y={floor - ((floor - ceiling) * ms) / scaleMs}
-          radius={outcome === 'wrong' ? 6 : outcome ? 4 : 3}
-          state={outcome ?? 'normal'}
-          isFocus={frame.isFocus(event)}
-        />
-      ))}
-      <Highlight
-        frame={frame}
-        part="latency"
-        x={marginPx - 8}
-        y={bottom + 2}
-        width={right - marginPx + 16}
-        height={floor - bottom + 4}
-      />
+      <LatencyDots {...{ frame, ceiling, floor }} requests={ended} maxMs={scaleMs} at="endEvent" />
+      <Highlight frame={frame} part="latency" y={bottom + 2} height={floor - bottom + 4} />
       <TimeAxis frame={frame} top={ceiling} />
     </>
   )

@@ -3,6 +3,7 @@ import type { ShuffleData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { describeOutage } from '../../parts/outage-words.ts'
 import { type Box, Cell, getStripes } from '../../parts/shapes.tsx'
 import { Label, wrapText } from '../../parts/text.tsx'
 import { type MapRow, partitionTones } from './shuffle-state.ts'
@@ -77,6 +78,7 @@ function TaskRow(props: WorkerProps & { row: MapRow; y: number }) {
           return (
             <g key={number}>
               <Cell
+                event={attempt.event}
                 x={x}
                 y={y - height / 2}
                 width={pillWidth - 4}
@@ -110,13 +112,9 @@ export function MapWorker(props: WorkerProps & { name: string; rows: readonly Ma
   const isLost = rows.some(({ status }) => status === 'lost')
   const isErased = isLost || rows.some(({ status }) => status === 'replaced')
   const hidden = rows.length - shown.length
-  const faults: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-    slow: t('figure.slow'),
-  }
+
   const notes = [
-    { text: faults[outage ?? ''], isFailure: true },
+    { text: describeOutage(outage), isFailure: true },
     { text: isErased && t('shuffleFigure.diskLost'), isFailure: isLost },
     { text: hidden > 0 && t('shuffleFigure.earlier', { count: hidden }), isFailure: false },
   ].filter(({ text }) => text)
@@ -125,6 +123,7 @@ export function MapWorker(props: WorkerProps & { name: string; rows: readonly Ma
       <rect
         {...box}
         rx={8}
+        data-machine={name}
         fill={isDown ? getStripes('failure') : tones.context.fill}
         stroke={tones[isDown ? 'failure' : 'context'].line}
         strokeWidth={1.25}

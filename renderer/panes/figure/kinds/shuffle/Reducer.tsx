@@ -103,7 +103,7 @@ export function Reducer(props: ReducerProps) {
   const title = t('shuffleFigure.partition', { number })
   return (
     <>
-      <Cell {...box} tone="context" radius={8} />
+      <Cell event={props.state.attempt?.event} {...box} tone="context" radius={8} />
       <Label
         x={box.x + 10}
         y={box.y + 21}

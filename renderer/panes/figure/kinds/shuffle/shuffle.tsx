@@ -4,7 +4,7 @@ import type { ShuffleData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
 import { type Box, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { MapWorker, minRowPx } from './MapWorker.tsx'
@@ -97,7 +97,12 @@ function Fetches(
           const share = Math.min(frame.approach(event), sinceReady)
           if (pairs === 0 || frame.has(event) || !(share > 0)) return null
           return (
-            <RequestDot key={event} {...getCurvePoint(...getEnds(worker), share)} tone={tone} />
+            <RequestDot
+              key={event}
+              event={event}
+              {...getCurvePoint(...getEnds(worker), share)}
+              tone={tone}
+            />
           )
         })}
     </>
@@ -168,14 +173,7 @@ function ShuffleDrawing({ data, frame }: DrawingProps<ShuffleData>) {
         </Label>
       )}
       {Object.entries(layout.areas).map(([part, box]) => (
-        <Highlight
-          key={part}
-          {...{ frame, part }}
-          x={box.x - 4}
-          y={box.y - 4}
-          width={box.width + 8}
-          height={box.height + 8}
-        />
+        <Highlight key={part} {...{ frame, part }} {...padBox(box)} />
       ))}
     </>
   )

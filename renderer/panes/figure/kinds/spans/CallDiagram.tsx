@@ -77,7 +77,14 @@ export function CallDiagram(props: TraceProps & { area: Box; boxHeight: number; 
             {calls.map((span) => {
               const progress = getProgress(span, frame)
               if (progress === null) return null
-              return <RequestDot key={span.event} {...getRoutePoint(route, progress)} radius={7} />
+              return (
+                <RequestDot
+                  key={span.event}
+                  event={span.event}
+                  {...getRoutePoint(route, progress)}
+                  radius={7}
+                />
+              )
             })}
           </g>
         )

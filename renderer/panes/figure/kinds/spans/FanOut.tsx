@@ -3,10 +3,10 @@ import type { Span } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { Legend } from './Legend.tsx'
 import { StatusLine, Stopwatch } from './SpanResult.tsx'
 import { dropOverlapping, getExtent, type TraceProps } from './spans-state.ts'
 import { TraceAxis } from './TraceAxis.tsx'
@@ -55,21 +55,27 @@ export function FanOut({ data, frame, trace }: TraceProps) {
   const harmed = new Set(bars.flatMap(({ span, tone }) => (tone === 'failure' ? span.lane : [])))
   const hasHedges = bars.some(({ span }) => span.role === 'hedge')
   const legend = [
-    { color: tones.subject.line, text: t('spansFigure.firstCall') },
-    { color: tones.other.line, text: t('spansFigure.hedge') },
-    { color: tones.context.line, text: t('spansFigure.overtaken') },
+    { line: tones.subject.line, text: t('spansFigure.firstCall') },
+    { line: tones.other.line, text: t('spansFigure.hedge') },
+    { line: tones.context.line, text: t('spansFigure.overtaken') },
   ]
   return (
     <>
       <TrackLabel y={26} title={trace.title} detail={t('spansFigure.calls', { total })} />
       <Stopwatch {...{ frame, trace }} y={top + 28} />
       <PartGrid {...{ total, arrived, harmed }} y={top + 80} />
-      <Legend x={marginPx} y={top + gridPx + 144} items={legend.slice(0, hasHedges ? 3 : 1)} />
+      <Legend
+        pitch={21}
+        x={marginPx}
+        y={top + gridPx + 144}
+        items={legend.slice(0, hasHedges ? 3 : 1)}
+      />
       <StatusLine {...{ frame, trace }} x={axisLeftPx} y={22} />
       <TraceAxis {...{ frame, trace, top }} />
       {bars.map(({ span, from, to, y, tone }) => (
         <path
           key={span.event}
+          data-event={span.event}
           d={`M${from} ${y}H${Math.max(to, from + 1)}`}
           stroke={tones[tone].line}
           strokeLinecap="butt"
@@ -81,7 +87,9 @@ export function FanOut({ data, frame, trace }: TraceProps) {
       {bars.map(({ span, to, y, tone }) => {
         if (tone !== 'failure') return null
         const state = span.outcome === 'failed' ? 'failed' : 'wrong'
-        return <RequestDot key={span.event} x={to} y={y} state={state} radius={6} />
+        return (
+          <RequestDot key={span.event} event={span.event} x={to} y={y} state={state} radius={6} />
+        )
       })}
       {dropOverlapping(labels.toReversed()).map(({ text, x, fits, ink, to }) => (
         <Label key={to} {...{ x, ink }} y={to - 4} anchor={fits ? 'start' : 'end'} isBold hasHalo>

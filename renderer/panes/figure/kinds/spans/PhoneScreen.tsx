@@ -111,6 +111,7 @@ function RoundTrip(
     <>
       <path
         d={`M${from} ${y}H${to}`}
+        data-event={span.event}
         stroke={tones[hasFailed ? 'failure' : 'context'].line}
         strokeWidth={1.5}
       />
@@ -133,7 +134,9 @@ function RoundTrip(
           {wait.label ?? ''}
         </Label>
       )}
-      {size && frame.has(replyEvent) && <Cell {...band} tone="cost" radius={1} />}
+      {size && frame.has(replyEvent) && (
+        <Cell event={span.event} {...band} tone="cost" radius={1} />
+      )}
       {size && isShown && (
         <rect {...band} height={size.usedBytes * pxPerByte} fill={tones.subject.line} />
       )}

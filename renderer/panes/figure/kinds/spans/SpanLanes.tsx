@@ -55,12 +55,12 @@ export function SpanLanes(props: LanesProps) {
             />
           ),
       )}
-      {named.map(({ index, name, detail, outages }) => {
+      {named.map(({ index, name, instance, detail, outages }) => {
         const fault = outages.at(-1)?.text
         const second = pitch >= 38 ? (fault ?? detail) : undefined
         const text = { x: marginPx, maxWidth: axisLeftPx - marginPx - 12 }
         return (
-          <g key={index}>
+          <g key={index} data-machine={instance}>
             <Label {...text} y={getY(index) + (second ? -3 : 5)} size={14} isBold>
               {name}
             </Label>
@@ -157,6 +157,7 @@ function Bars(props: {
           <g key={span.event}>
             {!isDot && (
               <Cell
+                event={span.event}
                 x={left}
                 {...band}
                 width={right - left}
@@ -179,6 +180,7 @@ function Bars(props: {
           (isDot || outcome === 'failed') && (
             <RequestDot
               key={span.event}
+              event={span.event}
               x={right - left > 24 ? right - 12 : right}
               y={y}
               tone={roleTones[span.role ?? 'call']}

@@ -46,7 +46,7 @@ export function SpanResult(props: {
           const box = getBox(key)
           const x = interpolate(frame.getX(frame.nowMs), box.x + box.width / 2, ease(way))
           const y = interpolate(getY(lane!), box.y + box.height + 24, ease(way))
-          return <MessagePill key={`${event} ${key}`} x={x} y={y} text={value} />
+          return <MessagePill key={`${event} ${key}`} event={event} x={x} y={y} text={value} />
         })}
     </>
   )
@@ -79,13 +79,13 @@ export function StatusLine(props: { frame: Frame; trace: SpanTrace; x: number; y
   )
 }
 
-function Card({ part: { key, value, note, state }, box }: { part: SpanPart; box: Box }) {
+function Card({ part: { event, key, value, note, state }, box }: { part: SpanPart; box: Box }) {
   const { ink, ...outline } = partStyles[state]
   const text = { x: box.x + box.width / 2, anchor: 'middle', maxWidth: box.width - 6 } as const
   const middle = box.y + box.height / 2
   return (
     <>
-      <Cell {...box} radius={4} {...outline} />
+      <Cell event={event} {...box} radius={4} {...outline} />
       {box.width + 8 >= minCardWidth && (
         <>
           <Label {...text} y={middle - 18}>

@@ -2,10 +2,10 @@
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { Legend } from './Legend.tsx'
 import { StatusLine } from './SpanResult.tsx'
 import { getExtent, type TraceProps } from './spans-state.ts'
 import { TraceAxis } from './TraceAxis.tsx'
@@ -45,17 +45,14 @@ export function TraceTree({ data, frame, trace }: TraceProps) {
     frame.has(trace.endEvent) && lookupEvent <= (frame.coverRow ?? frame.run.reader.count)
   const longestMs = Math.max(...rows.map(({ span }) => span.node?.selfMs ?? 0))
   const legend = [
-    { color: tones.subject.line, text: t('spansFigure.selfTime') },
-    { color: tones.subject.fill, text: t('spansFigure.childTime') },
+    { fill: tones.subject.line, text: t('spansFigure.selfTime') },
+    { fill: tones.subject.fill, text: t('spansFigure.childTime') },
   ]
   return (
     <>
       <StatusLine {...{ frame, trace }} x={marginPx} y={22} />
       <TraceAxis {...{ frame, trace, top }} />
-      {hasResult &&
-        legend.map((item, index) => (
-          <Legend key={item.text} x={axisLeftPx + 110 * index} y={top - 10} items={[item]} />
-        ))}
+      {hasResult && <Legend x={axisLeftPx} y={top - 10} items={legend} />}
       {traceIds.map((id = '') => {
         const group = started.filter(({ span }) => span.node?.traceId === id)
         if (group.length === 0) return null
@@ -111,10 +108,12 @@ export function TraceTree({ data, frame, trace }: TraceProps) {
               />
             )}
             <RequestDot x={x} y={y} tone={tone} state={hasFailed ? 'failed' : 'normal'} />
-            <Label x={x + 12} y={y + 5} size={14} isBold maxWidth={axisLeftPx - x - 14}>
-              {data.lanes[span.lane]?.name ?? ''}
-            </Label>
-            <Cell {...bar} x={from} width={Math.max(2, to - from)} tone={tone} />
+            <g data-machine={data.lanes[span.lane]?.instance}>
+              <Label x={x + 12} y={y + 5} size={14} isBold maxWidth={axisLeftPx - x - 14}>
+                {data.lanes[span.lane]?.name ?? ''}
+              </Label>
+            </g>
+            <Cell event={span.event} {...bar} x={from} width={Math.max(2, to - from)} tone={tone} />
             {own.map((part) => (
               <rect
                 key={part.from}

@@ -104,6 +104,7 @@ function Crowd({ data, frame, box, sent }: PartProps) {
         {latest.map((request, n) => (
           <g key={request.event} opacity={request.group === groups[0]?.name ? 0.55 : 1}>
             <RequestDot
+              event={request.event}
               x={x + (n - (latest.length - 1) / 2) * pitch}
               y={y + 11}
               radius={pitch * 0.4}
@@ -146,7 +147,7 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
         const way = name === group.name && share > 0 ? frame.approach(event, 0.5) : 0
         if (way === 0 || way === 1) return null
         const point = shift(getCurvePoint(from, to, way), half * 0.7 * Math.sin(event))
-        return <RequestDot key={event} {...point} radius={3.5} tone={tone} />
+        return <RequestDot key={event} event={event} {...point} radius={3.5} tone={tone} />
       })}
       <Label
         x={to.x - 8}
@@ -172,7 +173,7 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
         const chip = { x: left + i * (width + 6), y: box.y + 34, width, height: 22 }
         const state = isDown ? 'violation' : outage === null ? 'normal' : 'missing'
         return (
-          <g key={name}>
+          <g key={name} data-machine={name}>
             <Cell {...chip} radius={6} tone={isDown ? 'failure' : 'context'} state={state} />
             <Label x={chip.x + width / 2} y={chip.y + 15.5} anchor="middle" maxWidth={width - 4}>
               {isDown ? t('figure.down') : name.replace('#', ' ')}
@@ -185,6 +186,7 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
         .map((request, i) => (
           <RequestDot
             key={request.event}
+            event={request.event}
             x={left + 6 + (i % columns) * 14}
             y={box.y + 71 + Math.floor(i / columns) * 14}
             radius={4.5}

@@ -43,6 +43,7 @@ export function Entry(props: Box & { route: SplitRoute | undefined; isStale?: bo
   return (
     <>
       <Cell
+        event={route.event}
         {...box}
         state={isStale ? 'violation' : 'normal'}
         tone={isStale ? 'failure' : 'subject'}
@@ -110,12 +111,13 @@ export function Flow(props: FlowProps) {
       {requests.map(({ event, endEvent, outcome }) => {
         const way = frame.approach(event, 0.4)
         if (way > 0 && way < 1)
-          return <RequestDot key={event} {...getPoint(way)} radius={4} tone={tone} />
+          return <RequestDot key={event} event={event} {...getPoint(way)} radius={4} tone={tone} />
         const back = frame.depart(endEvent, 0.4)
         if (outcome === undefined || !frame.has(endEvent) || back === 1) return null
         return (
           <RequestDot
             key={event}
+            event={event}
             {...getPoint(0.92 - 0.6 * back)}
             radius={4.5}
             state={outcome === 'retried' ? 'hollow' : outcome}
@@ -147,7 +149,9 @@ export function MessageLine(props: DrawingProps<SplitData> & { peer: string; poi
       {data.messages?.map(({ event, peer: name, isFailure }) => {
         const way = name === peer && !isFailure ? frame.approach(event, 0.4) : 0
         if (way === 0 || way === 1) return null
-        return <RequestDot key={event} {...getPoint(way)} radius={3.5} tone="context" />
+        return (
+          <RequestDot key={event} event={event} {...getPoint(way)} radius={3.5} tone="context" />
+        )
       })}
     </>
   )

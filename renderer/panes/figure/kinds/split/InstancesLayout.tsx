@@ -104,7 +104,14 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
                     const way = isOwn && share > 0 ? frame.approach(event, 0.5) : 0
                     if (way === 0 || way === 1) return null
                     const point = getCurvePoint(from, to, way)
-                    return <RequestDot key={event} {...point} tone={getTone(data, request.group)} />
+                    return (
+                      <RequestDot
+                        key={event}
+                        event={event}
+                        {...point}
+                        tone={getTone(data, request.group)}
+                      />
+                    )
                   })}
                 </g>
               )

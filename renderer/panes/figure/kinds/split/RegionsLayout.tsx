@@ -108,6 +108,7 @@ export function RegionsLayout({ data, frame }: DrawingProps<SplitData>) {
                 {checks.map(({ event, isFailure }, i) => (
                   <RequestDot
                     key={event}
+                    event={event}
                     x={dotsX + 14 * i}
                     y={y - 4}
                     radius={4}
@@ -172,7 +173,7 @@ function City({ data, frame, name, box }: DrawingProps<SplitData> & { name: stri
           return <Cell key={key} {...cell} tone="context" state="missing" />
         return (
           <g key={key}>
-            <Cell {...cell} tone={getTone(data, route.targets[0])} />
+            <Cell event={route.event} {...cell} tone={getTone(data, route.targets[0])} />
             <Label
               x={cell.x + cell.width / 2}
               y={cell.y + 14.5}

@@ -3,6 +3,7 @@ import type { SplitData, SplitGauge } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
@@ -34,7 +35,7 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
           <Lane key={name} {...{ data, frame, name }} y={top + (i + 0.5) * getLanePitch(frame)} />
         ))
       )}
-      {data.history !== 'bars' && <Legend {...{ data, frame, top, bottom }} />}
+      {data.history !== 'bars' && <Outcomes {...{ data, frame, top, bottom }} />}
       {data.marks?.map((mark) => {
         const { event, label: text = mark.text } = mark
         const ms = frame.run.getMs(event)
@@ -57,33 +58,20 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
         )
       })}
       {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 12} bottom={axisY} />}
-      <Highlight
-        frame={frame}
-        part="history"
-        x={marginPx - 8}
-        y={top - 4}
-        width={frame.width - 2 * marginPx + 16}
-        height={axisY - top + 4}
-      />
+      <Highlight frame={frame} part="history" y={top - 4} height={axisY - top + 4} />
       <TimeAxis frame={frame} top={top} />
     </>
   )
 }
 
 /** Explains the kinds of dot that have appeared in the lanes. */
-function Legend({ data, frame, top, bottom }: TrackProps) {
+function Outcomes({ data, frame, top, bottom }: TrackProps) {
   const states = new Set(listSent(data, frame).map((request) => getDotState(request, frame)))
-  return (['normal', 'hollow', 'failed', 'wrong'] as const)
+  const items = (['normal', 'hollow', 'failed', 'wrong'] as const)
     .filter((state) => states.has(state))
     .slice(0, Math.floor((bottom - top) / 17))
-    .map((state, i) => (
-      <g key={state}>
-        <RequestDot x={marginPx + 4} y={top + 9 + 17 * i} radius={4} state={state} />
-        <Label x={marginPx + 14} y={top + 13 + 17 * i} ink="faint" maxWidth={70}>
-          {t(`splitFigure.dots.${state}`)}
-        </Label>
-      </g>
-    ))
+    .map((state) => ({ text: t(`splitFigure.dots.${state}`), dot: { state, radius: 4 } }))
+  return <Legend x={marginPx - 3} y={top + 13} pitch={17} maxWidth={70} items={items} />
 }
 
 function Bars({ data, frame, top, bottom }: TrackProps) {
@@ -109,7 +97,7 @@ function Bars({ data, frame, top, bottom }: TrackProps) {
         const endX = frame.has(endEvent) ? getX(endEvent) : frame.getX(frame.nowMs)
         const isFailed = isHarmed(request, frame)
         return (
-          <g key={event}>
+          <g key={event} data-event={event}>
             <path
               d={`M${getX(event)} ${y}H${endX}`}
               stroke={tones[isFailed ? 'failure' : getTone(data, group)].line}
@@ -150,7 +138,8 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
       </Label>
       {own?.map(({ event, group, fault }, i) => {
         const box = getBox(event, own[i + 1]?.event)
-        if (fault !== undefined) return <Cell key={event} {...box} tone="failure" state="stale" />
+        if (fault !== undefined)
+          return <Cell key={event} event={event} {...box} tone="failure" state="stale" />
         return <rect key={event} {...box} fill={tones[getTone(data, group)].line} opacity={0.22} />
       })}
       {outages.map(({ kind, from, to }) => {
@@ -167,6 +156,7 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
         return (
           <RequestDot
             key={event}
+            event={event}
             x={getX(endEvent)}
             y={y}
             radius={isHarmed(request, frame) ? 4.5 : 3}

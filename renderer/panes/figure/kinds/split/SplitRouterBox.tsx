@@ -32,7 +32,12 @@ export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitR
         const tone = getTone(data, targets.get(first)?.group)
         return (
           <g key={key}>
-            <Cell {...cell} tone={tone} state={left === 0 ? 'stale' : 'normal'} />
+            <Cell
+              event={route.event}
+              {...cell}
+              tone={tone}
+              state={left === 0 ? 'stale' : 'normal'}
+            />
             <rect
               {...cell}
               y={cell.y + 23}

@@ -2,6 +2,7 @@
 import type { SplitData, SplitTarget } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
+import { describeOutage } from '../../parts/outage-words.ts'
 import { type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { getTone, listSent } from './split-state.ts'
@@ -24,9 +25,6 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
     target.detail ??
     (measureText(served) > box.width - 20 ? t('splitFigure.servedBriefly', counts) : served)
   const statuses: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-    slow: t('figure.slow'),
     starting: t('splitFigure.starting'),
     draining: t('splitFigure.draining'),
     gone: t('splitFigure.stopped'),
@@ -34,7 +32,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
   const isFaulty = outage === 'crash' || outage === 'pause' || outage === 'slow'
   const isAbsent = outage === 'gone' || outage === 'starting'
   const note = [
-    target.fault ?? statuses[outage ?? ''],
+    target.fault ?? describeOutage(outage) ?? statuses[outage ?? ''],
     failed > 0 && t('splitFigure.failed', { count: failed }),
     wrong > 0 && t('splitFigure.wrong', { count: wrong }),
   ]
@@ -53,7 +51,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
   const flightText = t('splitFigure.inFlight')
   const hasCaption = shown.length > 1 && shown.length * pitch + measureText(flightText) < room
   return (
-    <>
+    <g data-machine={target.name}>
       <Cell
         {...box}
         radius={8}
@@ -69,6 +67,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
       {shown.map(({ event }, i) => (
         <RequestDot
           key={event}
+          event={event}
           x={dotsX + i * pitch}
           y={y - 5}
           radius={pitch * 0.4}
@@ -96,6 +95,6 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
           {detail}
         </Label>
       )}
-    </>
+    </g>
   )
 }

@@ -3,6 +3,7 @@ import type { SplitData, SplitScore } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 
@@ -76,14 +77,12 @@ export function TestsLayout({ data: { scores = [] }, frame }: DrawingProps<Split
             </g>
           )
         })}
-      {styles.map(({ tone, width, text }, i) => (
-        <g key={tone}>
-          <path d={`M${left + i * 210} 56h18`} stroke={tones[tone].line} strokeWidth={width + 1} />
-          <Label x={left + i * 210 + 25} y={60} maxWidth={180}>
-            {text}
-          </Label>
-        </g>
-      ))}
+      <Legend
+        x={left}
+        y={60}
+        maxWidth={180}
+        items={styles.map(({ tone, text }) => ({ text, line: tones[tone].line }))}
+      />
       <path d={`M${left} ${bottom}H${right}`} stroke="var(--line2)" />
       {(['start', 'middle', 'end'] as const).map((anchor, i) => (
         <Label key={anchor} x={getX((maxSize * i) / 2)} y={bottom + 19} anchor={anchor} ink="faint">

@@ -8,14 +8,8 @@ import type {
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
-import {
-  ArrowHead,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-  type Point,
-} from '../../parts/shapes.tsx'
+import { Legend } from '../../parts/Legend.tsx'
+import { Arrow, Highlight, InstanceBox, MessagePill, type Point } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import { StepFacts } from './StepFacts.tsx'
 import { chooseWorkflow } from './steps-state.ts'
@@ -56,7 +50,7 @@ export function ChoreographyLayout(
   })
   const getY = (row: number) =>
     firstRowPx + (row * (factsTop - 26 - firstRowPx)) / Math.max(6, rowCount)
-  const area = { x: marginPx - 8, width: width + 16 }
+  const legendX = frame.width - marginPx - 212
   return (
     <>
       {services.map((name) => (
@@ -72,7 +66,17 @@ export function ChoreographyLayout(
           />
         </g>
       ))}
-      <Legend x={frame.width - marginPx - 232} y={firstRowPx - 4} />
+      <rect x={legendX - 6} y={firstRowPx - 18} width={220} height={70} fill="var(--paper)" />
+      <Legend
+        x={legendX}
+        y={firstRowPx}
+        pitch={22}
+        items={[
+          { text: t('stepsFigure.transaction'), fill: tones.subject.line },
+          { text: t('stepsFigure.event'), cell: { radius: 6 } },
+          { text: t('stepsFigure.afterRejection'), fill: tones.other.line },
+        ]}
+      />
       <Step
         x={getX(data.driver)}
         y={getY(0)}
@@ -96,28 +100,8 @@ export function ChoreographyLayout(
         top={factsTop}
         height={factsHeightPx}
       />
-      <Highlight frame={frame} part="steps" {...area} y={41} height={factsTop - 48} />
-      <Highlight frame={frame} part="data" {...area} y={factsTop - 6} height={factsHeightPx + 12} />
-    </>
-  )
-}
-
-function Legend({ x, y }: Point) {
-  return (
-    <>
-      <rect x={x - 6} y={y - 14} width={240} height={70} fill="var(--paper)" />
-      <rect x={x} y={y - 7} width={28} height={14} rx={3} fill={tones.subject.line} />
-      <Label x={x + 36} y={y + 5}>
-        {t('stepsFigure.transaction')}
-      </Label>
-      <Cell x={x} y={y + 15} width={28} height={14} radius={7} />
-      <Label x={x + 36} y={y + 27}>
-        {t('stepsFigure.event')}
-      </Label>
-      <rect x={x} y={y + 37} width={28} height={14} rx={3} fill={tones.other.line} />
-      <Label x={x + 36} y={y + 49}>
-        {t('stepsFigure.afterRejection')}
-      </Label>
+      <Highlight frame={frame} part="steps" y={41} height={factsTop - 48} />
+      <Highlight frame={frame} part="data" y={factsTop - 6} height={factsHeightPx + 12} />
     </>
   )
 }
@@ -147,13 +131,8 @@ function Reaction(props: {
   return (
     <>
       <path d={`M${startX} ${from.y}H${pillX}V${to.y}`} stroke={tones[tone].line} strokeWidth={2} />
-      {count > 0 && (
-        <>
-          <path d={`M${to.x} ${to.y}V${stepY - 18}`} stroke={tones[tone].line} strokeWidth={2} />
-          <ArrowHead x={to.x} y={stepY - 13} angle={90} tone={tone} />
-        </>
-      )}
-      <MessagePill x={pillX} y={to.y} text={topic} tone={tone} />
+      {count > 0 && <Arrow from={to} to={{ x: to.x, y: stepY - 13 }} tone={tone} width={2} />}
+      <MessagePill event={event} x={pillX} y={to.y} text={topic} tone={tone} />
       {(count > 0 || hasProblem) && (
         <Step
           x={to.x}

@@ -3,7 +3,8 @@ import type { StepsData, Workflow, WorkflowProgress } from '../../../../../app/s
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { Legend } from '../../parts/Legend.tsx'
+import { Arrow, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
 import { StepMark } from './StepTrack.tsx'
@@ -39,12 +40,10 @@ export function ProgressLayout(props: ProgressProps) {
   const { data, frame, progress } = props
   const steps = data.workflows[0]?.steps ?? []
   const { storeX, pitch, getX } = layOut(frame, steps.length)
-  const trackY = frame.height - axisHeightPx - 24
+  const trackY = frame.height - axisHeightPx - 8
   const rowsHeight = trackY - 10 - rowsTopPx
   const boxWidth = (storeX - stepsLeftPx) / Math.max(1, progress.instances.length)
-  const outages = progress.instances
-    .flatMap((name) => frame.run.listOutages(name))
-    .filter(({ kind, from }) => (kind === 'crash' || kind === 'pause') && frame.has(from))
+
   const hasCheckpoints = progress.states.some(({ checkpoints }) => checkpoints.length > 0)
   const area = { y: 56, height: rowsTopPx + rowsHeight - 52 }
   return (
@@ -63,8 +62,7 @@ export function ProgressLayout(props: ProgressProps) {
       ))}
       {steps.map(({ title, detail }, i) => (
         <g key={title}>
-          <path d={`M${getX(i)} 38v12`} stroke={tones.context.line} strokeWidth={1.5} />
-          <ArrowHead x={getX(i)} y={56} angle={90} />
+          <Arrow from={{ x: getX(i), y: 38 }} to={{ x: getX(i), y: 56 }} />
           <Label x={getX(i)} y={73} anchor="middle" size={14} isBold maxWidth={pitch}>
             {title}
           </Label>
@@ -77,12 +75,11 @@ export function ProgressLayout(props: ProgressProps) {
         {progress.store}
       </Label>
       {hasCheckpoints && (
-        <>
-          <Cell x={storeX} y={80} width={11} height={11} tone="other" state="normal" />
-          <Label x={storeX + 17} y={90} ink="other">
-            {t('stepsFigure.checkpoint')}
-          </Label>
-        </>
+        <Legend
+          x={storeX}
+          y={90}
+          items={[{ text: t('stepsFigure.checkpoint'), cell: { tone: 'other' } }]}
+        />
       )}
       {data.workflows
         .slice(0, maxRows)
@@ -97,37 +94,7 @@ export function ProgressLayout(props: ProgressProps) {
               />
             ),
         )}
-      <Label x={marginPx} y={trackY + 15} size={14} isBold>
-        {t('stepsFigure.outages')}
-      </Label>
-      {outages.map(({ kind, from, to }) => {
-        const x = frame.getX(frame.run.getMs(from))
-        const width = frame.getX(Math.min(frame.nowMs, frame.run.getMs(to))) - x
-        return (
-          <g key={from}>
-            <Cell
-              x={x}
-              y={trackY}
-              width={Math.max(2, width)}
-              height={20}
-              tone="failure"
-              state="stale"
-            />
-            {width > 50 && (
-              <Label
-                x={x + width / 2}
-                y={trackY + 15}
-                anchor="middle"
-                isBold
-                ink="failure"
-                maxWidth={width}
-              >
-                {`${data.driver} ${kind === 'crash' ? t('figure.down') : t('figure.paused')}`}
-              </Label>
-            )}
-          </g>
-        )
-      })}
+
       <TimeAxis frame={frame} top={trackY} />
       <Highlight frame={frame} part="steps" {...area} x={marginPx - 8} width={storeX - marginPx} />
       <Highlight frame={frame} part="data" {...area} x={storeX - 8} width={storeWidthPx + 16} />
@@ -180,7 +147,7 @@ function Row({
                 strokeDasharray="4 3"
               />
             ) : (
-              <g transform={`translate(${x} ${y}) scale(0.78)`}>
+              <g transform={`translate(${x} ${y}) scale(0.78)`} data-event={state.last?.event}>
                 <StepMark x={0} y={0} state={state} />
               </g>
             )}
@@ -205,6 +172,7 @@ function Row({
       {stored && (
         <>
           <Cell
+            event={stored.event}
             x={storeX}
             y={y - 14}
             width={storeWidthPx}

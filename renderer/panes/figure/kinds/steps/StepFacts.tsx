@@ -32,11 +32,13 @@ export function StepFacts(props: {
     const slot = { x: box.x + 10, y: top + 35, width: box.width - 20, height: 32 }
     return (
       <InstanceBox key={owner} {...box} frame={frame} name={owner} note={fact.note ?? ''}>
-        {fact.segments ? (
-          <Segments segments={fact.segments} isFailure={isFailure} slot={slot} />
-        ) : (
-          <Row row={fact.row} isFailure={isFailure} slot={slot} />
-        )}
+        <g data-event={fact.event}>
+          {fact.segments ? (
+            <Segments segments={fact.segments} isFailure={isFailure} slot={slot} />
+          ) : (
+            <Row row={fact.row} isFailure={isFailure} slot={slot} />
+          )}
+        </g>
         {wrapText(fact.text, slot.width, 2).map((line, n) => (
           <Label
             key={line}

@@ -4,7 +4,7 @@ import { formatTime } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { Arrow, ArrowHead, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import { getStepState, type StepState } from './steps-state.ts'
 
@@ -56,9 +56,8 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
               strokeDasharray="0.5 5"
             />
             {tip > left + 8 && (
-              <path d={`M${left} ${y}H${tip - 6}`} stroke={tones.subject.line} strokeWidth={3} />
+              <Arrow from={{ x: left, y }} to={{ x: tip, y }} tone="subject" width={3} />
             )}
-            {tip > left + 8 && <ArrowHead x={tip} y={y} tone="subject" />}
             <Label
               {...center}
               y={y - 49}
@@ -71,7 +70,9 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
             <Label {...center} y={y - 30} size={14} ink={state.count > 0 ? 'normal' : 'faint'}>
               {detail}
             </Label>
-            <StepMark x={getX(i)} y={y} state={state} />
+            <g data-event={state.last?.event}>
+              <StepMark x={getX(i)} y={y} state={state} />
+            </g>
             {state.count > 1 && !(hasStopped && i === reached) && (
               <Label {...center} y={y + 42} hasHalo>
                 {t('stepsFigure.attempts', { count: state.count })}
@@ -150,7 +151,9 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
                 strokeDasharray="4 4"
               />
             ) : (
-              <StepMark x={x} y={undoY} state={state} isUndo />
+              <g data-event={state.last?.event}>
+                <StepMark x={x} y={undoY} state={state} isUndo />
+              </g>
             )}
             <Label
               {...center}
@@ -181,14 +184,7 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="steps"
-        x={marginPx - 8}
-        y={y - 68}
-        width={frame.width - 2 * marginPx + 16}
-        height={96}
-      />
+      <Highlight frame={frame} part="steps" y={y - 68} height={96} />
       <Highlight
         frame={frame}
         part="compensations"

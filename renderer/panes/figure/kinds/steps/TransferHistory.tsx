@@ -1,11 +1,13 @@
 /** The messages and locks of a transfer over time, with the outages that prolong them. */
 import type { TransferProtocol, Workflow } from '../../../../../app/sdk/orrery.d.ts'
+import type { OutageKind } from '../../../../../app/trace/indexes/outages.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
+import type { Frame } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { getElapsedSpan, OutageBars, TrackLine } from '../../parts/tracks.tsx'
 
 interface Props {
   readonly transfers: TransferProtocol
@@ -19,14 +21,7 @@ export function TransferHistory(props: Props & { driver: string; top: number }) 
   const pitch = (frame.height - axisHeightPx - top - 6) / 3
   return (
     <>
-      <Highlight
-        frame={frame}
-        part="locks"
-        x={12}
-        y={top - 2}
-        width={frame.width - 24}
-        height={3 * pitch + 6}
-      />
+      <Highlight frame={frame} part="locks" y={top - 2} height={3 * pitch + 6} />
       {transfers.messages.map((message) => {
         const { event, endEvent, participant, isFromParticipant, isSecondPhase } = message
         if (message.workflow !== workflow.name || !frame.has(endEvent)) return null
@@ -50,17 +45,14 @@ function Track(props: Props & { name: string; driver: string; y: number; height:
   const { transfers, workflow, frame, name, driver, y, height } = props
   const { run } = frame
   const getEndMs = (event: number | undefined) => Math.min(frame.nowMs, run.getMs(event))
-  const getSpan = (from: number, to: number | undefined): Box => {
-    const x = frame.getX(run.getMs(from))
-    return { x, y, height, width: frame.getX(getEndMs(to)) - x }
-  }
+
   const states = transfers.accounts.filter(
     (state) =>
       state.workflow === workflow.name && state.participant === name && frame.has(state.event),
   )
   const lock = states.find(({ isLocked }) => isLocked)
   const release = states.find(({ event, isLocked }) => lock && event > lock.event && !isLocked)
-  const lockSpan = lock && getSpan(lock.event, release?.event)
+  const lockSpan = lock && { ...getElapsedSpan(frame, lock.event, release?.event), y, height }
   const time = lock && formatMs(Math.round(getEndMs(release?.event) - run.getMs(lock.event)))
   const requests = (transfers.requests ?? [])
     .filter(({ participant, account }) => participant === name && account === states[0]?.account)
@@ -69,44 +61,28 @@ function Track(props: Props & { name: string; driver: string; y: number; height:
   const labeled = requests.find(({ event }) => frame.isFocus(event)) ?? requests[0]
   const textY = y + height / 2 + 4.5
   const lockText = t('stepsFigure.lockedFor', { time: time ?? '' })
+  const kinds: OutageKind[] = name === driver ? ['crash', 'pause', 'partition'] : ['crash', 'pause']
   const outages = run
     .listOutages(name)
     .filter(
-      ({ kind, from }) =>
-        (kind === 'partition' ? name === driver : kind === 'crash') && frame.has(from),
+      ({ kind, from, to }) => kinds.includes(kind) && getElapsedSpan(frame, from, to).width > 0,
     )
-    .map((outage) => ({ ...outage, span: getSpan(outage.from, outage.to) }))
-    .filter(({ span }) => span.width > 0)
   const isClear = outages.length === 0 && labeled === undefined
   return (
     <>
       <TrackLabel y={y + height / 2} title={name.replace('#', ' ')} />
-      <path d={`M${axisLeftPx} ${y + height / 2}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={y + height / 2} />
       {lockSpan && lockSpan.width > 0 && <Cell {...lockSpan} tone="cost" />}
       {lockSpan && isClear && measureText(lockText) + 10 < lockSpan.width && (
         <Label x={lockSpan.x + 6} y={textY} ink="strong">
           {lockText}
         </Label>
       )}
-      {outages.map(({ kind, from, peer, span }, i) => {
-        const text =
-          kind === 'crash'
-            ? t('figure.down')
-            : t('stepsFigure.cutOff', { name: peer.replace('#', ' ') })
-        return (
-          <g key={from}>
-            <Cell {...span} tone="failure" state="stale" />
-            {i === 0 && !labeled && measureText(text) + 16 < span.width && (
-              <Label x={span.x + 6} y={textY} isBold ink="failure">
-                {text}
-              </Label>
-            )}
-          </g>
-        )
-      })}
+      <OutageBars {...{ frame, name, y, height, kinds }} isClear={() => !labeled} />
       {requests.map(({ event, x, isRejected }) => (
         <RequestDot
           key={event}
+          event={event}
           x={x}
           y={y + height / 2}
           radius={6}

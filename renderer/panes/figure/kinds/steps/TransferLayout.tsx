@@ -71,14 +71,7 @@ export function TransferLayout({ data, frame }: DrawingProps<StepsData>) {
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="data"
-        x={12}
-        y={sumY - 40}
-        width={frame.width - 24}
-        height={86}
-      />
+      <Highlight frame={frame} part="data" y={sumY - 40} height={86} />
       {accounts.length === 2 && <Sum {...props} accounts={accounts} y={sumY} />}
       <TransferHistory {...props} driver={data.driver} top={historyTop} />
     </>
@@ -108,6 +101,7 @@ function Driver({ transfers, workflow, frame, name, box }: Props & { name: strin
             {t('stepsFigure.decisionLog')}
           </Label>
           <Cell
+            event={decision?.event}
             {...row}
             tone={decision ? 'other' : 'context'}
             state={decision ? 'normal' : 'missing'}
@@ -155,6 +149,7 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
         </>
       )}
       <Cell
+        event={change && props.account.event}
         {...row}
         tone={change ? statusTones[change.status] : 'context'}
         state={change ? 'normal' : 'missing'}

@@ -70,7 +70,7 @@ export function TransferMessages(props: {
             strokeWidth={2}
             strokeDasharray={isLost ? '3 4' : undefined}
           />
-          <MessagePill x={x} y={y} text={label} tone={tone} />
+          <MessagePill event={event} x={x} y={y} text={label} tone={tone} />
           {isLost && <RequestDot x={tip} y={y} state="failed" />}
           {!isLost && <ArrowHead x={tip} y={y} angle={direction > 0 ? 0 : 180} tone={tone} />}
         </g>

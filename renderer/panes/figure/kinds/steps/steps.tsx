@@ -6,6 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { getElapsedSpan, OutageBars } from '../../parts/tracks.tsx'
 import { ChoreographyLayout, describeChoreography } from './ChoreographyLayout.tsx'
 import { describeProgress, ProgressLayout } from './ProgressLayout.tsx'
 import { StepFacts } from './StepFacts.tsx'
@@ -68,14 +69,7 @@ function StepsDrawing({ data, frame }: DrawingProps<StepsData>) {
         top={factsTop}
         height={factsHeight}
       />
-      <Highlight
-        frame={frame}
-        part="data"
-        x={marginPx - 8}
-        y={factsTop - 30}
-        width={frame.width - 2 * marginPx + 16}
-        height={factsHeight + 38}
-      />
+      <Highlight frame={frame} part="data" y={factsTop - 30} height={factsHeight + 38} />
       <Commands driver={data.driver} attempts={attempts} frame={frame} />
     </>
   )
@@ -94,13 +88,8 @@ function Commands({
   const { run } = frame
   const y = frame.height - axisHeightPx - 30
   const getSpan = (from: number, to: number | undefined) => {
-    const x = frame.getX(run.getMs(from))
-    return {
-      x,
-      y,
-      height: 22,
-      width: Math.max(2, frame.getX(Math.min(frame.nowMs, run.getMs(to))) - x),
-    }
+    const { x, width } = getElapsedSpan(frame, from, to)
+    return { x, y, height: 22, width: Math.max(2, width) }
   }
   const outages = run
     .listOutages(driver)
@@ -114,19 +103,7 @@ function Commands({
         title={t('stepsFigure.commands')}
         detail={t('stepsFigure.from', { driver })}
       />
-      {outages.map(({ from, to }) => {
-        const span = getSpan(from, to)
-        return (
-          <g key={from}>
-            <Cell {...span} tone="failure" state="stale" />
-            {span.width > 60 && (
-              <Label x={span.x + span.width / 2} y={y + 16} anchor="middle" isBold ink="failure">
-                {t('figure.down')}
-              </Label>
-            )}
-          </g>
-        )
-      })}
+      <OutageBars frame={frame} name={driver} y={y} height={22} />
       {attempts
         .filter(({ event }) => frame.has(event))
         .map((attempt) => {
@@ -135,7 +112,7 @@ function Commands({
           const tone = hasFailed ? 'context' : attempt.isUndo ? 'other' : 'subject'
           return (
             <g key={attempt.event}>
-              <Cell {...span} tone={tone} />
+              <Cell event={attempt.event} {...span} tone={tone} />
               {span.width > (hasFailed ? 30 : 12) && (
                 <text
                   x={span.x + span.width / 2}

@@ -1,8 +1,8 @@
 import type { TapeRequests } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, ease, interpolate } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { ArrowHead, Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
+import { tones } from '../../parts/colors.ts'
+import { Arrow, ArrowHead, Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
 import type { TapeColumn } from './tape-state.ts'
@@ -42,11 +42,11 @@ export function Column(props: ColumnProps) {
         {entry.title}
       </Label>
       {isFocus && <path d={`M${x - half} 4h${2 * half}`} className="figure-focus" />}
-      <MessagePill x={x} y={pillY} text={entry.text} tone={tone} />
+      <MessagePill event={entry.event} x={x} y={pillY} text={entry.text} tone={tone} />
       {frame.has(entry.lossEvent) ? (
         <Loss x={x} from={from} text={t('tapeFigure.requestLost')} />
       ) : (
-        <Arrow x={x} from={from} to={interpolate(from + 10, to, way)} tone={tone} />
+        <Arrow from={{ x, y: from }} to={{ x, y: interpolate(from + 10, to, way) }} tone={tone} />
       )}
       <Row {...props} x={x} />
       <Total {...props} x={x} />
@@ -65,15 +65,6 @@ export function IncomingEntry({ data, frame, x }: DrawingProps<TapeRequests> & {
     <g opacity={way}>
       <MessagePill x={x} y={interpolate(14, pillY, way)} text={entry.text} tone={tone} />
     </g>
-  )
-}
-
-function Arrow({ x, from, to, tone }: { x: number; from: number; to: number; tone: Tone }) {
-  return (
-    <>
-      <path d={`M${x} ${from}V${to - 6}`} stroke={tones[tone].line} strokeWidth={1.5} />
-      <ArrowHead x={x} y={to} angle={90} tone={tone} />
-    </>
   )
 }
 
@@ -112,7 +103,12 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
   const dip = bottom + 30
   return (
     <>
-      <Cell {...box} tone={tone} state={tone === 'subject' ? 'normal' : 'missing'} />
+      <Cell
+        event={row.event}
+        {...box}
+        tone={tone}
+        state={tone === 'subject' ? 'normal' : 'missing'}
+      />
       <Label x={x} y={box.y + 19} anchor="middle" size={14} isBold isMono maxWidth={width - 8}>
         {row.key}
       </Label>
@@ -161,12 +157,13 @@ function Total({ data, frame, layout, column: { entry, total }, x }: PartProps) 
       <g opacity={0.4}>
         <Cell {...box} y={beforeY} height={baseY - beforeY} tone="cost" />
       </g>
-      {change > 0 && <Cell {...box} y={topY} height={beforeY - topY} tone={tone} />}
+      {change > 0 && (
+        <Cell event={total.event} {...box} y={topY} height={beforeY - topY} tone={tone} />
+      )}
       {change !== 0 && (
         <Arrow
-          x={x}
-          from={rowBottom}
-          to={labelY - 22}
+          from={{ x, y: rowBottom }}
+          to={{ x, y: labelY - 22 }}
           tone={entry.isRepeat ? 'other' : 'subject'}
         />
       )}
@@ -215,8 +212,11 @@ function Reply({ data, frame, layout, column: { entry, reply }, x }: PartProps) 
   return (
     <>
       {loss && <Loss x={x} from={from} text={loss} />}
-      {hasEnded && !reply.isFailure && <Arrow x={x} from={from} to={box.y - 2} tone="context" />}
+      {hasEnded && !reply.isFailure && (
+        <Arrow from={{ x, y: from }} to={{ x, y: box.y - 2 }} tone="context" />
+      )}
       <Cell
+        event={entry.event}
         {...box}
         radius={8}
         tone={hasEnded && reply.isFailure ? 'failure' : 'context'}

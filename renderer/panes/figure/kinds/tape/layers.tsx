@@ -11,9 +11,10 @@ import {
   marginPx,
 } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { Cell, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, Label } from '../../parts/text.tsx'
 
 type Props = DrawingProps<TapeLayers>
 const bandHeight = 30
@@ -66,6 +67,7 @@ function LayersDrawing({ data, frame }: Props) {
   const copy = (position: number, y: number, tone: Tone, way = 1) => (
     <rect
       key={position}
+      data-event={data.records[position - 1]?.event}
       {...box(position, y - 20 * (1 - way))}
       opacity={way}
       rx={1.5}
@@ -79,7 +81,7 @@ function LayersDrawing({ data, frame }: Props) {
   const isDown = frame.getOutage(data.speedInstance) === 'crash'
   const jobEndMs = Math.min(frame.run.getMs(running?.endEvent), frame.run.endMs)
   const jobStartMs = frame.run.getMs(running?.event)
-  const legendX = axisLeftPx + measureText(data.nouns.valid) + 36
+
   const band = { frame, x: marginPx - 10, width: frame.width - 2 * marginPx + 20 }
   return (
     <>
@@ -105,22 +107,14 @@ function LayersDrawing({ data, frame }: Props) {
         title={t('tapeFigure.layers.serving')}
         detail={t('tapeFigure.layers.sum')}
       />
-      {[data.nouns.valid, data.nouns.invalid].map((text, index) => (
-        <g key={text} transform={`translate(${index === 0 ? axisLeftPx : legendX} 22)`}>
-          <rect
-            x={1}
-            y={-12}
-            width={8}
-            height={14}
-            rx={1.5}
-            stroke="var(--line2)"
-            fill={index === 0 ? 'var(--line2)' : 'var(--paper)'}
-          />
-          <Label x={15} y={0}>
-            {text}
-          </Label>
-        </g>
-      ))}
+      <Legend
+        x={axisLeftPx}
+        y={22}
+        items={[
+          { text: data.nouns.valid, fill: 'var(--line2)' },
+          { text: data.nouns.invalid, fill: 'var(--paper)' },
+        ]}
+      />
       {[batchY, speedY].map((y) => (
         <rect
           key={y}
@@ -312,7 +306,14 @@ function History({ data, frame, top }: Props & { top: number }) {
           isFailure &&
           !data.answers[index - 1]?.isFailure &&
           frame.has(event) && (
-            <RequestDot key={event} x={getX(event)} y={getY(count)} state="wrong" radius={7} />
+            <RequestDot
+              key={event}
+              event={event}
+              x={getX(event)}
+              y={getY(count)}
+              state="wrong"
+              radius={7}
+            />
           ),
       )}
     </>

@@ -10,10 +10,10 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
+import { Arrow, Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
 import { TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { Arrow, Strike, Summary } from './marks.tsx'
+import { Strike, Summary } from './marks.tsx'
 
 const row = { y: 92, height: 48 }
 const replayY = 158
@@ -109,7 +109,7 @@ function Column(props: ColumnProps) {
   const textWidth = measureText(text, style)
   return (
     <>
-      {command && isWide && <MessagePill x={x} y={32} text={command} />}
+      {command && isWide && <MessagePill event={event} x={x} y={32} text={command} />}
       {command && isWide && (
         <Arrow from={{ x, y: 46 }} to={{ x, y: interpolate(54, row.y - 24, way) }} />
       )}
@@ -118,6 +118,7 @@ function Column(props: ColumnProps) {
           {String(version)}
         </Label>
         <Cell
+          event={event}
           {...row}
           x={x - width / 2}
           width={width}
@@ -253,7 +254,7 @@ function Cards(
         {version > 0 && (
           <Arrow from={{ x, y: cardY }} to={{ x: target, y: floorY + 4 }} tone={tone} />
         )}
-        <Cell {...box} tone={tone} radius={status === 'stored' ? 2 : 8} />
+        <Cell event={event} {...box} tone={tone} radius={status === 'stored' ? 2 : 8} />
         {isFocus && status !== 'failed' && <rect {...box} rx={8} className="figure-focus" />}
         <Label x={x} y={cardY + 20} anchor="middle" maxWidth={width - 6}>
           {title}

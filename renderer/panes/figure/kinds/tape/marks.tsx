@@ -1,20 +1,8 @@
 /** The marks that several layouts share. */
 import type { TapeSummary } from '../../../../../app/sdk/orrery.d.ts'
 import { type Frame, marginPx } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { ArrowHead, type Point } from '../../parts/shapes.tsx'
+import type { Point } from '../../parts/shapes.tsx'
 import { BigNumber } from '../../parts/text.tsx'
-
-export function Arrow({ from, to, tone = 'context' }: { from: Point; to: Point; tone?: Tone }) {
-  const angle = Math.atan2(to.y - from.y, to.x - from.x)
-  const end = `${to.x - 6 * Math.cos(angle)} ${to.y - 6 * Math.sin(angle)}`
-  return (
-    <>
-      <path d={`M${from.x} ${from.y}L${end}`} stroke={tones[tone].line} strokeWidth={1.5} />
-      <ArrowHead {...to} angle={(angle * 180) / Math.PI} tone={tone} />
-    </>
-  )
-}
 
 /** Crosses out a text that starts at a point of its baseline. */
 export function Strike({ x, y, width }: Point & { width: number }) {

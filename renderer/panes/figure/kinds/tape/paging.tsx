@@ -232,6 +232,7 @@ function List({ frame, x, slots, rows, page, mark }: ListProps) {
         return (
           <g key={y}>
             <Cell
+              event={page?.keys.includes(row.key) ? page.event : row.event}
               x={x}
               y={y + 2.5}
               width={width}

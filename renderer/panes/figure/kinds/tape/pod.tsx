@@ -11,18 +11,11 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import {
-  type Box,
-  Cell,
-  getStripes,
-  Highlight,
-  InstanceBox,
-  RequestDot,
-} from '../../parts/shapes.tsx'
+import type { tones } from '../../parts/colors.ts'
+import { Arrow, type Box, Cell, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
-import { Arrow } from './marks.tsx'
+import { OutageBars } from '../../parts/tracks.tsx'
 
 type Props = DrawingProps<TapePod>
 const maxLines = 11
@@ -207,7 +200,7 @@ function Lines({ data, frame, volume, remote }: Props & { volume: Box; remote: B
           const way = ease(frame.approach(storedEvent, 0.5))
           const number = String(from + index + 1)
           return (
-            <g key={event}>
+            <g key={event} data-event={event}>
               <g opacity={isDeleted && !isLost ? 0.35 : 1}>
                 <Line
                   {...box}
@@ -306,20 +299,7 @@ function Lifetimes({ data, frame, top }: Props & { top: number }) {
               height={16}
               tone="context"
             />
-            {past.map(
-              ({ kind, from, to }) =>
-                kind === 'crash' && (
-                  <rect
-                    key={from}
-                    x={getX(from)}
-                    y={y + 1}
-                    width={getX(to) - getX(from)}
-                    height={16}
-                    fill={getStripes('failure')}
-                    stroke={tones.failure.line}
-                  />
-                ),
-            )}
+            <OutageBars {...{ frame, name }} y={y + 1} height={16} isClear={() => false} />
             {name === sender && (
               <Label x={axisLeftPx - 10} y={y + 13} anchor="end" ink="subject">
                 {t('tapeFigure.pod.sends')}
@@ -328,7 +308,9 @@ function Lifetimes({ data, frame, top }: Props & { top: number }) {
             {name === sender &&
               data.sends.map(
                 ({ event }) =>
-                  frame.has(event) && <RequestDot key={event} x={getX(event)} y={y + 9} />,
+                  frame.has(event) && (
+                    <RequestDot key={event} event={event} x={getX(event)} y={y + 9} />
+                  ),
               )}
             {last && (
               <Label

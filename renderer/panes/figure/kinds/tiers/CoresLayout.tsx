@@ -9,6 +9,7 @@ import {
   marginPx,
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
@@ -63,7 +64,7 @@ export const coresLayout: FigureKind<TiersData> = {
 function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
   const [main, shared] = getLoad(data, frame).pools as [PoolLoad, PoolLoad?]
   const { bars, latest } = measureThroughput(data, frame)
-  const [right, bottom] = [frame.width - marginPx, frame.height - axisHeightPx]
+  const bottom = frame.height - axisHeightPx
   const chartTop = 74 + frame.height * 0.6
   const lanesBottom = chartTop - (shared ? 46 : 10)
   const cores = main.machines.reduce((sum, machine) => sum + machine.cores, 0)
@@ -156,14 +157,7 @@ function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
           {`× ${t('tiersFigure.failed', { count: failed.length })}`}
         </Label>
       )}
-      <Highlight
-        frame={frame}
-        part="outcomes"
-        x={marginPx - 8}
-        y={chartTop}
-        width={right - marginPx + 16}
-        height={bottom - chartTop + 2}
-      />
+      <Highlight frame={frame} part="outcomes" y={chartTop} height={bottom - chartTop + 2} />
       <TimeAxis frame={frame} top={48} />
     </>
   )
@@ -193,32 +187,20 @@ function CpuShares(props: DrawingProps<TiersData> & { load: PoolLoad; period: Fr
     })),
     { name: t('tiersFigure.idle'), fill: tones.context.fill, ms: Math.max(0, idleMs) },
   ]
-  const widths = parts.map(({ name }) => measureText(`${name} 100%`) + 28)
-  let x = widths.reduce((rest, width) => rest - width, frame.width - marginPx + 8)
+  const items = parts.map(({ name, fill, ms }) => ({
+    text: `${name} ${Math.round((100 * ms) / Math.max(1, capacityMs))}%`,
+    fill,
+  }))
+  const x = parts.reduce(
+    (rest, { name }) => rest - measureText(`${name} 100%`) - 28,
+    frame.width - marginPx + 8,
+  )
   return (
     <>
       <Label x={x - 10} y={30} anchor="end" isBold>
         {t('tiersFigure.cpuTime')}
       </Label>
-      {parts.map(({ name, fill, ms }, i) => {
-        x += widths[i]!
-        return (
-          <g key={name}>
-            <rect
-              x={x - widths[i]!}
-              y={19}
-              width={12}
-              height={12}
-              rx={2}
-              fill={fill}
-              stroke="var(--line2)"
-            />
-            <Label x={x - widths[i]! + 18} y={30}>
-              {`${name} ${Math.round((100 * ms) / Math.max(1, capacityMs))}%`}
-            </Label>
-          </g>
-        )
-      })}
+      <Legend x={x} y={30} items={items} />
     </>
   )
 }
@@ -249,6 +231,7 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
       <rect
         {...box}
         {...inset}
+        data-machine={machine.name}
         rx={5}
         fill={isDownNow ? getStripes('failure') : tones.context.fill}
         stroke={tones[isDownNow ? 'failure' : 'context'].line}

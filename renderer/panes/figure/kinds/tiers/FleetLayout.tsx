@@ -10,16 +10,11 @@ import {
   marginPx,
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import {
-  ArrowHead,
-  type Box,
-  Cell,
-  getStripes,
-  InstanceBox,
-  RequestDot,
-} from '../../parts/shapes.tsx'
+import { Legend } from '../../parts/Legend.tsx'
+import { ArrowHead, type Box, getStripes, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
 import { TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { getLoad, type Job, listWaiting, sumBusyMs } from './collect-load.ts'
 import { GroupLatencies } from './GroupLatencies.tsx'
 import { isDown, listPhases, type Phase, stackPhases } from './machine-phases.ts'
@@ -200,6 +195,7 @@ function Server(props: {
         {...box}
         rx={6}
         stroke={style.stroke}
+        data-machine={name}
         strokeWidth={1.5}
         strokeDasharray={isBooting ? '4 3' : undefined}
       />
@@ -225,6 +221,7 @@ function Server(props: {
       {waiting.slice(0, 2 * room).map(({ event }, i) => (
         <RequestDot
           key={event}
+          event={event}
           x={box.x + 5 + (i % room) * 9}
           y={box.y - 7 - Math.floor(i / room) * 9}
           radius={3.5}
@@ -260,7 +257,7 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
       {Array.from({ length: Math.floor(slots / tickStep) }, (_, i) => (i + 1) * tickStep).map(
         (n) => (
           <g key={n}>
-            <path d={`M${axisLeftPx} ${getY(n)}H${frame.width - marginPx}`} stroke="var(--line)" />
+            <TrackLine frame={frame} y={getY(n)} />
             <Label x={axisLeftPx - 8} y={getY(n) + 4} anchor="end" ink="faint">
               {String(n)}
             </Label>
@@ -298,23 +295,15 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
           {text}
         </Label>
       ))}
-      {legend
-        .filter(([, text]) => text !== '')
-        .map(([tone, text], i) => (
-          <g key={tone}>
-            <Cell
-              x={marginPx}
-              y={top + 69 + 22 * i}
-              width={14}
-              height={12}
-              tone={tone}
-              state={tone === 'failure' ? 'stale' : 'normal'}
-            />
-            <Label x={marginPx + 21} y={top + 80 + 22 * i}>
-              {text}
-            </Label>
-          </g>
-        ))}
+      <Legend
+        x={marginPx}
+        y={top + 80}
+        pitch={22}
+        items={legend.map(
+          ([tone, text]) =>
+            text !== '' && { text, cell: { tone, state: tone === 'failure' ? 'stale' : 'normal' } },
+        )}
+      />
     </>
   )
 }

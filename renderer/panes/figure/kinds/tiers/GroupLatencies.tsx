@@ -84,6 +84,7 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
       </g>
       {focus && isInPeriod(focus) && (
         <RequestDot
+          event={focus.event}
           x={getX(focus)}
           y={getY(getLatencyMs(frame, focus))}
           radius={3}
@@ -105,14 +106,7 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
           {t('tiersFigure.slow', { count: slow.length })}
         </Label>
       )}
-      <Highlight
-        frame={frame}
-        part="outcomes"
-        x={marginPx - 8}
-        y={top - 6}
-        width={right - marginPx + 16}
-        height={bottom - top + 8}
-      />
+      <Highlight frame={frame} part="outcomes" y={top - 6} height={bottom - top + 8} />
     </>
   )
 }

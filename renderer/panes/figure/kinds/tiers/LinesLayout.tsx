@@ -12,7 +12,7 @@ import {
 import { tones } from '../../parts/colors.ts'
 import { fitDotGrid, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import {
-  ArrowHead,
+  Arrow,
   type Box,
   BusyRing,
   Cell,
@@ -23,7 +23,7 @@ import {
   RequestDot,
 } from '../../parts/shapes.tsx'
 import { formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { GroupLatencies, getPercentileMs, splitOutcomes } from './GroupLatencies.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
@@ -179,7 +179,13 @@ function Band(
           i > 0 && frame.run.getRequest(event) === frame.run.getRequest(visits[i - 1]!.event)
         if (share === 0 || share === 1 || isSameRequest) return null
         return (
-          <RequestDot key={event} {...getCurvePoint(from, to, share)} radius={3.5} tone={tone} />
+          <RequestDot
+            key={event}
+            event={event}
+            {...getCurvePoint(from, to, share)}
+            radius={3.5}
+            tone={tone}
+          />
         )
       })}
     </>
@@ -209,6 +215,7 @@ function Line({ data, frame, box, visits, laneX }: RowProps & { laneX: number })
       {waiting.slice(0, capacity).map(({ event, group }, i) => (
         <RequestDot
           key={event}
+          event={event}
           x={box.x - 4 - (Math.floor(i / rows) + 0.5) * pitch}
           y={top + ((i % rows) + 0.5) * pitch}
           radius={radius}
@@ -237,13 +244,7 @@ function Pool({ data, frame, pool, box, visits }: RowProps) {
     return (
       <>
         <Cell {...box} tone="context" state="missing" radius={8} />
-        <Label
-          x={box.x + box.width / 2}
-          y={box.y + box.height / 2 + 5}
-          anchor="middle"
-          ink="faint"
-          maxWidth={box.width}
-        >
+        <Label {...centerText(box)} ink="faint" maxWidth={box.width}>
           {title}
         </Label>
       </>
@@ -307,6 +308,7 @@ function Pool({ data, frame, pool, box, visits }: RowProps) {
         )}
       {frame.getOutage(pool.name) === null && box.height >= 28 && (
         <BusyRing
+          event={current?.event}
           x={box.x + box.width - 21}
           y={box.y + (isTall ? 21 : box.height / 2)}
           progress={progress}
@@ -331,13 +333,13 @@ function Events(
   const tone = data.groups[0]!.color
   return (
     <>
-      <path d={`M${x} ${fromY}V${toY - 4}`} stroke={tones[tone].line} strokeWidth={2} />
-      <ArrowHead x={x} y={toY} angle={90} tone={tone} />
+      <Arrow from={{ x, y: fromY }} to={{ x, y: toY }} tone={tone} width={2} />
       <Label x={x - 72} y={(fromY + toY) / 2 + 5} anchor="end" isBold={pending.length > 0}>
         {pending.length > 0 ? t('tiersFigure.events', { count: pending.length }) : ''}
       </Label>
       {oldest ? (
         <MessagePill
+          event={oldest.event}
           x={x}
           y={interpolate(fromY + 15, toY - 22, share)}
           text={oldest.text ?? ''}

@@ -1,12 +1,13 @@
 /** Requests flow through tiers of machines, above the outcomes of each group over time. */
 import type { TierGroup, TiersData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import { type Box, ClientPill, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { TrackLine, thinRequests } from '../../parts/tracks.tsx'
 import { getLoad, listWaiting } from './collect-load.ts'
 import { getPercentileMs } from './GroupLatencies.tsx'
 import { type Band, getGroupTone, layOutTiers } from './lay-out-tiers.ts'
@@ -51,9 +52,7 @@ function TiersDrawing({ data, frame }: DrawingProps<TiersData>) {
       <Highlight
         frame={frame}
         part="outcomes"
-        x={marginPx - 8}
         y={historyTop - 2}
-        width={frame.width - 2 * marginPx + 16}
         height={frame.height - axisHeightPx - historyTop + 2}
       />
       <Label x={frame.width - marginPx} y={historyTop - 12} anchor="end" ink="faint" maxWidth={500}>
@@ -84,7 +83,7 @@ function Traffic({ data, frame, band }: DrawingProps<TiersData> & { band: Band }
         const share = i % step === 0 ? frame.approach(event, hops) : 0
         if (share === 0 || share === 1) return null
         const point = getCurvePoint(from, to, isReversed ? 1 - share : share)
-        return <RequestDot key={event} {...point} radius={4} tone={tone} />
+        return <RequestDot key={event} event={event} {...point} radius={4} tone={tone} />
       })}
     </>
   )
@@ -133,13 +132,13 @@ function Group(
         title={group.name}
         detail={median === '' ? '' : t('tiersFigure.median', { time: median })}
       />
-      <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
-      {ended.map(
-        ({ event, endEvent, isFailure }, i) =>
-          i % step === 0 &&
+      <TrackLine frame={frame} y={y} />
+      {thinRequests(ended, step, ({ isFailure }) => isFailure === true).map(
+        ({ event, endEvent, isFailure }) =>
           run.getMs(endEvent) >= period.fromMs && (
             <RequestDot
               key={event}
+              event={event}
               x={frame.getX(run.getMs(endEvent))}
               y={y + (isFailure ? -7 : 7)}
               radius={3.5}

@@ -108,6 +108,7 @@ function Machines(props: PoolProps & { machines: readonly Machine[]; area: Box }
           <rect
             {...box}
             rx={5}
+            data-machine={machine.name}
             fill={isDown ? getStripes('failure') : isMissing ? 'none' : 'var(--paper)'}
             stroke={tones[isDown ? 'failure' : 'context'].line}
             strokeDasharray={isMissing ? '4 3' : undefined}
@@ -165,6 +166,7 @@ function Core(props: PoolProps & { place: Box; title: string; job: Job | undefin
             transform={`rotate(-90 ${x} ${y})`}
           />
           <RequestDot
+            event={job.event}
             x={x}
             y={y}
             radius={r * 0.52}
@@ -259,6 +261,7 @@ function Queue(props: PoolProps & { waiting: readonly Job[]; isFailing: boolean 
       {shown.map((job, i) => (
         <RequestDot
           key={job.event}
+          event={job.event}
           x={box.x - 3 - (Math.floor(i / rows) + 0.5) * pitch}
           y={top + ((i % rows) + 0.5) * pitch}
           tone={getGroupTone(data, job.request?.group)}

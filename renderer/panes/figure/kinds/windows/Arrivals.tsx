@@ -77,8 +77,9 @@ export function Arrivals({ data, frame, contest, top }: Props) {
               stroke={tones[tone].line}
               opacity={isLate ? 0.8 : 0.5}
             />
-            <RequestDot {...from} tone={tone} />
+            <RequestDot event={event} {...from} tone={tone} />
             <RequestDot
+              event={event}
               {...{ x, y, tone }}
               state={share < 1 ? 'normal' : outcome}
               radius={isFailure ? 4.2 : 5}

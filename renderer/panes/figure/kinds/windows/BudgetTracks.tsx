@@ -6,6 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { Highlight, InstanceBox } from '../../parts/shapes.tsx'
 import { TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { intersectPeriods } from './windows-state.ts'
 
 type TrackProps = DrawingProps<WindowsData> & { top: number; height: number }
@@ -64,20 +65,13 @@ export function Outages({ data, frame, top, height, bottom }: TrackProps & { bot
               width={axisLeftPx - marginPx}
               height={boxPx}
             />
-            <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
+            <TrackLine frame={frame} y={y} />
             <path d={traceBars(frame, run, y - barPx / 2, barPx)} fill="var(--subject-mid)" />
             <path d={traceBars(frame, downtimes[i]!, y - barPx / 2, barPx)} fill="var(--fail)" />
           </g>
         )
       })}
-      <Highlight
-        frame={frame}
-        part="outages"
-        x={6}
-        y={top}
-        width={frame.width - 16}
-        height={height + 2}
-      />
+      <Highlight frame={frame} part="outages" y={top} height={height + 2} />
     </>
   )
 }
@@ -127,14 +121,7 @@ export function Budget({ data, frame, top, height }: TrackProps) {
       >
         {text}
       </Label>
-      <Highlight
-        frame={frame}
-        part="budget"
-        x={6}
-        y={top - 4}
-        width={frame.width - 16}
-        height={height + 2}
-      />
+      <Highlight frame={frame} part="budget" y={top - 4} height={height + 2} />
     </>
   )
 }

@@ -6,13 +6,23 @@ import { tones } from '../../parts/colors.ts'
 import { Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { binEvents, findPeak, listWindows, type MarkKind, stackMarks } from './windows-state.ts'
+import {
+  binEvents,
+  findPeak,
+  getMarkKind,
+  listWindows,
+  type MarkKind,
+  stackMarks,
+} from './windows-state.ts'
 
 const minPitchPx = 9
 
 type LaneProps = DrawingProps<WindowsData> & { lane: string; top: number; height: number }
 
-export function Mark({ kind, ...dot }: Point & { kind: MarkKind; isFocus?: boolean }) {
+export function Mark({
+  kind,
+  ...dot
+}: Point & { kind: MarkKind; isFocus?: boolean; event?: number }) {
   if (kind === 'failed') return <RequestDot {...dot} state="failed" radius={3.8} />
   if (kind === 'rejected') return <RequestDot {...dot} state="hollow" radius={4} />
   if (kind === 'normal') return <RequestDot {...dot} radius={3.5} />
@@ -55,7 +65,10 @@ export function EventLane(props: LaneProps) {
             : axisLeftPx + ((index + 0.5) * width) / count
         return marks.map((kind, row) => {
           const y = floor - (row + 0.6) * pitchPx
-          return <Mark key={`${x} ${y}`} {...{ kind, x, y }} isFocus={row === focusRow} />
+          // A mark that stands for several events leads to the first of them.
+          const rank = (row - marks.indexOf(kind)) * unit
+          const event = shown.filter((it) => getMarkKind(it) === kind)[rank]?.event
+          return <Mark key={`${x} ${y}`} {...{ kind, event, x, y }} isFocus={row === focusRow} />
         })
       })}
     </>

@@ -142,7 +142,14 @@ function Row(props: { row: WindowResult; frame: Frame; y: number; pitch: number 
           <Label x={axisLeftPx - 8} y={y + 4.5} anchor="end">
             {`${window.fromMs < 0 ? '…' : formatSeconds(window.fromMs)}–${formatSeconds(window.toMs)} s`}
           </Label>
-          <Cell x={left} y={y - height / 2} width={right - left} height={height} radius={4} />
+          <Cell
+            event={row.event}
+            x={left}
+            y={y - height / 2}
+            width={right - left}
+            height={height}
+            radius={4}
+          />
         </>
       )}
       {resultX - lastX > 20 && (
@@ -172,6 +179,7 @@ function Row(props: { row: WindowResult; frame: Frame; y: number; pitch: number 
       ) : (
         message && (
           <MessagePill
+            event={row.event}
             x={messageX + messageWidth / 2}
             y={y}
             text={message.text}

@@ -8,8 +8,9 @@ import {
   type Frame,
   marginPx,
 } from '../../frame.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, Label } from '../../parts/text.tsx'
 import { Budget, Outages } from './BudgetTracks.tsx'
 import { EventLane, Mark } from './EventLane.tsx'
 import { ResultRows } from './ResultRows.tsx'
@@ -115,9 +116,13 @@ function Header({ data, frame, hiddenLanes }: DrawingProps<WindowsData> & { hidd
     retried: t('windowsFigure.retried'),
     normal: t(budget === undefined ? 'windowsFigure.normal' : 'windowsFigure.served'),
   }
-  const outage = t('windowsFigure.outage')
-  const outageX = frame.width - marginPx - measureText(outage)
-  let x = data.instances ? outageX : frame.width - marginPx + 30
+  const marks = markKinds
+    .filter((kind) => counts[kind] > 0)
+    .map((kind) => ({ text: names[kind], mark: <Mark kind={kind} x={0} y={0} /> }))
+  const outage = data.instances !== undefined && {
+    text: t('windowsFigure.outage'),
+    fill: 'var(--fail)',
+  }
   return (
     <>
       {budget === undefined ? (
@@ -133,27 +138,7 @@ function Header({ data, frame, hiddenLanes }: DrawingProps<WindowsData> & { hidd
           isFailure={counts.failed > budget}
         />
       )}
-      {data.instances && (
-        <>
-          <rect x={outageX - 16} y={12} width={11} height={12} fill="var(--fail)" />
-          <Label x={outageX} y={22}>
-            {outage}
-          </Label>
-        </>
-      )}
-      {markKinds
-        .filter((kind) => counts[kind] > 0)
-        .map((kind) => {
-          x -= measureText(names[kind]) + 30
-          return (
-            <g key={kind}>
-              <Mark kind={kind} x={x - 10} y={18} />
-              <Label x={x} y={22}>
-                {names[kind]}
-              </Label>
-            </g>
-          )
-        })}
+      <Legend x={frame.width - marginPx} y={22} anchor="end" items={[...marks.reverse(), outage]} />
     </>
   )
 }

@@ -1,0 +1,77 @@
+import { type FaultMark, summarizeFaults } from '../../../../app/trace/fault-marks.ts'
+import { t } from '../../../base/i18n/translate.ts'
+import { axisLeftPx, clamp, type Frame, marginPx } from '../frame.ts'
+import { Cell, RequestDot } from './shapes.tsx'
+import { formatMs } from './TimeAxis.tsx'
+import { Label, measureText, shortenText } from './text.tsx'
+import { getElapsedSpan } from './tracks.tsx'
+
+/** Every figure reserves this height, so that a fault does not move the drawing. */
+export const faultTrackPx = 32
+const barPx = 11
+const crossPitchPx = 8
+
+function describeFault({ kind, target, peer, from, to }: FaultMark, frame: Frame): string {
+  const fault = t('faultTrack.fault', {
+    kind: peer === '*' ? 'isolation' : kind,
+    target: target.replace('#', ' '),
+    peer: peer.replace('#', ' '),
+  })
+  if (from === to || !frame.has(to)) return fault
+  return t('faultTrack.ended', { fault, time: formatMs(Math.round(frame.run.getMs(to))) })
+}
+
+/** Shows the faults up to the playhead below any drawing, with the requests that failed. */
+export function FaultTrack({ frame }: { frame: Frame }) {
+  const { run, period } = frame
+  const { faults, failures } = run.faultMarks
+  const { named, otherCount, failedCount } = summarizeFaults(run.faultMarks, frame.row)
+  if (named[0] === undefined) return null
+  const isShown = (from: number, to: number) =>
+    frame.has(from) && run.getMs(from) <= period.toMs && run.getMs(to) >= period.fromMs
+  const getX = (event: number) => frame.getX(run.getMs(event))
+  const crosses = new Map(
+    failures
+      .filter(({ endEvent }) => isShown(endEvent, endEvent))
+      .reverse()
+      .map((failure) => [Math.round(getX(failure.endEvent) / crossPitchPx), failure]),
+  )
+  const names = named
+    .map((fault) => describeFault(fault, frame))
+    .reverse()
+    .join(', ')
+  const others = otherCount > 0 ? `, ${t('faultTrack.others', { count: otherCount })}` : ''
+  const failed = failedCount > 0 ? ` · ${t('faultTrack.failed', { count: failedCount })}` : ''
+  const right = frame.width - marginPx
+  const text =
+    shortenText(names, right - axisLeftPx - measureText(others + failed)) + others + failed
+  const y = frame.height + 2
+  return (
+    <g className="figure-faults">
+      {faults
+        .filter(({ from, to }) => isShown(from, to))
+        .map(({ from, to }) => {
+          const { x, width } = getElapsedSpan(frame, from, to)
+          const box = { x, y, width: Math.max(3, width), height: barPx }
+          return <Cell key={from} event={from} {...box} tone="failure" state="stale" />
+        })}
+      {[...crosses].map(([column, { event }]) => (
+        <RequestDot
+          key={event}
+          event={event}
+          x={column * crossPitchPx}
+          y={y + barPx / 2}
+          radius={3}
+          state="failed"
+        />
+      ))}
+      <Label
+        x={clamp(getX(named[0].from), axisLeftPx, right - measureText(text))}
+        y={y + barPx + 15}
+        ink="failure"
+      >
+        {text}
+      </Label>
+    </g>
+  )
+}
