@@ -92,6 +92,18 @@ function findEarlyOffers(run: Run): Witness[] {
   })
 }
 
+function findEarlyAcknowledgments(run: Run): Witness[] {
+  const inputs = run.deliveries('SkillsParsed').filter(({ to }) => to.startsWith('jobs'))
+  return inputs.flatMap(({ event, request, payload }) => {
+    const output = run.published('JobsFound').find((message) => message.request === request)
+    // The value of an acknowledgment is the event of its delivery.
+    const ack = run.events('ack').find(({ value }) => value === event)
+    if (!output || !ack || ack.event > output.event) return []
+    const because = `The job search acknowledged the event of ${payload.candidateId} before the broker had its result, so a crash could lose it. Expected the handler to await \`emit\`.`
+    return { event: ack.event, because }
+  })
+}
+
 export default [
   exercise({
     id: 'continue-the-chain',
@@ -101,7 +113,7 @@ export default [
     task: 'Every registration stops after the job search, and no service reports an error. Add one line to `jobs.ts` so that the workflow continues.',
     checklist: [
       {
-        text: 'Every candidate receives the matching jobs by email.',
+        text: 'Every candidate receives the matching jobs by email, and a crash could not lose them.',
         checks: ['workflow-completes', 'jobs-match-skills'],
       },
       { text: 'The job search calls no other service.', checks: ['no-service-calls-another'] },
@@ -117,7 +129,7 @@ export default [
     editable: ['jobs.ts'],
     check: eventually(
       'every registration ends with an email',
-      (run) => findMissingEmails(run, 'jobs'),
+      (run) => [...findMissingEmails(run, 'jobs'), ...findEarlyAcknowledgments(run)],
       {
         id: 'workflow-completes',
         role: 'invariant',

@@ -342,7 +342,7 @@ function findUncachedFiles(run: Run): Witness[] {
       event,
       because: `The origin sent \`${header}\`${problem}`,
     })
-    if (!/\bpublic\b/.test(header) || /private|no-store|no-cache/.test(header))
+    if (/private|no-store|no-cache/.test(header))
       return report(
         `, so ${from} kept no copy. Expected a header that lets all visitors share one.`,
       )
@@ -410,7 +410,7 @@ export default [
       { text: 'All visitors of an edge server share one copy.', told: ['kept no copy'] },
       { text: 'The copy expires after `ttlMs` milliseconds.' },
     ],
-    hint: 'The header needs two directives. One permits a shared copy, and the other gives the TTL in seconds.',
+    hint: 'Replace `no-store` with the directive that gives the TTL in seconds.',
     success:
       'One header has turned most requests into hits, without any change to the edge servers.',
     question: 'Why must a shopping cart not have this header?',

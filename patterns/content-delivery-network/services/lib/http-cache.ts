@@ -31,14 +31,18 @@ export function cacheKey(url: string): string | undefined {
 export function createEntry(
   { status, headers, body }: Pick<CacheEntry, 'status' | 'headers' | 'body'>,
   requestedMs: number,
+  hasAuthorization = false,
 ): CacheEntry {
   const directives = (headers.get('cache-control') ?? '').toLowerCase()
   const readMs = (name: string) => {
     const match = new RegExp(`(?:^|,)\\s*${name}=(\\d+)\\s*(?:,|$)`).exec(directives)
     return match ? Number(match[1]) * 1_000 : undefined
   }
+  // `max-age` alone allows sharing, unless the request had an
+  // Authorization header. A cookie does not prevent it.
+  const allowsSharing = hasAuthorization ? /\b(public|s-maxage)\b/ : /\b(public|s-maxage|max-age)\b/
   const isShareable =
-    /\bpublic\b/.test(directives) &&
+    allowsSharing.test(directives) &&
     !/private|no-store|no-cache/.test(directives) &&
     !headers.has('set-cookie') &&
     !headers.has('vary')
@@ -69,11 +73,13 @@ export async function fetchFromOrigin(request: Request, cached?: CacheEntry): Pr
   const { status, headers } = response
   const body = await response.arrayBuffer()
   if (status >= 500) throw new Error(`The origin returned ${status}`)
-  if (status !== 304 || !cached) return createEntry({ status, headers, body }, requestedMs)
+  const hasAuthorization = forwarded.has('authorization')
+  if (status !== 304 || !cached)
+    return createEntry({ status, headers, body }, requestedMs, hasAuthorization)
 
   // A 304 response renews the headers and keeps the cached body.
   const renewed = new Headers(cached.headers)
   renewed.delete('age')
   for (const [name, value] of headers) if (name !== 'content-length') renewed.set(name, value)
-  return createEntry({ ...cached, headers: renewed }, requestedMs)
+  return createEntry({ ...cached, headers: renewed }, requestedMs, hasAuthorization)
 }
