@@ -62,6 +62,8 @@ function findItemProblem(
     const marker = formatMarker(kind, id)
     return `It is missing. Add ${marker} to its new wording, or add "retired" with a reason to its entry.`
   }
+  const lost = Object.values(released.options ?? {}).find((one) => !current.options?.includes(one))
+  if (lost !== undefined) return `It has no option "${lost}". Update the value in its "options".`
   if (sameText?.id !== undefined && sameText.id !== id)
     return `The lab gives it the ID ${sameText.id}. Use the same ID in the lab and in the table.`
   if (sameText !== undefined && sameText !== current)
@@ -84,7 +86,10 @@ export function findReleasedIdProblems(table: ReleasedIdTable, current: LabItems
   )
   const isEmpty = labItemKinds.every((kind) => table[kind].length === 0)
   if ('checksum' in table ? table.checksum === computeChecksum(table) : isEmpty) return problems
-  return [...problems, 'The released text in the table has changed. Edit only "id" and "retired".']
+  return [
+    ...problems,
+    'The released text in the table has changed. Edit only "id", "options", and "retired".',
+  ]
 }
 
 /** Lists the released items of a lab with their IDs, and the problems with them. */

@@ -16,12 +16,16 @@ export interface LabItem {
   readonly id?: string
   /** The question without its links, or the name of the check. */
   readonly text: string
+  /** The options of a prediction. */
+  readonly options?: readonly string[]
 }
 
 export interface ReleasedItem {
   readonly id: string
   /** Absent if the item already had its ID when it was released. */
   readonly text?: string
+  /** Maps the released text of a prediction's reworded options to their current text. */
+  readonly options?: Readonly<Record<string, string>>
   /** The reason why the item was removed from the lab. */
   readonly retired?: string | undefined
 }

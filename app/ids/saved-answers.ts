@@ -55,7 +55,7 @@ export class SavedAnswerResolver {
         if (this.#items.every(({ text }) => text !== key)) answers.set(key, answer)
       } else if (key === getStorageKey(item) || !answers.has(item.text)) {
         // An import can add an older key next to the current one, which takes precedence.
-        answers.set(item.text, updateOptionText(answer, item))
+        answers.set(item.text, updateOptionText(this.#rewordOptions(answer, item), item))
       }
     }
     return Object.fromEntries(answers)
@@ -70,6 +70,19 @@ export class SavedAnswerResolver {
     return { key, replaced }
   }
 
+  #rewordOptions({ said, shown }: LessonAnswer, item: PredictionItem): LessonAnswer {
+    const pairs = this.#table
+      .filter(({ id }) => id === item.id)
+      .flatMap(({ options = {} }) => Object.entries(options))
+    // A pair applies in both directions, because an archived lesson has the released text.
+    const reword = (text: string | null) =>
+      text === null || item.options.includes(text)
+        ? text
+        : (pairs.find((pair) => pair.includes(text))?.find((one) => item.options.includes(one)) ??
+          text)
+    return { said: reword(said), shown: reword(shown) }
+  }
+
   #find(key: string): PredictionItem | undefined {
     // The answer can be stored under an ID that an archived lesson does not have yet.
     const released = this.#table.find(({ id }) => `{#${id}}` === key)
@@ -82,9 +95,9 @@ export class SavedAnswerResolver {
 }
 
 /**
- * Replaces the text of the correct option if it has been reworded. A wrong choice keeps the text
- * that the user chose, because options have no IDs and their positions can change. An answer is
- * correct if `said` equals `shown`, and this function never changes whether it does.
+ * Replaces the text of the correct option if it has been reworded. A wrong choice that the table
+ * does not list keeps its text, because options have no IDs and their positions can change. An
+ * answer is correct if `said` equals `shown`, and this function never changes whether it does.
  */
 function updateOptionText(
   answer: LessonAnswer,

@@ -6,6 +6,7 @@ import { createParseResult, type ParseResult } from './parse-result.ts'
 /** The chapters, in reading order. */
 const chapterTitles = [
   'Measuring a system',
+  'APIs',
   'Scaling and styles',
   'Traffic',
   'Messaging and streams',

@@ -24,7 +24,7 @@ test('opens a data folder from release 57951d8 without changing it', async () =>
 
   const outbox = await call('openLab', { lab: 'transactional-outbox' })
   // The saved answer was correct, so it is shown in the current wording of the correct option.
-  const option = 'It is never shipped.'
+  const option = 'It is stored and never shipped.'
   expect(Object.values(outbox.answers)).toEqual([{ said: option, shown: option }])
 
   const { cards, reviews } = await call('study', {})

@@ -79,7 +79,7 @@ async function checkStudyScreens(
   expectAccessible: (where: string) => Promise<void>,
 ): Promise<void> {
   const { page, note } = panes
-  await note.getByRole('button', { name: 'It is shipped after' }).click()
+  await note.getByRole('button', { name: 'It is stored and shipped late' }).click()
   await expect(note).toContainText('Your answer')
   await expectAccessible('an answered question')
   await panes.showLayout('Read')

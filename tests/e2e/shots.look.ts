@@ -107,7 +107,7 @@ async function captureLesson(panes: AppPageObject, shoot: Shoot): Promise<void> 
   const { page, note } = panes
   await waitForMap(panes)
   await shoot('3-lab-opens')
-  await note.getByRole('button', { name: 'It is shipped after' }).click()
+  await note.getByRole('button', { name: 'It is stored and shipped late' }).click()
   await expect(note).toContainText('o-505 is stored, but 0 events')
   await shoot('8-never-shipped')
   await goToStep(panes, 'publishes the event again')

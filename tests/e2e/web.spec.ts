@@ -38,7 +38,7 @@ test('opens a lesson URL directly and reconnects after a restart', async ({
   })
 
   await test.step('the tab reconnects and remembers an answer', async () => {
-    await question.getByRole('button', { name: 'It is shipped after' }).click()
+    await question.getByRole('button', { name: 'It is stored and shipped late' }).click()
     await expect(question).toContainText('Your answer')
     await expect.poll(() => existsSync(path.join(orrery.dataFolder, 'answers.json'))).toBe(true)
     await orrery.stop()

@@ -28,6 +28,25 @@ test('the correct option is first in about a third of the predictions', () => {
   expect(share).toBeLessThan(0.45)
 })
 
+const withoutReason = (options: string[]) => options.filter((text) => !text.includes('because'))
+const selectByLength = (options: string[], pick: typeof Math.min) =>
+  options.filter(({ length }) => length === pick(...options.map((text) => text.length)))
+
+test.each<[string, (options: string[]) => string[]]>([
+  ['an option without a reason', withoutReason],
+  ['the shortest option', (options) => selectByLength(withoutReason(options), Math.min)],
+  ['the longest option', (options) => selectByLength(options, Math.max)],
+])('choosing %s scores at most 45%%', (_rule, choose) => {
+  const questions = lessons.flatMap(({ blocks }) => findPredictionQuestions(blocks))
+  const scores = questions.map(({ answers }) => {
+    const options = answers.map(({ children }) => inlinesToPlainText(children))
+    const chosen = choose(options)
+    const correct = options[answers.findIndex(({ at }) => at !== null)]!
+    return chosen.includes(correct) ? 1 / chosen.length : 0
+  })
+  expect(scores.reduce((sum, score) => sum + score) / scores.length).toBeLessThanOrEqual(0.45)
+})
+
 test('the text after a shuffled prediction does not refer to the position of an option', () => {
   const position =
     /\b(first|second|third|fourth|last) (option|choice|guess|answer (is|was) (right|correct|wrong))\b|\b(option|answer) [1-4]\b/i
