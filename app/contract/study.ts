@@ -40,6 +40,8 @@ const card = createTitledObjectSchema('StudyCard', {
   id: stableId,
   /** The question with which a shipped card was released, which determines its Anki GUID. */
   releasedQuestion: question.optional(),
+  /** The section of the lesson that teaches the answer. Absent if the core does. */
+  section: z.string().optional(),
   /** The answer in Markdown. */
   answer: z.string().max(20_000),
   /** Present only on custom cards. */

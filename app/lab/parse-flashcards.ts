@@ -10,9 +10,13 @@ import { createParseResult, type ParseResult } from './parse-result.ts'
 export interface AuthoredFlashcard {
   /** The stable ID from the `{#id}` marker at the end of the heading, if there is one. */
   readonly id?: string
+  /** The section of the lesson that teaches the answer. Absent if the core does. */
+  readonly section?: string
   readonly question: string
   readonly answer: string
 }
+
+const sectionMarkerPattern = / \{section=([^{}]+)\}(?=( +\{#[^{}]*\})?\s*$)/
 
 /** Returns the cards, or every error in the file. */
 export function parseFlashcards(text: string): ParseResult<readonly AuthoredFlashcard[]> {
@@ -25,12 +29,15 @@ export function parseFlashcards(text: string): ParseResult<readonly AuthoredFlas
   }
   const cards = sections.map((section): AuthoredFlashcard => {
     const end = section.indexOf('\n')
-    const heading = (end < 0 ? section : section.slice(0, end)).trim()
+    const line = end < 0 ? section : section.slice(0, end)
+    const heading = line.replace(sectionMarkerPattern, '').trim()
+    const taughtIn = sectionMarkerPattern.exec(line)?.[1]
     const answer = end < 0 ? '' : section.slice(end + 1).trim()
+    const card = { question: heading, answer, ...(taughtIn && { section: taughtIn }) }
     const marker = [...heading.matchAll(idMarkerPattern)].at(-1)
-    if (marker === undefined || !heading.endsWith(marker[0])) return { question: heading, answer }
+    if (marker === undefined || !heading.endsWith(marker[0])) return card
     if (marker.index === 0) problems.push(`the card ${heading} has no question.`)
-    return { id: marker[1]!, question: heading.slice(0, marker.index), answer }
+    return { id: marker[1]!, ...card, question: heading.slice(0, marker.index) }
   })
   const ids = cards.flatMap(({ id }) => id ?? [])
   problems.push(...validateMarkerIds(ids, 'card'))

@@ -40,6 +40,16 @@ export function listCollapsedSections(
   return sections
 }
 
+/** Lists the `##` sections that follow `## Go deeper`, such as the trade-offs. */
+export function listClosingSections(blocks: readonly MarkdownBlock[]): readonly CollapsedSection[] {
+  const sections: { heading: HeadingBlock; blocks: MarkdownBlock[] }[] = []
+  for (const block of blocks.slice((findLessonCore(blocks) ?? blocks).length + 1)) {
+    if (block.kind === 'heading' && block.level <= 2) sections.push({ heading: block, blocks: [] })
+    else sections.at(-1)?.blocks.push(block)
+  }
+  return sections
+}
+
 /**
  * Returns, for each block, the predictions that hide it until they are answered. A prediction in
  * the core hides the rest of the core, and any other hides the text up to the next heading.

@@ -4,6 +4,8 @@ export interface LabStep {
   readonly lab: string
   /** One sentence that explains why the lab is on the path. */
   readonly reason?: string
+  /** The ID of the exercise that the path recommends after the warm-up. */
+  readonly extension?: string
 }
 
 export interface ChallengeStep {
@@ -60,7 +62,8 @@ export function parseStudyPath(markdown: string): readonly StudyPathGroup[] {
 function parseStep(line: string): StudyPathStep | null {
   const [, subject = '', reason] = /^- ([^:]+): +(\S.*)$/.exec(line) ?? []
   if (reason === undefined) return null
-  if (/^[a-z0-9-]+$/.test(subject)) return { lab: subject, reason }
+  const [, lab, extension] = /^([a-z0-9-]+)(?: \(([a-z0-9-]+)\))?$/.exec(subject) ?? []
+  if (lab !== undefined) return { lab, reason, ...(extension && { extension }) }
   const [, challenge, first, last = first, minutes] =
     /^challenge ([a-z0-9-]+) (\d+)(?:-(\d+))? \((\d+) min\)$/.exec(subject) ?? []
   if (challenge === undefined) return null

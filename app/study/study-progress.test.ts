@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LabSummary } from '../contract/api.ts'
 import type { StudyCard } from '../contract/study.ts'
+import type { FlashcardReview } from './spaced-repetition.ts'
 import {
   estimateWholeLabMinutes,
   findNextStep,
@@ -40,6 +41,19 @@ test('schedules the cards of labs that are worked through, reviewed cards, and c
   expect(scheduled.map(({ question }) => question).join()).toBe(
     '[reviewed](@end),custom,solved,marked',
   )
+})
+
+test('schedules a new card only after its section has been read', () => {
+  const cards = [
+    { lab: 'skimmed', question: 'core' },
+    { lab: 'skimmed', question: 'deeper', section: 'leases' },
+  ] as StudyCard[]
+  const select = (read: Record<string, boolean>, reviews: FlashcardReview[] = []) =>
+    selectScheduledCards(cards, reviews, labs, read).map(({ question }) => question)
+  expect(select({ skimmed: true })).toEqual(['core'])
+  expect(select({ 'skimmed/summary': true })).toEqual(['core'])
+  expect(select({ 'skimmed/leases': true })).toEqual(['deeper'])
+  expect(select({}, [{ ...cards[1]!, grade: 3, at: '2026-01-01' }])).toEqual(['deeper'])
 })
 
 test('estimates a whole lab', () => {

@@ -27,8 +27,12 @@ export interface PlanProgress {
   readonly remainingMinutes: number
 }
 
-/** Whether the learner has marked each lab as worked through, by lab ID. */
+/** The labs that the learner has marked, by ID, and the sections that the learner has read. */
 export type WorkedThroughMarks = Readonly<Record<string, boolean>>
+
+export const getSectionMarkKey = (lab: string, section: string): string => `${lab}/${section}`
+/** The last section of a lesson's core. */
+export const coreEndSection = 'summary'
 
 export const hasSolvedExercise = ({ solved, progress }: LabSummary): boolean =>
   solved.length > 0 || progress === 'passed'
@@ -46,8 +50,9 @@ export function findWorkedThroughLabs(
 }
 
 /**
- * Returns the cards that can become due: those of labs that are worked through, custom cards, and
- * cards that have been reviewed. A card whose lab no longer exists cannot be shown.
+ * Returns the cards that can become due: those whose section has been read, custom cards, and cards
+ * that have been reviewed. The core of a lab that is worked through counts as read. A card whose lab
+ * no longer exists cannot be shown.
  */
 export function selectScheduledCards(
   cards: readonly StudyCard[],
@@ -58,10 +63,12 @@ export function selectScheduledCards(
   const existing = new Set(labs.map(({ id }) => id))
   const workedThrough = findWorkedThroughLabs(labs, marks)
   const reviewed = new Set(reviews.map(getStudyCardKey))
+  const isTaught = ({ lab, section }: StudyCard): boolean =>
+    marks[getSectionMarkKey(lab, section ?? coreEndSection)] === true ||
+    (section === undefined && workedThrough.has(lab))
   return cards.filter(
     (card) =>
-      existing.has(card.lab) &&
-      (workedThrough.has(card.lab) || card.run || reviewed.has(getStudyCardKey(card))),
+      existing.has(card.lab) && (isTaught(card) || card.run || reviewed.has(getStudyCardKey(card))),
   )
 }
 

@@ -18,7 +18,17 @@ const ids = steps.flatMap((step) => ('lab' in step ? step.lab : []))
 test('the interview path lists existing labs, each with one sentence', () => {
   expect(ids.length).toBeGreaterThanOrEqual(15)
   expect(ids.filter((id) => !labs.has(id))).toEqual([])
-  for (const { reason } of steps) expect(reason).toMatch(/^[A-Z](?!.*[.?!] ).*\.$/)
+  for (const { reason } of steps) expect(reason).toMatch(/^[A-Z](?!.*[.?!] ).*\.”?$/)
+})
+
+test('the core plan recommends an extension for each lab', async () => {
+  const core = parseStudyPath(read('interview-path.md')).filter(({ isBeyondCore }) => !isBeyondCore)
+  for (const step of core.flatMap((group) => group.steps)) {
+    if (!('lab' in step)) continue
+    const { default: exercises } = await import(path.join(folder, step.lab, 'exercises.ts'))
+    const extension = expect.objectContaining({ id: step.extension, level: 'extension' })
+    expect(exercises, step.lab).toContainEqual(extension)
+  }
 })
 
 test('no lab on the interview path precedes one of its prerequisites', () => {

@@ -1,9 +1,13 @@
 /** Verifies a lab's lesson, claims, comparison, cards, and number of exercises. */
 import { patternVariantId } from '../../lab/lab-files.ts'
-import { findClosestName, formatList } from '../../lab/name-suggestions.ts'
+import { findClosestName, formatList, suggestAlternatives } from '../../lab/name-suggestions.ts'
 import { parseFlashcards } from '../../lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../lab/parse-note.ts'
-import { findLessonCore } from '../../note/lesson-outline.ts'
+import {
+  findLessonCore,
+  listClosingSections,
+  listCollapsedSections,
+} from '../../note/lesson-outline.ts'
 import { parseMarkdownBlocks } from '../../note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { ComparisonResult, ComparisonRun } from '../../protocol/sweep-types.ts'
@@ -21,7 +25,7 @@ import { findOutlineProblems, splitLessonSections } from './lesson-sections.ts'
 import { findUndefinedTerms, findUnexplainedTerms, listKeyTermLabels } from './lesson-terms.ts'
 
 const minCards = 4
-const maxCards = 10
+const maxCards = 12
 const minExercises = 3
 
 const titles = {
@@ -67,6 +71,7 @@ export const contentPart: VerificationPart = {
         ...(error === null ? verifyComparisons(comparisons, description) : []),
         ...createFindings('figure', ...figures.problems),
         ...verifyCards(lab.files['cards.md']),
+        ...verifyCardSections(lab.files['cards.md'] ?? '', lab.files['note.md']!),
         ...verifyExercises(description),
       ],
       warnings: [],
@@ -187,6 +192,22 @@ function verifyCards(text: string | undefined): Finding[] {
   if (count >= minCards && count <= maxCards) return []
   const message = `The lab has ${pluralize(count, 'card')}, but cards.md needs ${minCards} to ${maxCards}.`
   return createFindings('card-count', message)
+}
+
+/** A card whose section cannot be read would never become due. */
+function verifyCardSections(text: string, lesson: string): Finding[] {
+  const cards = parseFlashcards(text)
+  if (!cards.ok) return []
+  const blocks = parseMarkdownBlocks(lesson)
+  const ids = [...listCollapsedSections(blocks), ...listClosingSections(blocks)].map(
+    ({ heading }) => heading.id,
+  )
+  const messages = cards.value.flatMap(({ section }) =>
+    section === undefined || ids.includes(section)
+      ? []
+      : `cards.md names the section '${section}', which does not follow the lesson's core: ${suggestAlternatives(section, ids)}`,
+  )
+  return createFindings('unknown-section', ...messages)
 }
 
 function verifyExercises({ exercises: { length } }: LabDescription): Finding[] {

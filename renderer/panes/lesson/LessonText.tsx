@@ -1,11 +1,13 @@
-import { type MouseEvent, type ReactNode, useMemo } from 'react'
+import { Fragment, type MouseEvent, type ReactNode, useMemo } from 'react'
 import {
   type CollapsedSection,
   findLessonCore,
+  listClosingSections,
   listCollapsedSections,
 } from '../../../app/note/lesson-outline.ts'
 import type { MarkdownBlock } from '../../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
+import { coreEndSection } from '../../../app/study/study-progress.ts'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { useStore } from '../../create-store.ts'
 import { type LessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
@@ -13,6 +15,7 @@ import { NextExercise } from './NextExercise.tsx'
 import { useIsEvaluatingAnswer } from './PredictionQuestion.tsx'
 import { getQuestionKey, predictionAnswerStore } from './quiz-answers.ts'
 import { showFirstMomentIn } from './reading-position.ts'
+import { SectionEnd } from './SectionEnd.tsx'
 import { type GatedLessonPart, splitLessonAtQuestions } from './split-at-questions.ts'
 import './lesson-column.css'
 
@@ -40,18 +43,28 @@ export function LessonText({ blocks, lab, context }: Props) {
       ))
   if (core === null) return render(blocks)
   const sections = listCollapsedSections(blocks)
-  const start = sections[0] ? blocks.indexOf(sections[0].heading) : blocks.length
-  const end = sections.reduce((index, section) => index + 1 + section.blocks.length, start)
+  const closing = listClosingSections(blocks)
+  const first = sections[0] ?? closing[0]
+  const start = first ? blocks.indexOf(first.heading) : blocks.length
+  const markEnd = (section: string): ReactNode => <SectionEnd lab={lab?.id} section={section} />
   return (
     <>
-      {render(core, <NextExercise />)}
+      {render(
+        core,
+        <>
+          {markEnd(coreEndSection)}
+          <NextExercise />
+        </>,
+      )}
       {render(blocks.slice(core.length, start))}
       {sections.map((section, index) => (
         <Section key={index} section={section} lab={lab} context={context}>
-          {render(section.blocks)}
+          {render(section.blocks, markEnd(section.heading.id))}
         </Section>
       ))}
-      {render(blocks.slice(end))}
+      {closing.map(({ heading, blocks: text }, index) => (
+        <Fragment key={index}>{render([heading, ...text], markEnd(heading.id))}</Fragment>
+      ))}
     </>
   )
 }

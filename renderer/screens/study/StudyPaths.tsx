@@ -219,7 +219,7 @@ function Group(props: StudyPath['groups'][number] & { next: PathStep | undefined
 }
 
 function Step({ step, isNext }: { step: PathStep; isNext: boolean }) {
-  const { id, title, reason, minutes, lab, stages } = step
+  const { id, title, reason, minutes, lab, stages, extension } = step
   const completion = getStepCompletion(step, useWorkedThroughLabs())
   return (
     <li aria-current={isNext ? 'step' : undefined}>
@@ -240,6 +240,14 @@ function Step({ step, isNext }: { step: PathStep; isNext: boolean }) {
       </span>
       <small className="num">{t('paths.estimate', { time: formatStudyTime(minutes) })}</small>
       <p lang="en">{reason}</p>
+      {extension && (
+        <p>
+          {t('paths.extension')}{' '}
+          <a href={formatLabUrlHash({ lab: id, exercise: extension.id })} lang="en">
+            {extension.title}
+          </a>
+        </p>
+      )}
     </li>
   )
 }

@@ -26,6 +26,8 @@ export interface PathStep extends ProgressStep {
   readonly reason: string
   /** Absent for a challenge. */
   readonly lab?: LabSummary
+  /** The exercise that the path recommends after the warm-up. */
+  readonly extension?: { readonly id: string; readonly title: string } | undefined
 }
 
 export interface StudyPath {
@@ -82,7 +84,9 @@ function resolveStep(
     const lab = labs.find(({ id }) => id === step.lab)
     if (lab === undefined) return undefined
     const { id, title, summary } = lab
-    return { id, title, reason: step.reason ?? summary, minutes: estimateMinutes(lab), lab }
+    const extension = lab.description?.exercises.find((exercise) => exercise.id === step.extension)
+    const minutes = estimateMinutes(lab)
+    return { id, title, reason: step.reason ?? summary, minutes, lab, extension }
   }
   const challenge = challenges.find(({ id }) => id === step.challenge)
   if (challenge === undefined) return undefined

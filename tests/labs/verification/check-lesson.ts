@@ -22,10 +22,12 @@ export const checkLesson: LabCheck = async (session) => {
   if (!cards.ok) return cards.problems
   const questions = cards.value.flatMap((card) => parseCardMarkdown(card).question)
   const hasEventLink = questions.some(({ kind }) => kind === 'instant')
+  const coreCards = cards.value.filter(({ section }) => section === undefined)
   const cardLinks = await verifyCardLinks(cardsText, note.value.figures, description, runner)
   return [
     ...formatProblems('note.md', await verifyNoteLinks(noteText, description, runner)),
     ...formatProblems('cards.md', cardLinks),
+    ...(coreCards.length >= 3 ? [] : ['cards.md: The core needs at least three cards.']),
     ...(hasEventLink ? [] : ['cards.md: No question links to an event.']),
     ...(await session.verify({ only: 'content' })),
   ]
