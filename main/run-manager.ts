@@ -72,7 +72,7 @@ export class RunManager {
     onVerdict: (verdict: ExerciseVerdict) => void,
   ): { run: number } {
     this.#checkCapacity()
-    const job = this.#supervisor.grade(spec, (report) => {
+    const job = this.#supervisor.grade({ ...spec, processes: availableParallelism() }, (report) => {
       if (report.type === 'sweep-progress') caller.emit('judging', report)
       if (report.type !== 'judged') return
       this.#untrackJob(job.id, caller)

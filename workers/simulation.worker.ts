@@ -25,6 +25,9 @@ const runFunctions = { simulation: executeSingleRun, threads: runOnThreads, serv
 
 /** The last run that received a stop command, which may not have started yet. */
 let stoppedRun = 0
+/** The results that assistants have sent for the current grading job. */
+const sharedRuns = new Map<string, unknown>()
+let gradingRun = 0
 
 async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' }>): Promise<void> {
   runner.stopping = command.run === stoppedRun
@@ -36,7 +39,7 @@ async function handleCommand(command: Exclude<LabProcessCommand, { type: 'stop' 
       await executeSweep(runner, command.run, command.spec, post)
       break
     case 'judge':
-      await gradeExerciseSubmission(runner, command.run, command.spec, post)
+      await gradeExerciseSubmission({ runner, run: command.run, post, sharedRuns }, command.spec)
       break
     case 'describe':
       report({ type: 'described', run: command.run, ...describeLab(runner.realm, command.lab) })
@@ -69,6 +72,12 @@ port.on('message', (command: LabProcessCommand) => {
     runner.stopping = true
     return
   }
+  if (command.type === 'shared-run') {
+    if (command.run === gradingRun) sharedRuns.set(command.key, command.result)
+    return
+  }
+  gradingRun = command.run
+  sharedRuns.clear()
   pendingCommands++
   void enqueue(async () => {
     await handleCommand(command)

@@ -12,6 +12,15 @@ import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts
 /** Servers, threads, and extra lab processes end after they have been idle for this long. */
 export const idleReleaseMs = 50_000
 
+/** The result of a run, which an assisting process reports and the grading process receives. */
+export interface SharedGradingRun {
+  readonly type: 'shared-run'
+  readonly run: number
+  readonly key: string
+  /** Only lab processes read this value. */
+  readonly result: unknown
+}
+
 /** A message to a lab process. */
 export type LabProcessCommand =
   | { readonly type: 'run'; readonly run: number; readonly spec: RunSpec }
@@ -20,6 +29,7 @@ export type LabProcessCommand =
   | { readonly type: 'stop'; readonly run: number }
   | { readonly type: 'describe'; readonly run: number; readonly lab: LabFiles }
   | SqlQueryCommand
+  | SharedGradingRun
 
 /** A message from a lab process. `alive` is its heartbeat and includes its resident memory. */
 export type LabProcessReport =
@@ -38,6 +48,9 @@ export type LabProcessReport =
   | RunDoneReport
   | SweepProgress
   | SweepDoneReport
+  | SharedGradingRun
+  /** The grading process needs no more results from its assistants. */
+  | { readonly type: 'trials-done'; readonly run: number }
   | GradingDoneReport
   | LabDescribedReport
   | SqlQueryDoneReport

@@ -23,7 +23,10 @@ export const isFinalJobReport = (report: LabProcessReport): report is FinalJobRe
   /^(done|sweep-done|judged|described)$/.test(report.type)
 
 /** A command that starts a job. */
-export type LabProcessJobCommand = Exclude<LabProcessCommand, { type: 'stop' | 'query' }>
+export type LabProcessJobCommand = Exclude<
+  LabProcessCommand,
+  { type: 'stop' | 'query' | 'shared-run' }
+>
 
 /** A job in a lab process, with its command, listener, and progress. */
 export class LabProcessJob {
@@ -31,8 +34,10 @@ export class LabProcessJob {
   readonly kind: LabProcessJobKind
   readonly watch: JobWatchdog
   readonly limits: RunLimits
-  /** Runs with the same key usually need the same databases. Null for other jobs. */
+  /** Jobs with the same key usually need the same databases or results of the reference solution. */
   readonly setupKey: string | null
+  /** Whether the job only executes runs for a grading job. */
+  readonly isAssistant: boolean
   readonly done: Promise<FinalJobReport>
   /** The reason for the stop request, or null if there is none. */
   stopping: RunProblem | null = null
@@ -49,7 +54,8 @@ export class LabProcessJob {
     this.run = command.run
     this.kind = command.type
     this.#command = command
-    this.setupKey = command.type === 'run' ? `${command.spec.lab.id}/${command.spec.variant}` : null
+    this.setupKey = getSetupKey(command)
+    this.isAssistant = command.type === 'judge' && command.spec.assists !== undefined
     this.#listener = listener
     this.limits = { ...defaultRunLimits, ...getLimits(command) }
     this.watch = new JobWatchdog(command.type, this.limits)
@@ -131,6 +137,12 @@ export class LabProcessJob {
     this.#listener(final)
     this.#resolve(final)
   }
+}
+
+function getSetupKey(command: LabProcessJobCommand): string | null {
+  if (command.type === 'run') return `${command.spec.lab.id}/${command.spec.variant}`
+  if (command.type !== 'judge' || command.spec.assists !== undefined) return null
+  return `${command.spec.lab.id}/exercises/${command.spec.exercise}`
 }
 
 /** A run that had already completed when the stop request arrived keeps its result. */

@@ -23,6 +23,7 @@ import {
   LabProcessJob,
   type LabProcessJobCommand,
 } from './lab-process-job.ts'
+import { gradeInParallel } from './parallel-grading.ts'
 import { createSqlErrorResult, SqlQueryRouter } from './sql-query-router.ts'
 import { type WatchdogVerdict, watchdogTickMs } from './watchdog.ts'
 
@@ -166,8 +167,15 @@ class ProcessSupervisor implements Supervisor {
     spec: ExerciseSubmission,
     listener: (report: LabProcessReport) => void = () => {},
   ): LabProcessJobHandle<GradingDoneReport> {
-    return this.#submit(
-      { type: 'judge', run: this.#nextRun++, spec },
+    return gradeInParallel(
+      {
+        start: (part, onReport) =>
+          this.#submit({ type: 'judge', run: this.#nextRun++, spec: part }, onReport),
+        share: (result) =>
+          [...this.#slots].find(({ job }) => job?.run === result.run)?.process.send(result),
+        now: () => this.#options.clock.now(),
+      },
+      spec,
       listener,
     ) as LabProcessJobHandle<GradingDoneReport>
   }
@@ -293,7 +301,8 @@ class ProcessSupervisor implements Supervisor {
 
   #addSpares(): void {
     let missing = this.#options.spares
-    for (const slot of this.#slots) if (isIdle(slot)) missing--
+    // Grading already uses every core, and its assistants become idle afterward.
+    for (const slot of this.#slots) if (isIdle(slot) || slot.job?.isAssistant) missing--
     for (; missing > 0; missing--) this.#addSlot()
   }
 
@@ -338,10 +347,15 @@ class ProcessSupervisor implements Supervisor {
 
   /** Releases a process after its job. The process is either reused or replaced. */
   #release(slot: ProcessSlot, clean: boolean): void {
+    const wasAssistant = slot.job?.isAssistant
     slot.cancelTick()
     slot.job = null
     slot.isUsed = true
-    const idle = [...this.#slots].filter(isIdle).length
+    // An assistant leaves room for the grading process, which holds the reference's results.
+    const isGrading = ({ job }: ProcessSlot) => job?.kind === 'judge' && !job.isAssistant
+    const idle = [...this.#slots].filter(
+      (other) => isIdle(other) || (wasAssistant && isGrading(other)),
+    ).length
     const targetCount = Math.max(this.#options.keep, this.#options.spares)
     if (!clean || slot.memoryMb > this.#options.reuseBelowMb) this.#retire(slot)
     else if (idle > targetCount) this.#remove(slot)
@@ -407,6 +421,7 @@ class ProcessSupervisor implements Supervisor {
       // The command has not been sent, so the process can finish starting and take the next job.
       slot.cancelTick()
       slot.job = null
+      if (job.isAssistant && this.#slots.size > this.#options.keep) this.#remove(slot)
       job.abandon(problem, this.#options.clock.now())
       return
     }

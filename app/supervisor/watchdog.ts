@@ -113,6 +113,7 @@ export class JobWatchdog {
         this.activity = report.doing ?? null
         if (report.phase === 'running') this.#endLoading()
         return null
+      case 'shared-run':
       case 'sweep-progress':
         this.stalledMs = 0
         this.#endLoading()

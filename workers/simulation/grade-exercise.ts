@@ -1,7 +1,6 @@
 /** Grades an exercise submission by executing runs until one fails or all pass. */
-import type { CrashPointSite } from '../../app/engine/faults/crash.ts'
 import { wouldExitNode } from '../../app/engine/service-error-collector.ts'
-import { type DefaultFault, drawDefaultFaults } from '../../app/exercise/draw-default-faults.ts'
+import type { DefaultFault } from '../../app/exercise/draw-default-faults.ts'
 import { compareFailedRequests } from '../../app/exercise/failed-requests.ts'
 import {
   type ExerciseFailure,
@@ -11,7 +10,6 @@ import {
 } from '../../app/exercise/find-grading-failure.ts'
 import { pickWorseMeasurements } from '../../app/exercise/metric-targets.ts'
 import {
-  defaultTrialSeeds,
   isSingleRunExercise,
   listDefaultFaultKinds,
   type PlannedGradingTrial,
@@ -33,38 +31,43 @@ import type {
 } from '../../app/protocol/race-types.ts'
 import { isCheckViolated, type RunProblem } from '../../app/protocol/run-types.ts'
 import type { LabDefinition } from '../../app/runtime/lab-definition.ts'
-import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
-import type { Exercise, Fault } from '../../app/sdk/orrery.d.ts'
-import { planCrashesAtCallSites } from '../../app/sweep/crash-points.ts'
+import type { Exercise } from '../../app/sdk/orrery.d.ts'
 import { createRaceCandidate, selectRaceCandidates } from '../../app/sweep/race-candidates.ts'
+import { assistGrading } from './assist-grading.ts'
 import { isRunProblem, loadLabDefinition } from './compile-lab.ts'
 import { explainGradingFailure } from './explain-grading-failure.ts'
 import {
+  GradingInterrupted,
   type GradingJob,
-  GradingRunExecutor,
-  type GradingRunObserver,
+  type GradingRunExecutor,
   type GradingRunSettings,
   stoppedProblem,
 } from './grading-run-executor.ts'
-import type { SimulationRunner } from './simulation-runner.ts'
+import {
+  addFaults,
+  type GradingPlan,
+  type GradingRunResult,
+  GradingRuns,
+  listDefaultFaultBaselines,
+  listTrialRuns,
+  needsRequestComparison,
+} from './grading-runs.ts'
 import { getRunAbortProblem } from './sweep/run-schedule.ts'
 import { RaceTester } from './sweep/test-races.ts'
 import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** Grades a submission and reports the verdict. */
 export async function gradeExerciseSubmission(
-  runner: SimulationRunner,
-  run: number,
+  job: GradingJob,
   spec: ExerciseSubmission,
-  post: GradingJob['post'],
 ): Promise<void> {
-  const verdict = await grade({ runner, run, post }, spec)
-  post({ type: 'report', report: { type: 'judged', run, verdict } })
+  const verdict = await grade(job, spec)
+  job.post({ type: 'report', report: { type: 'judged', run: job.run, verdict } })
 }
 
 async function grade(job: GradingJob, spec: ExerciseSubmission): Promise<ExerciseVerdict> {
-  const reject = (error: RunProblem, variant = spec.variant ?? ''): ExerciseVerdict => {
+  const reject = (error: RunProblem | null, variant = spec.variant ?? ''): ExerciseVerdict => {
     const empty = { solved: false, runs: 0, seeds: 0, measured: [], failed: null }
     return { lab: spec.lab.id, exercise: spec.exercise, variant, ...empty, error }
   }
@@ -74,7 +77,10 @@ async function grade(job: GradingJob, spec: ExerciseSubmission): Promise<Exercis
   if (exercise === undefined) return reject(createUnknownExerciseProblem(definition, spec))
   const code = resolveGradedCode(spec, exercise)
   if (isRunProblem(code)) return reject(code, exercise.variant ?? 'pattern')
-  return new Grader(job, spec, definition, exercise, code).grade()
+  const trials = planGradingTrials(definition.spec, exercise, spec.seeds)
+  const plan = { spec, exercise, code, trials }
+  if (spec.assists !== undefined) return reject(await assistGrading(job, definition.spec, plan))
+  return new Grader(job, definition, plan).grade()
 }
 
 function createUnknownExerciseProblem(
@@ -95,15 +101,6 @@ const passed: GradingResult = { failed: null, error: null }
 
 const raceTrialName = 'races'
 
-/** Ends grading when a run cannot start or the user stops the job. */
-class GradingInterrupted extends Error {
-  readonly problem: RunProblem
-  constructor(problem: RunProblem) {
-    super(problem.message)
-    this.problem = problem
-  }
-}
-
 class Grader {
   readonly #job: GradingJob
   readonly #spec: ExerciseSubmission
@@ -111,6 +108,8 @@ class Grader {
   readonly #exercise: Exercise
   readonly #code: GradedCode
   readonly #suspended: ReadonlySet<string>
+  readonly #plan: GradingPlan
+  readonly #results: GradingRuns
   readonly #executor: GradingRunExecutor
   readonly #log: TrialLog
   readonly #waived: FailedExerciseRun[] = []
@@ -127,13 +126,9 @@ class Grader {
   /** The total number of events in the runs so far. */
   #events = 0
 
-  constructor(
-    job: GradingJob,
-    spec: ExerciseSubmission,
-    definition: LabDefinition,
-    exercise: Exercise,
-    code: GradedCode,
-  ) {
+  constructor(job: GradingJob, definition: LabDefinition, plan: GradingPlan) {
+    const { spec, exercise, code } = plan
+    this.#plan = plan
     this.#job = job
     this.#spec = spec
     this.#definition = definition
@@ -141,18 +136,18 @@ class Grader {
     this.#code = code
     this.#suspended = getChecksSuspendedByExercise(definition.exercises, exercise)
     this.#log = new TrialLog(exercise, definition.checks)
-    const { lab, limits = {} } = spec
-    const shared = { lab, limits, variant: code.variant, exercise: exercise.id }
-    this.#executor = new GradingRunExecutor(job, shared)
+    this.#results = new GradingRuns(job, plan)
+    this.#executor = this.#results.executor
   }
 
   async grade(): Promise<ExerciseVerdict> {
-    const { lab, exercise, seeds, explain } = this.#spec
-    const trials = planGradingTrials(this.#definition.spec, this.#exercise, seeds)
+    const { lab, exercise, explain } = this.#spec
+    const { trials } = this.#plan
     const { failed, error } = await this.#runAll(trials).catch((thrown: unknown) => {
       if (thrown instanceof GradingInterrupted) return { failed: null, error: thrown.problem }
       throw thrown
     })
+    this.#dismissAssistants()
     const waived = [...this.#waived, ...this.#waivedRaces]
     const context =
       explain &&
@@ -181,20 +176,23 @@ class Grader {
     const faultKinds = listDefaultFaultKinds(this.#exercise)
     this.#log.plan([...[...trials, ...others].map(({ name }) => name), ...faultKinds])
     for (const trial of trials) {
-      const result = await this.#forEachSeed(trial, (settings) =>
+      const result = await this.#forEachSeed(trial.name, listTrialRuns(trial), (settings) =>
         this.#gradeDeclaredTrial(settings, trial === trials[0]),
       )
       if (result !== passed) return result
       this.#log.finish(trial.name)
     }
     for (const trial of others) {
-      const result = await this.#forEachSeed(trial, (settings) => this.#gradeDefaultRun(settings))
+      const result = await this.#forEachSeed(trial.name, listTrialRuns(trial), (settings) =>
+        this.#gradeDefaultRun(settings),
+      )
       if (result !== passed) return result
       this.#log.finish(trial.name)
     }
     if (this.#code.reference === null) return this.#gradeRaces()
     const result = await this.#forEachSeed(
-      { ...trials[0]!, seeds: defaultTrialSeeds },
+      trials[0]!.name,
+      listDefaultFaultBaselines(this.#plan),
       (settings) => this.#gradeDefaultFaults(settings),
     )
     if (result !== passed) return result
@@ -203,8 +201,13 @@ class Grader {
     return unhandled === passed ? this.#gradeRaces() : unhandled
   }
 
+  #dismissAssistants(): void {
+    this.#job.post({ type: 'report', report: { type: 'trials-done', run: this.#job.run } })
+  }
+
   /** Repeats a few runs with overlapping transactions. This comes last, because it is slow. */
   async #gradeRaces(): Promise<GradingResult> {
+    this.#dismissAssistants()
     const { id: exercise, level } = this.#exercise
     const candidates = selectRaceCandidates(this.#raceCandidates)
     if (level === 'warm-up' || candidates.length === 0) return passed
@@ -263,14 +266,14 @@ class Grader {
   }
 
   async #forEachSeed(
-    { name, scenario, seed: firstSeed, knobs, faults, crashPoints, seeds }: PlannedGradingTrial,
+    name: string,
+    runs: readonly GradingRunSettings[],
     gradeSeed: (settings: GradingRunSettings) => Promise<GradingResult>,
   ): Promise<GradingResult> {
     const { enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
     this.#log.enter(name)
-    for (let seed = firstSeed; seed < firstSeed + seeds; seed++) {
-      if (seed > firstSeed && this.#events >= enoughEvents) break
-      const settings = { scenario, seed, knobs, faults, withoutScenarioFaults: crashPoints }
+    for (const settings of runs) {
+      if (settings !== runs[0] && this.#events >= enoughEvents) break
       const result = await gradeSeed(settings)
       if (result !== passed) return result
     }
@@ -279,27 +282,19 @@ class Grader {
 
   /** Grades one seed of the exercise's scenario or of one of its `trials`. */
   async #gradeDeclaredTrial(settings: GradingRunSettings, isMain: boolean): Promise<GradingResult> {
-    const sites: CrashPointSite[] | null = settings.withoutScenarioFaults ? [] : null
-    const outcome = await this.#runAnswer(settings, {
-      onStart: ({ sim }) => {
-        // A repeated run records its sites again.
-        sites?.splice(0)
-        sim.crashPoints.sites = sites
-      },
-    })
+    const { outcome, crashPlans } = await this.#runAnswer(settings)
     if (isMain) this.#measured = pickWorseMeasurements(this.#measured, outcome.measured ?? [])
     const baseline = this.#applyAllChecks(settings, outcome)
     if (baseline !== passed) return baseline
-    if (this.#needsRequestComparison(outcome)) {
+    if (needsRequestComparison(this.#exercise, outcome)) {
       const excess = this.#compareRequests(outcome, await this.#runReference(settings))
       if (excess !== null) return createFailedResult(settings, outcome, excess)
     }
     // Crash points are positions in the answer's code, so the reference has no equivalent runs.
-    const plans = planCrashesAtCallSites(sites ?? [])
-    this.#total += plans.length
-    for (const plan of plans) {
+    this.#total += crashPlans.length
+    for (const plan of crashPlans) {
       const crashed = addFaults(settings, plan)
-      const result = this.#applyAllChecks(crashed, await this.#runAnswer(crashed))
+      const result = this.#applyAllChecks(crashed, (await this.#runAnswer(crashed)).outcome)
       if (result !== passed) return result
     }
     return passed
@@ -314,19 +309,7 @@ class Grader {
 
   /** Grades one seed of the exercise's scenario with each default fault. */
   async #gradeDefaultFaults(settings: GradingRunSettings): Promise<GradingResult> {
-    const { editable = [] } = this.#exercise
-    if (listDefaultFaultKinds(this.#exercise).length === 0) return passed
-    let faults: readonly DefaultFault[] = []
-    await this.#runReference(settings, {
-      onFinish: (session, inputs) => {
-        faults = drawDefaultFaults(this.#exercise, {
-          trace: session.reader(),
-          seed: settings.seed,
-          endMs: session.sim.endUs / 1000,
-          services: findEditableServices(inputs, editable),
-        })
-      },
-    })
+    const { defaultFaults: faults } = await this.#getReferenceResult(settings)
     this.#total += faults.length
     for (const fault of faults) {
       this.#log.enter(fault.fault.kind, true)
@@ -350,9 +333,9 @@ class Grader {
       const { checks } = this.#definition
       return listDefaultTrialFailures(this.#exercise, checks, rules, outcome.checks)
     }
-    const outcome = await this.#runAnswer(settings)
+    const { outcome } = await this.#runAnswer(settings)
     const failures = listFailures(outcome)
-    if (failures.length === 0 && !this.#needsRequestComparison(outcome)) return passed
+    if (failures.length === 0 && !needsRequestComparison(this.#exercise, outcome)) return passed
     const findUnexcused = (reference: FinishedRunOutcome): Failure | null => {
       const excused = listFailures(reference).map(({ check }) => check)
       if (excused.includes(null) || (extra !== undefined && excused.length > 0)) return null
@@ -371,29 +354,18 @@ class Grader {
     return createFailedResult(settings, outcome, failure)
   }
 
-  #needsRequestComparison({ requests }: FinishedRunOutcome): boolean {
-    return (requests?.failed ?? 0) > 0 && this.#exercise.skip?.failedRequests === undefined
-  }
-
   #compareRequests(answer: FinishedRunOutcome, reference: FinishedRunOutcome): Failure | null {
-    if (!this.#needsRequestComparison(answer) || reference.requests === undefined) return null
+    if (!needsRequestComparison(this.#exercise, answer) || reference.requests === undefined)
+      return null
     // A fault that waits for a particular call or message might never reach the reference.
     if (reference.idleFaults.length > answer.idleFaults.length) return null
     return compareFailedRequests(answer.requests!, reference.requests)
   }
 
-  async #runAnswer(
-    settings: GradingRunSettings,
-    observer?: GradingRunObserver,
-  ): Promise<FinishedRunOutcome> {
-    let faults = settings.faults
-    const outcome = await this.#executor.execute(this.#code.answer, settings, {
-      ...observer,
-      onFinish: (session) => {
-        faults = session.faults
-      },
-    })
-    if (isRunProblem(outcome)) throw new GradingInterrupted(outcome)
+  async #runAnswer(settings: GradingRunSettings): Promise<GradingRunResult> {
+    const result = await this.#results.get('answer', settings)
+    if (isRunProblem(result)) throw new GradingInterrupted(result)
+    const { outcome, faults } = result
     const candidate = createRaceCandidate(this.#runs, settings, outcome, faults)
     if (candidate !== null) this.#raceCandidates.push(candidate)
     this.#events += outcome.events
@@ -401,7 +373,7 @@ class Grader {
     const unhandled = findUnhandledError(outcome)
     if (unhandled !== null) this.#unhandled.push(describeFailedRun(settings, outcome, unhandled))
     this.#reportProgress(++this.#runs)
-    return outcome
+    return result
   }
 
   #reportProgress(runs: number): void {
@@ -410,18 +382,19 @@ class Grader {
     post({ type: 'report', report: { type: 'sweep-progress', run, ...counts } })
   }
 
-  async #runReference(
-    settings: GradingRunSettings,
-    observer?: GradingRunObserver,
-  ): Promise<FinishedRunOutcome> {
-    const outcome = await this.#executor.execute(this.#code.reference!, settings, observer)
-    if (!isRunProblem(outcome)) {
-      this.#events += outcome.events
-      return outcome
+  async #runReference(settings: GradingRunSettings): Promise<FinishedRunOutcome> {
+    return (await this.#getReferenceResult(settings)).outcome
+  }
+
+  async #getReferenceResult(settings: GradingRunSettings): Promise<GradingRunResult> {
+    const result = await this.#results.get('reference', settings)
+    if (!isRunProblem(result)) {
+      this.#events += result.outcome.events
+      return result
     }
-    if (outcome.code === 'stopped') throw new GradingInterrupted(outcome)
+    if (result.code === 'stopped') throw new GradingInterrupted(result)
     const file = `${this.#definition.id}/exercises.ts`
-    const message = `${file}: The solution of the exercise '${this.#exercise.id}' does not run. ${outcome.message}`
+    const message = `${file}: The solution of the exercise '${this.#exercise.id}' does not run. ${result.message}`
     throw new GradingInterrupted({ code: 'lab', message, file })
   }
 }
@@ -441,10 +414,6 @@ function findUnhandledError({ uncaught }: FinishedRunOutcome): Failure | null {
   return { check, because: problem.message, event: problem.event ?? 0 }
 }
 
-function addFaults(settings: GradingRunSettings, faults: readonly Fault[]): GradingRunSettings {
-  return { ...settings, faults: [...settings.faults, ...faults] }
-}
-
 function describeFailedRun(
   settings: GradingRunSettings,
   { error }: FinishedRunOutcome,
@@ -460,12 +429,4 @@ function createFailedResult(
 ): GradingResult {
   const failed = describeFailedRun(settings, outcome, failure)
   return { failed, error: getRunAbortProblem(outcome) }
-}
-
-/** Returns the services whose own file, or one of whose modules, is editable. */
-function findEditableServices({ services }: RunInputs, editable: readonly string[]): Set<string> {
-  const programs = Object.entries(services).filter(([, module]) =>
-    [module, ...(module.program?.modules ?? [])].some(({ file }) => editable.includes(file)),
-  )
-  return new Set(programs.map(([program]) => program.replace(/@.*/, '')))
 }

@@ -18,7 +18,7 @@ export type GradingRunSettings = Pick<
   'scenario' | 'seed' | 'knobs' | 'faults' | 'withoutScenarioFaults'
 >
 
-export interface GradingRunObserver {
+interface GradingRunObserver {
   /** Called before the first event, and again if the run is repeated. */
   readonly onStart?: (session: RunSession) => void
   /** Called after the checks, while the trace is still available. */
@@ -30,9 +30,20 @@ export interface GradingJob {
   /** The ID of the job. */
   readonly run: number
   readonly post: (message: SimulationThreadMessage) => void
+  /** The results that assisting processes have sent so far, by their keys. */
+  readonly sharedRuns: ReadonlyMap<string, unknown>
 }
 
 export const stoppedProblem: RunProblem = { code: 'stopped', message: 'The check was stopped.' }
+
+/** Ends grading when a run cannot start or the user stops the job. */
+export class GradingInterrupted extends Error {
+  readonly problem: RunProblem
+  constructor(problem: RunProblem) {
+    super(problem.message)
+    this.problem = problem
+  }
+}
 
 type SharedSpec = Pick<RunSpec, 'lab' | 'variant' | 'limits'> & { readonly exercise: string }
 

@@ -1,5 +1,6 @@
 /** The `exercise` command shows a lab's exercises and grades submissions. */
 
+import { availableParallelism } from 'node:os'
 import { type DiffHunk, diffExerciseEdits } from '../../../app/exercise/solution-diff.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import { formatList } from '../../../app/lab/name-suggestions.ts'
@@ -89,7 +90,7 @@ function startExercise(lab: LabFiles, exercise: Exercise, folder: string, json: 
   ]
 }
 
-/** Grades the exercises sequentially, because each one uses a full CPU core. */
+/** Grades the exercises sequentially, because each one can use every core. */
 async function grade(
   context: CliCommandContext,
   { lab, description, solutions }: DescribedLab,
@@ -104,7 +105,8 @@ async function grade(
     const code = readCodeFolder(from!, lab, variant, (line) => terminal.warnOnce(line), overrides)
     let latest: SweepProgress | null = null
     const end = terminal.progress(() => formatProgress(id, latest), json ? 'never' : 'once')
-    const work = supervisor.grade({ lab, exercise: id, code, explain: true }, (report) => {
+    const submission = { lab, exercise: id, code, explain: true, processes: availableParallelism() }
+    const work = supervisor.grade(submission, (report) => {
       if (report.type === 'sweep-progress') latest = report
     })
     context.setActiveJob(work)

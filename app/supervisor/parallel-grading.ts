@@ -1,0 +1,55 @@
+/**
+ * Grades a submission in several lab processes. One of them grades in the usual order and decides
+ * the verdict. The others only send it the results of runs that it has not reached yet, so the
+ * verdict does not depend on their number, their timing, or their failure.
+ */
+import type { ExerciseSubmission } from '../protocol/exercise-types.ts'
+import type { LabProcessReport, SharedGradingRun } from '../protocol/lab-process-messages.ts'
+
+/** Each process has its own databases, so the count is limited to suit a small machine. */
+const maxProcesses = 8
+/** An assistant must first compile the lab, so it is worthwhile only for this much work. */
+const minWorkPerAssistantMs = 1_000
+
+type Listener = (report: LabProcessReport) => void
+
+interface GradingJobs<Job> {
+  readonly start: (spec: ExerciseSubmission, listener: Listener) => Job
+  /** Sends a result to the process of the job that it names. */
+  readonly share: (result: SharedGradingRun) => void
+  readonly now: () => number
+}
+
+export function gradeInParallel<Job extends { readonly id: number; stop(): void }>(
+  { start, share, now }: GradingJobs<Job>,
+  spec: ExerciseSubmission,
+  listener: Listener,
+): Job {
+  const maxAssistants = Math.min(spec.processes ?? 1, maxProcesses) - 1
+  /** Null until assistants have started or are no longer useful. */
+  let assistants: Job[] | null = null
+  let progressAtMs = now()
+  const startAssistants = (remainingRuns: number) => {
+    const remainingMs = remainingRuns * (now() - progressAtMs)
+    progressAtMs = now()
+    const count = Math.floor(
+      Math.min(maxAssistants, remainingRuns / 2, remainingMs / minWorkPerAssistantMs),
+    )
+    if (count < 1) return
+    assistants = Array.from({ length: count }, (_, index) =>
+      start({ ...spec, assists: { index, of: count } }, (report) => {
+        if (report.type === 'shared-run') share({ ...report, run: grader.id })
+      }),
+    )
+  }
+  const grader = start(spec, (report) => {
+    if (report.type === 'sweep-progress' && assistants === null)
+      startAssistants(report.total - report.done)
+    if (report.type === 'trials-done' || report.type === 'judged') {
+      for (const assistant of assistants ?? []) assistant.stop()
+      assistants = []
+    }
+    listener(report)
+  })
+  return grader
+}

@@ -1,0 +1,65 @@
+/**
+ * Executes runs that another process is expected to need for its verdict. That process starts with
+ * the first run and this one with the last, so they repeat little work and neither has to wait.
+ */
+import { planOtherScenarios } from '../../app/exercise/plan-grading-runs.ts'
+import type { RunProblem } from '../../app/protocol/run-types.ts'
+import type { LabSpec } from '../../app/sdk/orrery.d.ts'
+import { isRunProblem } from './compile-lab.ts'
+import {
+  GradingInterrupted,
+  type GradingJob,
+  type GradingRunSettings,
+} from './grading-run-executor.ts'
+import {
+  addFaults,
+  type GradingPlan,
+  GradingRuns,
+  listDefaultFaultBaselines,
+  listTrialRuns,
+  needsRequestComparison,
+} from './grading-runs.ts'
+import { getRunAbortProblem } from './sweep/run-schedule.ts'
+
+/** Returns the problem that ended the work early, or null. `GradingRuns` reports the results. */
+export async function assistGrading(
+  job: GradingJob,
+  lab: LabSpec,
+  plan: GradingPlan,
+): Promise<RunProblem | null> {
+  const { spec, exercise, trials } = plan
+  const runs = new GradingRuns(job, plan)
+  let position = 0
+  const takeTurn = () => position++ % spec.assists!.of === spec.assists!.index
+  const execute = async (subject: 'answer' | 'reference', settings: GradingRunSettings) => {
+    const result = await runs.get(subject, settings)
+    if (isRunProblem(result)) throw new GradingInterrupted(result)
+    const problem = getRunAbortProblem(result.outcome)
+    if (problem !== null) throw new GradingInterrupted(problem)
+    return result
+  }
+  const executeWithReference = async (settings: GradingRunSettings) => {
+    const result = await execute('answer', settings)
+    if (needsRequestComparison(exercise, result.outcome)) await execute('reference', settings)
+    return result
+  }
+  try {
+    for (const baseline of listDefaultFaultBaselines(plan).toReversed()) {
+      const { defaultFaults } = await execute('reference', baseline)
+      for (const { fault } of defaultFaults.toReversed())
+        if (takeTurn()) await executeWithReference(addFaults(baseline, [fault]))
+    }
+    const planned = [...trials, ...planOtherScenarios(lab, exercise)].flatMap(listTrialRuns)
+    for (const settings of planned.toReversed()) {
+      // Every assistant needs the baseline of a trial with crash points, to find its own share.
+      if (!settings.withoutScenarioFaults && !takeTurn()) continue
+      const { crashPlans } = await executeWithReference(settings)
+      for (const crash of crashPlans.toReversed())
+        if (takeTurn()) await execute('answer', addFaults(settings, crash))
+    }
+    return null
+  } catch (thrown) {
+    if (thrown instanceof GradingInterrupted) return thrown.problem
+    throw thrown
+  }
+}
