@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import {
   computeCardMemoryStates,
   computeReviewIntervals,
@@ -72,6 +72,35 @@ test('applies a daily limit that does not reset at midnight', () => {
   expect(listDue(cards, reviews, lateNight, 2)).toEqual(['b'])
   const morning = new Date(2026, 4, 5, 8).getTime()
   expect(listDue(cards, reviews, morning, 2)).toEqual(['b', 'c'])
+})
+
+function setTimeZone(zone: string) {
+  vi.stubEnv('TZ', zone)
+  onTestFinished(() => void vi.unstubAllEnvs())
+}
+
+test.each(['America/Los_Angeles', 'Europe/Berlin'])('counts the study days of %s', (zone) => {
+  setTimeZone(zone)
+  const getGoodDays = (first: string, second: string) => {
+    const states = computeCardMemoryStates([createReview('a', 3, Date.parse(`2026-06-${first}`))])
+    return computeReviewIntervals(states.get('retry a'), Date.parse(`2026-06-${second}`))[3] / day
+  }
+  expect(getGoodDays('01T16:55', '01T17:06')).toBe(2)
+  expect(getGoodDays('01T20:00', '02T09:00')).toBe(7)
+})
+
+test('releases a card at the start of the day on which it is due', () => {
+  const reviews = ['21:00', '21:11'].map((at) =>
+    createReview('a', 3, Date.parse(`2026-06-01T${at}`)),
+  )
+  expect(listDue([card('a')], reviews, Date.parse('2026-06-03T03:00'))).toEqual([])
+  expect(listDue([card('a')], reviews, Date.parse('2026-06-03T05:00'))).toEqual(['a'])
+})
+
+test('keeps the daily limit in the night after the clocks go forward', () => {
+  setTimeZone('Europe/Berlin')
+  const reviews = [createReview('a', 4, Date.parse('2026-03-29T12:00'))]
+  expect(listDue([card('b')], reviews, Date.parse('2026-03-30T00:30'), 1)).toEqual([])
 })
 
 test('formats an interval', () => {

@@ -48,9 +48,10 @@ export function computeCardMemoryStates(
  */
 function applyReview(memory: Memory | undefined, at: Date, grade: ReviewGrade): Memory {
   const card = memory ?? createEmptyCard<Memory>(at)
-  const isOutOfOrder = card.last_review !== undefined && card.last_review > at
-  return scheduler.next(isOutOfOrder ? { ...card, last_review: at } : card, at, grade as Rating)
-    .card
+  // The library counts the elapsed days by UTC date, so it gets whole study days.
+  const days = Math.max(0, countStudyDays((card.last_review ?? at).getTime(), at.getTime()))
+  const previous = card.last_review && { last_review: new Date(at.getTime() - days * dayMs) }
+  return scheduler.next({ ...card, ...previous }, at, grade as Rating).card
 }
 
 /** Returns the time from `nowMs` until the next review for each grade, in milliseconds. */
@@ -67,8 +68,21 @@ export function computeReviewIntervals(
 function getStudyDayStart(nowMs: number): number {
   const day = new Date(nowMs)
   // A study day starts at 4:00 local time.
-  if (day.getHours() < 4) day.setTime(nowMs - dayMs)
+  if (day.getHours() < 4) day.setDate(day.getDate() - 1)
   return day.setHours(4, 0, 0, 0)
+}
+
+/** The result is rounded, because a day with a daylight saving change has 23 or 25 hours. */
+const countStudyDays = (fromMs: number, toMs: number): number =>
+  Math.round((getStudyDayStart(toMs) - getStudyDayStart(fromMs)) / dayMs)
+
+/** Returns the last moment of the user's study day. */
+export const getStudyDayEnd = (nowMs: number): number =>
+  getStudyDayStart(getStudyDayStart(nowMs) + 1.5 * dayMs) - 1
+
+/** A card with an interval of whole days is due from the start of its day. */
+function isDue({ due, scheduled_days: days, last_review: last }: Memory, nowMs: number): boolean {
+  return days > 0 && last ? countStudyDays(last.getTime(), nowMs) >= days : due.getTime() <= nowMs
 }
 
 /** Returns the keys of the cards that were reviewed on the day of `nowMs`. */
@@ -76,10 +90,7 @@ export function findCardsReviewedToday(
   reviews: readonly FlashcardReview[],
   nowMs: number,
 ): ReadonlySet<string> {
-  const today = getStudyDayStart(nowMs)
-  // A day with a daylight saving change has 23 or 25 hours.
-  const tomorrow = getStudyDayStart(today + 1.5 * dayMs)
-  const isToday = ({ at }: FlashcardReview) => Date.parse(at) >= today && Date.parse(at) < tomorrow
+  const isToday = ({ at }: FlashcardReview) => countStudyDays(Date.parse(at), nowMs) === 0
   return new Set(reviews.filter(isToday).map(getStudyCardKey))
 }
 
@@ -97,7 +108,7 @@ export function selectDueCards<Card extends { lab: string; question: string }>(
   const due = cards
     .flatMap((card) => {
       const memory = states.get(getStudyCardKey(card))
-      return memory && memory.due.getTime() <= nowMs ? [{ card, dueMs: memory.due.getTime() }] : []
+      return memory && isDue(memory, nowMs) ? [{ card, dueMs: memory.due.getTime() }] : []
     })
     .sort((a, b) => a.dueMs - b.dueMs)
     .map(({ card }) => card)

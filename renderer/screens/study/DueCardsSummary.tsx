@@ -1,7 +1,7 @@
-import { useEffect } from 'react'
+import { useEffect, useReducer } from 'react'
 import { parseInlineMarkdown } from '../../../app/note/parse-markdown-blocks.ts'
 import { inlinesToPlainText } from '../../../app/note/parse-markdown-inline.ts'
-import { findCardsReviewedToday } from '../../../app/study/spaced-repetition.ts'
+import { findCardsReviewedToday, getStudyDayEnd } from '../../../app/study/spaced-repetition.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { NumberField } from '../../base/controls/NumberField.tsx'
@@ -27,11 +27,19 @@ export function DueCardsSummary() {
   usePreference('workedThrough')
   usePreference('cardsADay')
   useEffect(() => void loadCardsAndReviews(), [])
+  // A card that is being learned falls due again within minutes.
+  const [, refresh] = useReducer((count: number) => count + 1, 0)
+  useEffect(() => {
+    const timer = setInterval(refresh, 30_000)
+    return () => clearInterval(timer)
+  }, [])
   const due = getCardsDueNow()
   const [first] = due
   const answered = findCardsReviewedToday(reviews, Date.now()).size
   if (cards === null) return null
-  const emptyTitle = answered > 0 ? t('study.noMoreCardsToday') : t('study.noCardsToday')
+  const later = getCardsDueNow(null, getStudyDayEnd(Date.now())).length
+  const finishedTitle = answered > 0 ? t('study.noMoreCardsToday') : t('study.noCardsToday')
+  const emptyTitle = later > 0 ? t('study.cardsLaterToday', { count: later }) : finishedTitle
   return (
     <section className="due" aria-labelledby="cards-due">
       <h2 id="cards-due">

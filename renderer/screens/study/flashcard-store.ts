@@ -52,14 +52,17 @@ export async function loadCardsAndReviews(): Promise<void> {
 }
 
 /** Returns the due cards of all labs, or only those of `lab`. */
-export function getCardsDueNow(lab: string | null = null): readonly StudyCard[] {
+export function getCardsDueNow(
+  lab: string | null = null,
+  nowMs = Date.now(),
+): readonly StudyCard[] {
   const { cards, reviews } = flashcardStore.get()
   const labs = catalogueStore.get().catalogue?.labs ?? []
   const { workedThrough, cardsADay } = preferencesStore.get()
   const eligible = selectScheduledCards(cards ?? [], reviews, labs, workedThrough).filter(
     (card) => card.lab === (lab ?? card.lab),
   )
-  return selectDueCards(eligible, reviews, { nowMs: Date.now(), limit: cardsADay })
+  return selectDueCards(eligible, reviews, { nowMs, limit: cardsADay })
 }
 
 /** Returns the interval until the next review for each possible grade. */
