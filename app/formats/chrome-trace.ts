@@ -36,7 +36,10 @@ export function* writeChromeTrace(trace: TraceReader, run: ExportedRunInfo): Gen
   const { lab, variant, scenario, seed, host, fingerprint } = run
   const otherData = { lab, variant, scenario, seed: String(seed), host, fingerprint }
   yield `{"displayTimeUnit":"ms","otherData":${stringifyLosslessJson(otherData)},"traceEvents":[`
-  yield* writeJsonArrayItems(generateEvents(context), stringifyLosslessJson)
+  yield* writeJsonArrayItems(
+    generateEvents(context),
+    (event) => `\n${stringifyLosslessJson(event)}`,
+  )
   yield '\n]}\n'
 }
 

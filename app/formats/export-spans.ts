@@ -91,7 +91,7 @@ export function buildExportSpans(trace: TraceReader): ExportSpanIndex {
   for (let row = 1; row <= trace.count; row++) {
     const kind = trace.kind(row)
     if (endKinds.has(kind)) endSpan(trace, open, findStartRow(trace, handlers, row), row)
-    else if (terminatesInstance(kind)) endCrashedSpans(trace, open, row)
+    else if (terminatesInstance(kind)) endInterruptedSpans(trace, open, row)
     extendSpan(trace, handlers, byRow, row)
     const span = startSpan(trace, handlers, byRow, row)
     if (span === null) continue
@@ -229,13 +229,13 @@ function extendSpan(
   span.endUs = trace.time(row)
 }
 
-function endCrashedSpans(trace: TraceReader, open: Map<number, ExportSpan>, row: number): void {
+function endInterruptedSpans(trace: TraceReader, open: Map<number, ExportSpan>, row: number): void {
   for (const [startRow, span] of open) {
     if (span.lane !== trace.instance(row)) continue
     open.delete(startRow)
     span.endRow = row
     span.endUs = trace.time(row)
-    span.failure = 'the instance crashed'
+    span.failure = `the instance ${trace.kind(row) === EventKind.crash ? 'crashed' : 'was stopped'}`
   }
 }
 

@@ -29,7 +29,7 @@ export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Gener
   yield '{"resourceLogs":['
   let separator = ''
   for (const [lane, rows] of groupByTraceLane(findLogRows(trace), (row) => trace.instance(row))) {
-    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
+    yield `${separator}{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeLogs":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"logRecords":[`
     yield* writeJsonArrayItems(rows, (row) =>
       stringifyLosslessJson(buildLogRecord(trace, run, spans, row)),
@@ -37,7 +37,7 @@ export function* writeOtlpLogs(trace: TraceReader, head: ExportedRunInfo): Gener
     yield ']}]}'
     separator = ','
   }
-  yield '\n]}\n'
+  yield ']}\n'
 }
 
 function* findLogRows(trace: TraceReader): Generator<number> {
@@ -55,6 +55,8 @@ const infoKinds = new Set<number>([
   EventKind.unpause,
   EventKind.unslow,
   EventKind.connect,
+  EventKind.declare,
+  EventKind.assign,
   EventKind.launch,
   EventKind.drain,
   EventKind.stop,

@@ -36,7 +36,7 @@ export function* writeOtlpMetrics(
   yield '{"resourceMetrics":['
   let separator = ''
   for (const [owner, ownerSeries] of owners) {
-    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(findOwnerLane(owner, lanes), run))},`
+    yield `${separator}{"resource":${stringifyLosslessJson(buildOtlpResource(findOwnerLane(owner, lanes), run))},`
     yield `"scopeMetrics":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"metrics":[`
     yield* writeJsonArrayItems(
       ownerSeries.flatMap((metric) => buildMetrics(metric, run)),
@@ -45,7 +45,7 @@ export function* writeOtlpMetrics(
     yield ']}]}'
     separator = ','
   }
-  yield '\n]}\n'
+  yield ']}\n'
 }
 
 const getOwner = (name: string) => name.split('.')[0]!

@@ -53,19 +53,20 @@ export function* writeOtlpTrace(trace: TraceReader, run: ExportedRunInfo): Gener
   yield '{"resourceSpans":['
   let separator = ''
   for (const [lane, laneSpans] of groupByTraceLane(spans.all, (span) => span.lane)) {
-    yield `${separator}\n{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
+    yield `${separator}{"resource":${stringifyLosslessJson(buildOtlpResource(trace.lane(lane), run))},`
     yield `"scopeSpans":[{"scope":${stringifyLosslessJson(otlpInstrumentationScope)},"spans":[`
     yield* writeJsonArrayItems(laneSpans, (span) => stringifyLosslessJson(buildSpan(context, span)))
     yield ']}]}'
     separator = ','
   }
-  yield '\n]}\n'
+  yield ']}\n'
 }
 
 function buildSpan(context: ExportContext, span: ExportSpan) {
   const { trace, run } = context
   const events = (context.events.get(span.row) ?? []).map((row) => buildSpanEvent(trace, row))
   const links = buildLinks(context, span)
+  const errorType = findErrorType(trace, span)
   return {
     traceId: formatOtlpTraceId(span, run),
     spanId: formatSpanId(span.row),
@@ -81,11 +82,24 @@ function buildSpan(context: ExportContext, span: ExportSpan) {
       'code.file.path': trace.module(span.row),
       'code.line.number': trace.line(span.row) || undefined,
       ...buildSemanticAttributes(trace, span),
+      'error.type': errorType,
     }),
     ...(events.length > 0 ? { events } : {}),
     ...(links.length > 0 ? { links } : {}),
-    status: span.failure === '' ? {} : { code: 2, message: span.failure },
+    status: errorType === undefined ? {} : { code: 2, message: span.failure },
   }
+}
+
+/** By the HTTP conventions, a 4xx response is an error of the client's span but not the server's. */
+function findErrorType(
+  trace: TraceReader,
+  { role, endRow, failure }: ExportSpan,
+): string | undefined {
+  const status = readHttpResponse(trace, endRow)?.status ?? 0
+  if (status >= (role === 'client' ? 400 : 500)) return String(status)
+  if (failure === '') return undefined
+  const { code, name } = (readDisplayPayload(trace, endRow) ?? {}) as Record<string, unknown>
+  return String(code ?? name ?? '_OTHER')
 }
 
 /** Returns the attributes that the OpenTelemetry semantic conventions define for a span. */

@@ -107,14 +107,14 @@ export function groupByTraceLane<Item>(
   return lanes
 }
 
-/** Yields the items of a JSON array, one per line, separated by commas. */
+/** Yields the items of a JSON array. An OTLP file must have each JSON value on one line. */
 export function* writeJsonArrayItems<Item>(
   items: Iterable<Item>,
   write: (item: Item) => string,
 ): Generator<string> {
   let separator = ''
   for (const item of items) {
-    yield `${separator}\n${write(item)}`
+    yield `${separator}${write(item)}`
     separator = ','
   }
 }

@@ -79,6 +79,15 @@ test('exports valid OTLP for every kind of metric, with and without samples', ()
   )
 })
 
+test.each(['otlp', 'otlp-logs', 'otlp-metrics'] as const)('%s is one line', (format) => {
+  expect(joinChunks(writeTraceExport(format, sample()))).toMatch(/^\{.*\}\n$/)
+})
+
+test('every failed span has an error type', () => {
+  const text = joinChunks(writeTraceExport('otlp', sample()))
+  expect(text.match(/"error\.type"/g)).toHaveLength(text.match(/"status":\{"code":2/g)!.length)
+})
+
 test('detects invalid OTLP', () => {
   const text = joinChunks(writeTraceExport('otlp', sample(2)))
   const findProblemAfter = (from: string | RegExp, to: string) => {

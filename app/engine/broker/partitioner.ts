@@ -39,7 +39,7 @@ function encodeUtf8(text: string): number[] {
   })
 }
 
-/** Returns the zero-based partition that Kafka's clients choose for a key. */
+/** Returns the zero-based partition that Kafka's Java client chooses for a key. */
 export const selectPartitionForKey = (key: string, partitions: number): number =>
   (murmur2(safeToString(key)) & 0x7fffffff) % partitions
 
