@@ -123,10 +123,20 @@ export function findFailedRequests(run: Run, fromMs = 0): Witness | undefined {
   const requests = run.requests().filter(({ sentMs }) => sentMs >= fromMs)
   const failed = requests.filter((request) => !isOk(request))
   if (failed.length === 0) return undefined
-  return {
-    event: failed[0]!.event,
-    because: `${failed.length} of ${requests.length} requests failed, but none may fail.`,
-  }
+  const { event, method, error, outcome, request, payload } = failed[0]!
+  const declined = run
+    .calls('store', 'read')
+    .filter((read) => read.request === request && read.result === null)
+    .map(
+      ({ to, startedMs }) =>
+        `${to} declined it at position ${run.state(to, startedMs).applied ?? 'unknown'}`,
+    )
+  const positions =
+    declined.length === 0
+      ? ''
+      : ` It needed position ${payload.position}, and ${[...new Set(declined)].join(', and ')}.`
+  const because = `${failed.length} of ${requests.length} requests failed, but none may fail. The first was \`${method}\`, with the error “${error ?? outcome}”.${positions}`
+  return { event, because }
 }
 
 /** Finds the reads that return an address that was never written or that was rolled back. */

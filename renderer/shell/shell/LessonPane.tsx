@@ -146,6 +146,8 @@ function Lesson(props: {
         <div className="prose" lang="en">
           <Eyebrow contents={contents} />
           <h1>{summary.title}</h1>
+          {/* The later sentences state the cost, which a prediction often asks about. */}
+          <div className="lesson-summary">{summary.summary.split(/(?<=\.) (?=[A-Z])/)[0]}</div>
           <EarlierWorkLinks contents={contents} />
           <LabProblems
             problems={[...faults, ...(summary.problem ? [summary.problem.message] : [])]}
