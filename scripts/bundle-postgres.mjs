@@ -13,6 +13,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
+import { copyOptions } from './copy-options.mjs'
 
 /**
  * An entry of the environment's `conda-meta` folder.
@@ -123,7 +124,7 @@ function copyLicenses(prefix, packages, folder) {
   for (const { name, files, extracted_package_dir: source } of packages) {
     const supplied = path.join(source, 'info', 'licenses')
     const installed = files.filter((file) => /(^|\/)share\/licenses\//.test(file))
-    if (existsSync(supplied)) cpSync(supplied, path.join(folder, name), { recursive: true })
+    if (existsSync(supplied)) cpSync(supplied, path.join(folder, name), copyOptions)
     else if (installed.length === 0)
       throw new Error(`No license text was found for ${name}. Install the environment again.`)
     for (const file of installed)
@@ -160,7 +161,7 @@ export function bundlePostgres(prefix, target) {
   const files = selectFiles(prefix, packages)
   rmSync(target, { recursive: true, force: true })
   for (const { file, name } of files)
-    cpSync(findOriginal(prefix, packages, file), path.join(target, name), { recursive: true })
+    cpSync(findOriginal(prefix, packages, file), path.join(target, name), copyOptions)
   const binaries = files.filter(({ name }) => programs.test(name) || binary.test(name))
   if (process.platform === 'linux')
     for (const { name } of binaries) stripDebugSymbols(path.join(target, name))

@@ -6,6 +6,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { copyOptions } from './copy-options.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const baseProject = path.join(root, 'patterns', 'tsconfig.json')
@@ -34,8 +35,8 @@ function listVariantsWithSharedModules(lab) {
  * @param {string} copy
  */
 function copyVariant(variant, copy) {
-  cpSync(path.join(path.dirname(variant), 'services'), copy, { recursive: true })
-  cpSync(variant, copy, { recursive: true })
+  cpSync(path.join(path.dirname(variant), 'services'), copy, copyOptions)
+  cpSync(variant, copy, copyOptions)
   return readdirSync(variant, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => path.join(copy, name))

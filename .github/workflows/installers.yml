@@ -60,9 +60,9 @@ jobs:
             dist/*.deb
             dist/*.dmg
             dist/*.exe
-  # Creates one draft release with all installers, which a maintainer checks before publishing it.
+  # Creates one draft release with the installers that passed. A maintainer checks and publishes it.
   release:
-    if: github.ref_type == 'tag'
+    if: ${{ !cancelled() && github.ref_type == 'tag' }}
     needs: installers
     runs-on: ubuntu-latest
     permissions:

@@ -12,12 +12,12 @@ import {
   mkdirSync,
   openSync,
   readFileSync,
-  renameSync,
   writeFileSync,
 } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
+import { renameWithRetriesSync } from '../storage/retry-rename.ts'
 
 export interface ConsentRecords {
   /** Hashes of code that the user wrote or approved. */
@@ -87,7 +87,7 @@ export function writeConsentRecords(dataFolder: string, records: ConsentRecords)
   if (existsSync(folder)) {
     const temporary = path.join(folder, `.${fileName}${temporaryFileSuffix}`)
     writeDurably(temporary, text)
-    renameSync(temporary, file)
+    renameWithRetriesSync(temporary, file)
     syncFolder(folder)
     return
   }
@@ -96,7 +96,7 @@ export function writeConsentRecords(dataFolder: string, records: ConsentRecords)
   mkdirSync(temporary, { recursive: true, mode: 0o700 })
   writeDurably(path.join(temporary, fileName), text)
   syncFolder(temporary)
-  renameSync(temporary, folder)
+  renameWithRetriesSync(temporary, folder)
   syncFolder(dataFolder)
 }
 

@@ -43,7 +43,9 @@ export function createDesktopHandlers(window: BrowserWindow, paths: DesktopPaths
     readChosenFile: async ({ id, offset }) => ({ bytes: await openDialog.read(id, offset) }),
     openLocation: async ({ location }) => {
       const target = location === 'log' ? paths.log : paths.dataFolder
-      const problem = await shell.openPath(target)
+      const opening = shell.openPath(target)
+      // On Linux, Electron never settles this promise if the program starts.
+      const problem = process.platform === 'linux' ? '' : await opening
       if (problem === '') return { path: target }
       const message = `The system could not open ${target}. Open it in another program.`
       throw createOrreryError('not-found', message, problem)

@@ -3,20 +3,13 @@
  * new one.
  */
 
-import {
-  closeSync,
-  fsyncSync,
-  mkdirSync,
-  openSync,
-  renameSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { mkdir, open, rename, rm } from 'node:fs/promises'
+import { closeSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdir, open, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { systemClock } from '../../workers/fork-lab-process.ts'
 import { describeFsError } from './fs-errors.ts'
+import { renameWithRetries, renameWithRetriesSync } from './retry-rename.ts'
 
 /** The delay between the last change and the write. */
 const debounceMs = 250
@@ -218,7 +211,7 @@ async function replace(
       await handle.close()
     }
     before?.(text)
-    await rename(temporary, file)
+    await renameWithRetries(temporary, file)
   } catch (error) {
     // A partial file would only waste space on a full disk.
     await rm(temporary, { force: true })
@@ -267,7 +260,7 @@ function replaceNow(
     } finally {
       closeSync(descriptor)
     }
-    renameSync(temporary, file)
+    renameWithRetriesSync(temporary, file)
   } catch (error) {
     rmSync(temporary, { force: true })
     throw error

@@ -2,7 +2,7 @@
  * Stores copies of the user's code in `backups/<kind>-<time>/`. Such a folder has the same layout
  * as the data folder, so exports, imports, and approvals treat it like the backup of an import.
  */
-import { readFileSync, renameSync, rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { CodeBackup } from '../../app/contract/code-backups.ts'
@@ -19,6 +19,7 @@ import { AtomicWriter, syncFolderNow, temporaryFileSuffix } from './atomic-write
 import { findUnusedFilePath } from './backup-copies.ts'
 import { describeFsError } from './fs-errors.ts'
 import { listNames } from './list-folder.ts'
+import { renameWithRetriesSync } from './retry-rename.ts'
 
 export interface StoredCodeBackup
   extends Pick<CodeBackup, 'id' | 'reason' | 'stage' | 'at' | 'files'> {
@@ -59,7 +60,7 @@ export class CodeBackupStore {
     try {
       for (const [file, text] of Object.entries(files))
         this.#writer.writeNow(path.join(temporary, source, file), encodeText(text))
-      renameSync(temporary, folder)
+      renameWithRetriesSync(temporary, folder)
       syncFolderNow(this.#folder)
     } catch (error) {
       if (listNames(this.#folder).includes(path.basename(temporary)))

@@ -1,7 +1,7 @@
 /**
  * Reads and saves text files that the user edits in Orrery or another editor, in UTF-8 or UTF-16.
  */
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
@@ -10,6 +10,7 @@ import { hashText } from '../../app/formats/text-hash.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import type { NotifyUser } from './json-file.ts'
+import { renameWithRetriesSync } from './retry-rename.ts'
 
 /** How a save deals with a version of the file that its author has not seen. */
 export interface TextFileSaveOptions {
@@ -120,7 +121,7 @@ export class TextFileStore {
     const name = path.basename(file)
     const backupName = getBackupName(name)
     try {
-      renameSync(file, path.join(path.dirname(file), backupName))
+      renameWithRetriesSync(file, path.join(path.dirname(file), backupName))
       this.#notify(`The unreadable ${name} was renamed to ${backupName}.`, file)
     } catch (error) {
       const reason = `the existing file is unreadable and could not be renamed: ${describeFsError(error)}`

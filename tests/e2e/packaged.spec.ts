@@ -30,7 +30,8 @@ function startCommand(folder: string, args: string, environment = {}): TestProce
 async function runCommand(folder: string, args: string, exitCode = 0): Promise<string> {
   const command = startCommand(folder, args)
   expect(await command.ended, command.output).toBe(exitCode)
-  return command.output
+  // On Windows, Electron starts its output with an empty line.
+  return process.platform === 'win32' ? command.output.trimStart() : command.output
 }
 
 /** Lists the processes of a group, except those that have ended and wait for their parent. */

@@ -35,7 +35,8 @@ test('opens a replay file in the window of the running instance', async ({ orrer
   expect(await second.ended).toBe(0)
   expect(second.output).toContain('Orrery is open in its window.')
   await expect(page.getByText('replayed: identical')).toBeVisible({ timeout: 60_000 })
-  expect(await first.stop(), first.output).toBe(0)
+  // Windows has no signals, so the process ends without an exit code.
+  expect(await first.stop(), first.output).toBe(process.platform === 'win32' ? null : 0)
 })
 
 test('reproduces the golden fingerprints on the embedded database and on a server', async ({

@@ -17,6 +17,9 @@ export interface KeyPress {
  * modifier is held.
  */
 export function keyPressToChord(press: KeyPress, mac: boolean): string {
+  // Some keyboards type a symbol such as `[` with Option, or with AltGr, which reports Ctrl and Alt.
+  const typesSymbol = press.altKey && !press.metaKey && press.ctrlKey !== mac
+  if (typesSymbol && /^[[\]{}@|\\~]$/.test(press.key)) return press.key
   const mod = mac ? press.metaKey : press.ctrlKey
   // No shortcut uses Ctrl on macOS or Meta elsewhere, so holding that key must prevent a match.
   const hasUnusedModifier = mac ? press.ctrlKey : press.metaKey

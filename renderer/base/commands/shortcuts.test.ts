@@ -50,6 +50,9 @@ test('maps Mod to Cmd on macOS and to Ctrl elsewhere, and marks the other modifi
   expect(keyPressToChord({ ...noModifiers, key: 'k', ctrlKey: true }, false)).toBe('Mod+K')
   expect(keyPressToChord({ ...noModifiers, key: 'k', metaKey: true }, true)).toBe('Mod+K')
   expect(keyPressToChord({ ...noModifiers, key: 'k', ctrlKey: true }, true)).toBe('Foreign+K')
+  const bracket = { ...noModifiers, key: '[', altKey: true }
+  expect(keyPressToChord(bracket, true)).toBe('[')
+  expect(keyPressToChord({ ...bracket, ctrlKey: true }, false)).toBe('[')
   expect(keyPressToChord({ ...noModifiers, key: '?', shiftKey: true }, false)).toBe('?')
   expect(keyPressToChord({ ...noModifiers, key: 'F6', shiftKey: true }, false)).toBe('Shift+F6')
 })

@@ -103,7 +103,8 @@ function buildManifest(folder: string): string {
 }
 
 function copyFolder(from: string, to: string): void {
-  if (isWindows) cpSync(from, to, { recursive: true })
+  // Without a filter, a recursive copy crashes Node.js 22 on Windows if a path is not ASCII.
+  if (isWindows) cpSync(from, to, { recursive: true, filter: () => true })
   // For this many small files, `cp` takes a fifth of the time that Node.js takes.
   else execFileSync('cp', ['-R', from, to], { env: { PATH: '/usr/bin:/bin' }, stdio: 'pipe' })
 }
