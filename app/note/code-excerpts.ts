@@ -18,12 +18,20 @@ export interface CodeExcerpt {
 
 const settingNames = ['file', 'from', 'to', 'lines', 'mark']
 
-/** Returns null unless the text after a code block's fence names a file. */
-export function parseCodeExcerptSettings(info: string): CodeExcerptSettings | null {
+/** Captures a code block's indentation, its fence, the text after the fence, and its body. */
+export const fencedBlockPattern = /^([ \t>]*)(`{3,}|~{3,})(.*)\r?\n([\s\S]*?)^[ \t>]*\2/gm
+
+/** Parses the `name="value"` pairs after a code block's fence. */
+export function parseBlockSettings(info: string): Readonly<Record<string, string>> {
   const pairs = [...info.matchAll(/\s([\w-]+)=(?:"([^"]*)"|'([^']*)'|(\S+))/g)]
-  const settings = Object.fromEntries(
+  return Object.fromEntries(
     pairs.map(([, name, double, single, bare]) => [name!, double ?? single ?? bare!]),
   )
+}
+
+/** Returns null unless the text after a code block's fence names a file. */
+export function parseCodeExcerptSettings(info: string): CodeExcerptSettings | null {
+  const settings = parseBlockSettings(info)
   return 'file' in settings ? settings : null
 }
 

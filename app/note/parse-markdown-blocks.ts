@@ -6,6 +6,7 @@ import { lexer, type Token, type Tokens } from 'marked'
 import { idMarkerPattern } from '../lab/id-marker.ts'
 import { slugify } from '../lab/slugify.ts'
 import { type CodeExcerptSettings, parseCodeExcerptSettings } from './code-excerpts.ts'
+import { parseEditBlock, type SuggestedEdit } from './edit-blocks.ts'
 import { GlossaryTermFinder } from './glossary-terms.ts'
 import { LessonRunTracker, type LiveMarkdownBlock } from './lesson-run-tracker.ts'
 import type { MarkdownInline } from './markdown-inline-types.ts'
@@ -25,6 +26,8 @@ export type MarkdownBlock =
       readonly text: string
       /** Present if the block quotes the lab's code. */
       readonly excerpt?: CodeExcerptSettings
+      /** Present if an `edit` block follows the excerpt. */
+      readonly suggestion?: SuggestedEdit
     }
   | {
       readonly kind: 'list'
@@ -123,7 +126,22 @@ export function parseInlineMarkdown(markdown: string): readonly MarkdownInline[]
 }
 
 function convertBlocks(tokens: readonly Token[], context: MarkdownParseContext): MarkdownBlock[] {
-  return tokens.flatMap((token) => convertBlock(token, context))
+  const blocks: MarkdownBlock[] = []
+  for (const token of tokens) {
+    const previous = blocks.at(-1)
+    const suggestion = convertEditBlock(token)
+    if (suggestion && previous?.kind === 'code' && previous.excerpt)
+      blocks[blocks.length - 1] = { ...previous, suggestion }
+    else blocks.push(...convertBlock(token, context))
+  }
+  return blocks
+}
+
+/** An invalid `edit` block remains a code block, so that its author sees it. */
+function convertEditBlock(token: Token): SuggestedEdit | null {
+  if (token.type !== 'code' || !token.lang?.startsWith('edit ')) return null
+  const edit = parseEditBlock(token.raw.split('\n')[0]!, token.text)
+  return typeof edit === 'string' ? null : edit
 }
 
 function convertBlock(token: Token, context: MarkdownParseContext): MarkdownBlock[] {

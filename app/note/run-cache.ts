@@ -13,10 +13,10 @@ const maxRows = 1_000
 
 /** Executes a run. It may return a cached result for the same run. */
 export type LessonRunner = (
-  run: ResolvedRunReference,
+  run: ResolvedRunReference & Pick<RunSpec, 'code'>,
 ) => Promise<SqlQueryableRun & TracedRun & { readonly result: RunResult }>
 
-/** Creates a runner for a lab's shipped code. The runner throws if a run does not complete. */
+/** Creates a runner for a lab. The runner throws if a run does not complete. */
 export function createCachedLessonRunner(
   supervisor: Pick<Supervisor, 'run' | 'query'>,
   lab: LabFiles,
@@ -40,6 +40,7 @@ export function createCachedLessonRunner(
       resolvedRun.variant,
       resolvedRun.seed,
       resolvedRun.knobs,
+      resolvedRun.code,
     ])
     const run = cache.get(key) ?? execute(resolvedRun)
     cache.set(key, run)

@@ -5,6 +5,7 @@ import { iterateProseLines, parseNote } from '../lab/parse-note.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
 import {
   type CodeExcerptSettings,
+  fencedBlockPattern,
   findCodeExcerpt,
   parseCodeExcerptSettings,
 } from './code-excerpts.ts'
@@ -61,7 +62,7 @@ interface LocatedExcerpt {
 }
 
 function locateExcerpts(file: string): LocatedExcerpt[] {
-  const blocks = file.matchAll(/^([ \t>]*)(`{3,}|~{3,})(.*)\r?\n([\s\S]*?)^[ \t>]*\2/gm)
+  const blocks = file.matchAll(fencedBlockPattern)
   return [...blocks].flatMap(({ index: at, 1: prefix = '', 3: info = '', 4: body = '' }) => {
     const settings = parseCodeExcerptSettings(info)
     const start = file.indexOf('\n', at) + 1

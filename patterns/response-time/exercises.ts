@@ -266,7 +266,7 @@ function findWrongResponseTime(run: Run): Witness | undefined {
   const { endEvent, result, latencyMs = 0 } = wrong
   const cause =
     result?.responseMs > latencyMs
-      ? 'Its timer started before the request arrived.'
+      ? 'That is too long, so the measurement starts too early or counts some time twice. The time of the call already includes the processing time.'
       : `The handler ran for ${formatMs(result?.processingMs)}, and the request spent the rest of the time in the queue and on the network.`
   const because = `The gateway recorded ${formatMs(result?.responseMs)} for a request whose client waited ${formatMs(latencyMs)}. ${cause}`
   return { event: endEvent, because }

@@ -8,6 +8,7 @@ import {
 import { findCodeFootnotes, type ParsedNote, parseNote } from '../../app/lab/parse-note.ts'
 import { findLessonCore } from '../../app/note/lesson-outline.ts'
 import { parseMarkdownBlocks } from '../../app/note/parse-markdown-blocks.ts'
+import { listSuggestedRuns } from '../../app/note/suggested-edits.ts'
 import { verifyNoteReferences } from '../../app/note/verify-note-references.ts'
 import { findUndefinedTerms } from '../../app/verify/content/lesson-terms.ts'
 import { listLabIds, readLabFiles, readLabLibrary } from '../../workers/read-labs.ts'
@@ -47,7 +48,9 @@ test.each(selectedLabIds)('%s: has a figure, a core, and a ladder of exercises',
   withLabSession(id, async ({ lab: { files }, description }) => {
     expect(files).toHaveProperty(['views.ts'])
     // The content part of `verify` checks the outline and the length of the core.
-    expect(findLessonCore(parseMarkdownBlocks(parseLabNote(files).markdown))).not.toBeNull()
+    const core = findLessonCore(parseMarkdownBlocks(parseLabNote(files).markdown))
+    expect(core?.filter((block) => block.kind === 'code' && block.suggestion)).toHaveLength(1)
+    expect(listSuggestedRuns(files, description)).not.toEqual([])
     const levels = description.exercises.map(({ level }) => level)
     expect(levels[0]).toBe('warm-up')
     expect(new Set(levels)).toEqual(new Set(['warm-up', 'rebuild', 'extension']))

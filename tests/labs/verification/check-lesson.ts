@@ -1,7 +1,9 @@
 /** Verifies a lab's lesson and cards against its runs. */
+
 import { parseFlashcards } from '../../../app/lab/parse-flashcards.ts'
 import { parseNote } from '../../../app/lab/parse-note.ts'
 import { parseCardMarkdown } from '../../../app/note/parse-markdown-blocks.ts'
+import { verifySuggestedEdits } from '../../../app/note/suggested-edits.ts'
 import {
   type NoteAssertion,
   verifyCardLinks,
@@ -26,6 +28,10 @@ export const checkLesson: LabCheck = async (session) => {
   const cardLinks = await verifyCardLinks(cardsText, note.value.figures, description, runner)
   return [
     ...formatProblems('note.md', await verifyNoteLinks(noteText, description, runner)),
+    ...formatProblems(
+      'note.md',
+      await verifySuggestedEdits(session.lab.files, description, runner),
+    ),
     ...formatProblems('cards.md', cardLinks),
     ...(coreCards.length >= 3 ? [] : ['cards.md: The core needs at least three cards.']),
     ...(hasEventLink ? [] : ['cards.md: No question links to an event.']),

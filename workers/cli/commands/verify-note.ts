@@ -7,6 +7,7 @@ import { parseFlashcards } from '../../../app/lab/parse-flashcards.ts'
 import { parseNote } from '../../../app/lab/parse-note.ts'
 import { formatResolvedRunReference } from '../../../app/note/resolve-run-reference.ts'
 import { createCachedLessonRunner, type LessonRunner } from '../../../app/note/run-cache.ts'
+import { verifySuggestedEdits } from '../../../app/note/suggested-edits.ts'
 import {
   findLinksMissingOnSeeds,
   type NoteAssertion,
@@ -65,7 +66,10 @@ export async function executeVerifyNoteCommand(
   for (const { file, text, verify } of listLinkedFiles(lab, described.lab)) {
     const references =
       file === 'note.md' ? verifyNoteReferences(lab.files, described.lab, listLabIds(folder)) : []
-    const assertions = [...(await verify(makeRun)), ...references].sort((a, b) => a.at - b.at)
+    const links = await verify(makeRun)
+    const edits =
+      file === 'note.md' ? await verifySuggestedEdits(lab.files, described.lab, makeRun) : []
+    const assertions = [...links, ...references, ...edits].sort((a, b) => a.at - b.at)
     const missing = await findLinksMissingOnSeeds(
       others,
       (runner) => verify(runner, 'instants'),
@@ -153,6 +157,7 @@ function formatAssertion(
       add('green', address.startsWith('=') ? `updated to ${found}` : 'updated')
     else add('red', problem)
   } else if (event !== null) add('dim', `event ${groupDigits(event)}  ${assertion.displayText}`)
+  else if (address === 'edit') add('dim', found!)
   if (missing.length > 0) {
     add('yellow', `missing on ${missing.length} of ${seeds} seeds: ${missing.join(', ')}`)
   }
