@@ -184,6 +184,16 @@ async function buildWorkers() {
       const rolldownOptions = { output: { banner: "'use strict'" } }
       await build({ ...base, build: { ...common, target: 'es2023', lib, rolldownOptions } })
     }
+    // The command line loads the editor's compiler to find the warnings in a failed answer.
+    const compiler = path.join(
+      root,
+      'node_modules/monaco-editor/esm/vs/languages/features/typescript/lib',
+    )
+    copyFileSync(
+      path.join(compiler, 'typescriptServices.js'),
+      path.join(temporary, 'typescript.js'),
+    )
+    copyFileSync(path.join(compiler, 'lib.js'), path.join(temporary, 'typescript-lib.js'))
     moveInto(temporary, path.join(out, 'workers'))
   } finally {
     rmSync(temporary, { recursive: true, force: true })

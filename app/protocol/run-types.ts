@@ -99,6 +99,8 @@ export interface RunProblem {
   readonly column?: number
   readonly service?: string
   readonly handler?: string
+  /** The script of a failed migration and the one-based position of its error, to find its line. */
+  readonly migration?: { readonly sql: string; readonly position?: number }
   /** An action that the app can offer to solve the problem. */
   readonly remedy?: 'install-postgres'
   /** The last trace row before the problem. */

@@ -292,7 +292,8 @@ export function createMigrationProblem({
   const service = getServiceOfInstance(migration.service)
   const file = migration.module ?? `${service}.ts`
   const message = `The migration at ${file}:${line} failed: ${fields.message} (${fields.code})`
-  return { code: 'database', message, file, line, service }
+  const script = { sql: migration.sql, position: fields.position }
+  return { code: 'database', message, file, line, service, migration: script }
 }
 
 /** Like {@link prepareDatabase}, for a server on which the services' roles already exist. */

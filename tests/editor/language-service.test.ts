@@ -1,7 +1,7 @@
 /** Runs the editor's TypeScript service, with Monaco's compiler, on files in memory. */
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { compilerOptions } from '../../app/advice/compiler-options.ts'
 import { listPackageSpecifiers, simulatedPackages } from '../../app/sdk/libraries.ts'
-import { compilerOptions } from '../../renderer/panes/editor/typescript/compiler-options.ts'
 import {
   findPartialSpecifier,
   listImportSpecifiers,

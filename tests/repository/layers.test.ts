@@ -59,6 +59,7 @@ const layers: readonly Layer[] = [
     files: 'renderer/',
     from: [
       'renderer/',
+      'app/advice/',
       'app/challenge/',
       'app/contract/',
       'app/trace/',

@@ -3,6 +3,7 @@
  * fix.
  */
 import { tokenizer } from 'acorn'
+import { findForeignSyntax } from '../../app/advice/foreign-syntax.ts'
 import type { RunProblem } from '../../app/protocol/run-types.ts'
 import {
   explainPastedCharacter,
@@ -196,6 +197,11 @@ function diagnoseSyntaxError(
   if (pasteError !== null) return createSyntaxProblem(file, lines, offset, pasteError)
   const fence = findMarkdownFence(source, true)
   if (fence >= 0) return createSyntaxProblem(file, lines, fence, markdownFenceMessage)
+  const foreign = findForeignSyntax(source, lines.at(offset))
+  if (foreign !== undefined) {
+    const at = foreign.line === lines.at(offset) ? offset : lines.offset(foreign.line)
+    return createSyntaxProblem(file, lines, at, foreign.reason)
+  }
   const bracket = /Unterminated/.test(message) ? null : findUnmatchedBracket(source)
   // A parser often fails long after the unmatched bracket that caused the error.
   if (bracket && bracket.offset <= offset) {

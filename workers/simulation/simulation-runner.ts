@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import type { IncrementalHash } from '../../app/engine/recording/trace-recorder-types.ts'
+import { resolveVariantFiles } from '../../app/lab/lab-files.ts'
 import type { PreparedDatabase, ServiceMigration } from '../../app/postgres/prepared-database.ts'
 import type { RunActivity, RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
 import {
@@ -19,6 +20,7 @@ import { buildRunInputs, isRunProblem, reevaluateLabDefinition } from './compile
 import { createSimulationRealm, type SimulationRealm } from './create-sandbox-realm.ts'
 import { DatabasePool } from './database-pool.ts'
 import { withMicrotaskDrain } from './drain-microtasks.ts'
+import { locateMigrationError } from './locate-migration-error.ts'
 import type { SimulationThreadData } from './messages.ts'
 import { readsTransactionIds } from './sweep/detect-transaction-ids.ts'
 
@@ -107,7 +109,9 @@ export class SimulationRunner {
     const migrating = { migrations, onActivity: loading }
     const isExact = readsTransactionIds(inputs)
     const databases = await this.pool.prepare(this.realm.api, plans, { ...migrating, isExact })
-    return isRunProblem(databases) ? databases : { inputs, databases }
+    if (!isRunProblem(databases)) return { inputs, databases }
+    const files = { ...resolveVariantFiles(spec.lab.files, spec.variant), ...spec.code }
+    return locateMigrationError(databases, files)
   }
 
   /** Returns the plans for a run's databases. */

@@ -42,6 +42,13 @@ export function warnAtCallSite(site: SdkCallSite, subject: string, explain: () =
 /** Longer strings are truncated in messages. */
 const maxShownLength = 40
 
+/** Describes a value that should be a function. For a promise, `await` would not help. */
+export function describeNonFunction(value: unknown): string {
+  return value instanceof Promise
+    ? 'a promise. Pass the function without calling it, or put `() =>` before the call'
+    : describeValue(value)
+}
+
 /** Describes a value for a message without running any of its getters or methods. */
 export function describeValue(value: unknown): string {
   switch (typeof value) {

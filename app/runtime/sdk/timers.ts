@@ -6,7 +6,7 @@ import type { Simulation } from '../../engine/simulation.ts'
 import type { SdkGroupBindings } from '../../sdk/manifest.ts'
 import {
   createArgumentError,
-  describeValue,
+  describeNonFunction,
   type SdkCallSite,
   warnAtCallSite,
 } from './call-site.ts'
@@ -98,7 +98,7 @@ const periodRule = createNumberArgumentRule(
 
 function checkCallback(site: SdkCallSite, callback: unknown): void {
   if (typeof callback === 'function') return
-  const problem = `callback must be a function, but received ${describeValue(callback)}.`
+  const problem = `callback must be a function, but received ${describeNonFunction(callback)}.`
   throw Object.assign(createArgumentError(site, problem), { code: 'ERR_INVALID_ARG_TYPE' })
 }
 

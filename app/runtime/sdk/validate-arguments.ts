@@ -8,6 +8,7 @@ import { findClosestName, formatList } from '../../lab/name-suggestions.ts'
 import { safeToString } from '../../trace/text/safe-to-string.ts'
 import {
   createArgumentError,
+  describeNonFunction,
   describeValue,
   type SdkCallSite,
   warnAtCallSite,
@@ -44,8 +45,8 @@ export function checkArgument<T>(
   value: T,
 ): T {
   if (rule.accepts(value)) return value
-  const problem = () =>
-    `${argument} must be ${rule.expected}, but received ${describeValue(value)}.`
+  const describe = rule.expected === 'a function' ? describeNonFunction : describeValue
+  const problem = () => `${argument} must be ${rule.expected}, but received ${describe(value)}.`
   const used = rule.recover === undefined ? unusable : rule.recover(value)
   if (used === unusable) throw createArgumentError(site, problem())
   warnAtCallSite(site, argument, () => `${problem()} ${rule.advise?.(value) ?? ''}`.trimEnd())

@@ -87,18 +87,21 @@ function useDefinitionOpener(): void {
   }, [])
 }
 
-/** Publishes the type errors in a variant's files to `typeProblemStore`. */
+/** Publishes the warnings and type errors in a variant's files to `typeProblemStore`. */
 function useTypeProblems(variant: string): void {
   useEffect(() => {
     const publish = () => {
       const markers = monaco.editor.getModelMarkers({ owner: 'typescript' })
       const problems = markers.flatMap((marker) => {
         const source = parseEditorModelUri(marker.resource)
-        if (source?.variant !== variant || marker.severity !== monaco.MarkerSeverity.Error)
+        if (source?.variant !== variant || marker.severity < monaco.MarkerSeverity.Warning)
           return []
         const { startLineNumber: line, startColumn: column, message } = marker
-        return [{ file: source.file, line, column, message }]
+        const isWarning = marker.severity === monaco.MarkerSeverity.Warning
+        return [{ file: source.file, line, column, message, isWarning }]
       })
+      // A warning often names the cause of the type errors around it.
+      problems.sort((a, b) => Number(b.isWarning) - Number(a.isWarning))
       typeProblemStore.set({ problems })
     }
     publish()

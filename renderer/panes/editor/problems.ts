@@ -11,7 +11,7 @@ import { useRun } from '../../workspace/current-run/use-run.ts'
 import { type LocatedProblem, locateProblems } from './decorations.ts'
 import { runMatchesFile } from './execution-position.ts'
 
-/** The latest type errors in the displayed variant. */
+/** The latest warnings and type errors in the displayed variant. */
 export const typeProblemStore = createStore<{ problems: readonly LocatedProblem[] }>({
   problems: [],
 })

@@ -5,6 +5,7 @@
 import * as monaco from 'monaco-editor/editor'
 import * as ts from 'monaco-editor/languages/features/typescript/register'
 import { flattenDiagnosticMessageText } from 'monaco-editor/languages/features/typescript/tsMode'
+import type { LabLanguageService } from './language-service.ts'
 import { parseEditorModelUri } from './model-uri.ts'
 
 type Model = monaco.editor.ITextModel
@@ -70,11 +71,16 @@ async function checkModels(startedAt: number): Promise<void> {
       ...(await worker.getSyntacticDiagnostics(file)),
       ...(await worker.getSuggestionDiagnostics(file)),
     ]
+    const warnings = await (worker as unknown as LabLanguageService).getCodeWarnings(file)
     if (generation !== startedAt) return
     // The positions are outdated if the user has typed in this file. A newer check follows.
     if (model.getVersionId() !== version) continue
     const markers = diagnostics.map((diagnostic) => toMarker(model, diagnostic))
-    monaco.editor.setModelMarkers(model, 'typescript', markers)
+    const advice = warnings.map(({ start, length, message }) => ({
+      ...locateMessage(model, { start, length, messageText: message }),
+      severity: monaco.MarkerSeverity.Warning,
+    }))
+    monaco.editor.setModelMarkers(model, 'typescript', [...advice, ...markers])
   }
 }
 
@@ -97,7 +103,7 @@ function toMarker(model: Model, diagnostic: ts.Diagnostic): monaco.editor.IMarke
 
 function locateMessage(
   model: Model,
-  { start = 0, length, messageText }: ts.DiagnosticRelatedInformation,
+  { start = 0, length, messageText }: Pick<ts.Diagnostic, 'start' | 'length' | 'messageText'>,
 ): monaco.IRange & { message: string } {
   const from = model.getPositionAt(start)
   const to = model.getPositionAt(start + (length || 1))

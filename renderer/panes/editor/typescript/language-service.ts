@@ -1,8 +1,10 @@
+import { typescript } from 'monaco-editor/languages/features/typescript/lib/typescriptServices'
 import {
   TypeScriptWorker,
   type WorkerContext,
   type WorkerSettings,
 } from 'monaco-editor/languages/features/typescript/tsWorker'
+import { type CodeWarning, listCodeWarnings } from '../../../../app/advice/code-warnings.ts'
 import { findPartialSpecifier } from './import-specifiers.ts'
 import type { LibraryTypeLoaders } from './library-types.ts'
 import { scanImports } from './scan-imports.ts'
@@ -36,6 +38,11 @@ export class LabLanguageService extends TypeScriptWorker {
   override async getSemanticDiagnostics(file: string) {
     await this.#loadImportedLibraries()
     return super.getSemanticDiagnostics(file)
+  }
+
+  async getCodeWarnings(file: string): Promise<CodeWarning[]> {
+    if (!(await this.#prepareFile(file))) return []
+    return listCodeWarnings(typescript, this.getLanguageService().getProgram(), file)
   }
 
   override async getCompletionsAtPosition(file: string, offset: number) {

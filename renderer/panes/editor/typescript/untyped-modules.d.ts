@@ -10,7 +10,7 @@ declare module 'monaco-editor/languages/features/typescript/lib/typescriptServic
     readonly pos: number
   }
   /** The TypeScript compiler that Monaco bundles. */
-  export const typescript: {
+  export const typescript: import('../../../../app/advice/typescript-api.ts').TypeScriptApi & {
     readonly ModuleKind: { readonly ESNext: number }
     readonly ModuleResolutionKind: { readonly Bundler: number }
     preProcessFile(text: string): {
@@ -30,6 +30,10 @@ declare module 'monaco-editor/languages/features/typescript/lib/typescriptServic
       cache: object,
     ): { readonly resolvedModule?: { readonly resolvedFileName: string } }
   }
+}
+
+declare module 'monaco-editor/languages/features/typescript/lib/lib' {
+  export const libFileMap: Readonly<Record<string, string>>
 }
 
 declare module 'monaco-editor/languages/features/typescript/tsWorker' {
@@ -57,6 +61,9 @@ declare module 'monaco-editor/languages/features/typescript/tsWorker' {
   export class TypeScriptWorker {
     constructor(context: WorkerContext, settings: WorkerSettings)
     getCompilationSettings(): object
+    getLanguageService(): {
+      getProgram(): import('../../../../app/advice/typescript-api.ts').TypeScriptProgram
+    }
     _getScriptText(file: string): string | undefined
     getSemanticDiagnostics(file: string): Promise<Diagnostic[]>
     getCompletionsAtPosition(file: string, offset: number): Promise<Completions | undefined>

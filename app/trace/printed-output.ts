@@ -1,0 +1,37 @@
+/** Collects what the learner's code printed with `console.log` or `log`. */
+import { EventKind } from './format.ts'
+import type { TraceReader } from './reader.ts'
+
+export interface PrintedOutput {
+  readonly lines: readonly {
+    readonly atMs: number
+    readonly file: string
+    readonly line: number
+    readonly text: string
+  }[]
+  /** The number of printed lines, including the omitted ones. */
+  readonly count: number
+}
+
+/** Of a longer output, the first lines are kept, and those around the row `event`. */
+export function collectPrintedOutput(
+  trace: TraceReader,
+  isLearnerFile: (file: string) => boolean,
+  { maxLines, event }: { maxLines: number; event: number },
+): PrintedOutput {
+  const getFile = (row: number) =>
+    trace.module(row) ?? `${trace.lane(trace.instance(row)).service}.ts`
+  const rows: number[] = []
+  for (let row = 1; row <= trace.count; row++)
+    if (trace.kind(row) === EventKind.log && isLearnerFile(getFile(row))) rows.push(row)
+  const quarter = Math.floor(maxLines / 4)
+  const end = Math.max(maxLines, rows.findLastIndex((row) => row <= event) + 1 + quarter)
+  const kept = [...rows.slice(0, quarter), ...rows.slice(quarter, end).slice(quarter - maxLines)]
+  const lines = kept.map((row) => ({
+    atMs: trace.time(row) / 1_000,
+    file: getFile(row),
+    line: trace.line(row),
+    text: String(trace.payload(row) ?? ''),
+  }))
+  return { lines, count: rows.length }
+}
