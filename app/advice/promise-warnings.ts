@@ -15,7 +15,7 @@ export const findMissingAwait: WarningRule = (file, call) => {
   const callee = call.expression!.getText()
   const name = /^[\w.#]+$/.test(callee) ? `\`${callee}(…)\`` : 'This call'
   if (file.is(parent, 'ExpressionStatement')) {
-    if (handlesRejection(file, call) || isTakenFromCollection(file, call)) return undefined
+    if (handlesRejection(file, call) || isDeliberatelyDetached(file, call)) return undefined
     return `${name} is not awaited, so the code continues before it finishes, and nothing catches its errors. Add \`await\`, or add \`.catch(…)\` to run it in the background.`
   }
   if (file.is(parent, 'CallExpression') && expectsFunction(file, value))
@@ -59,8 +59,19 @@ function handlesRejection(file: CheckedFile, call: SyntaxNode): boolean {
   return (method === 'finally' || method === 'then') && handlesRejection(file, receiver!)
 }
 
-const isTakenFromCollection = (file: CheckedFile, call: SyntaxNode): boolean =>
-  ['shift', 'pop'].includes(file.getMethodCall(call)?.method ?? '')
+/**
+ * Recognizes three idioms: removing a promise from an array, settling a `new Promise` in `then`,
+ * and starting one of the file's own functions from its top-level code.
+ */
+function isDeliberatelyDetached(file: CheckedFile, call: SyntaxNode): boolean {
+  const method = file.getMethodCall(call)?.method
+  if (method === 'shift' || method === 'pop') return true
+  let scope = call
+  while (scope.parent && !file.api.isFunctionLike(scope)) scope = scope.parent
+  if (scope.parent) return method === 'then' && file.is(scope.parent, 'NewExpression')
+  if (!file.is(call.expression, 'Identifier')) return false
+  return file.listReferences(call.expression!).some(({ parent }) => file.api.isFunctionLike(parent))
+}
 
 function expectsFunction(file: CheckedFile, argument: SyntaxNode): boolean {
   const expected = file.checker.getContextualType(argument)?.getNonNullableType()
