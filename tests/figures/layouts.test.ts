@@ -1,12 +1,16 @@
 /** Draws every layout from stored data, without running a lab. */
 import { expect, test } from 'vitest'
 import { viewKinds } from '../../app/runtime/views/view-kinds.ts'
+import type { StepsData } from '../../app/sdk/orrery.d.ts'
+import { thinRequests } from '../../renderer/panes/figure/parts/tracks.tsx'
 import { drawSample, listTexts, readSample, sampleNames } from './view-samples.ts'
 
 test.for(sampleNames)('%s', (name) => {
   const sample = readSample(name)
   const drawings = [0, 0.5, 1].map((share) => drawSample(sample, share))
   for (const markup of drawings) expect(markup).not.toMatch(/NaN|Infinity|undefined/)
+  // The tests of an A/B experiment are statistics, not requests.
+  if (name !== 'split-tests') expect(drawings.join()).toMatch(/data-(event|points)="[1-9]/)
   expect(listTexts(drawings[2]!).join(' | ')).toMatchSnapshot()
 })
 
@@ -24,3 +28,32 @@ test.for(sampleNames.filter((name) => !name.startsWith('history')))(
     expect(viewKinds[kind].parse(data, 'data', context)).toEqual(data)
   },
 )
+
+test('an overdraft keeps its sign', () => {
+  const sample = readSample('steps-transfers')
+  const { accounts, participants } = (sample.view.data as StepsData).transfers!
+  for (const account of accounts)
+    Object.assign(account, { balance: account.participant === participants[0] ? -3_858 : 5_828 })
+  expect(listTexts(drawSample(sample, 1))).toEqual(
+    expect.arrayContaining([
+      '−$3,858',
+      '−$3,858 + $5,828 = $1,970',
+      expect.stringContaining('overdraft'),
+    ]),
+  )
+})
+
+test('a message travels between the last two of six holders', () => {
+  const sample = readSample('replicas-three')
+  const holders = [...'abcdef'].map((name) => ({ name, title: name }))
+  Object.assign(sample.view.data, {
+    holders,
+    transfers: [{ event: 1, from: 'e', to: 'f', text: 'x=1' }],
+  })
+  expect(listTexts(drawSample(sample, 1))).toEqual(expect.arrayContaining([...'abcdef', 'x=1']))
+})
+
+test('thinning keeps failures that recur at the same interval as its step', () => {
+  const outcomes = Array.from({ length: 8 }, (_, i) => (i % 2 === 1 ? 'failed' : 'ok'))
+  expect(thinRequests(outcomes, 2, String)).toEqual(['ok', 'failed', 'ok', 'failed'])
+})

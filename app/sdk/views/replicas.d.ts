@@ -2,7 +2,7 @@ import type { ViewData, ViewRecord } from '../orrery.d.ts'
 
 /** Holders of the same data, side by side, with the clients that use them. */
 export interface ReplicasData extends ViewData {
-  /** Two or three instances, from left to right, or up to six in the layout `placed`. */
+  /** Up to six instances, from left to right. */
   readonly holders: readonly ReplicaHolder[]
   /** Makes the links lead only from left to right, with this label, such as `events`. */
   readonly oneWayLabel?: string

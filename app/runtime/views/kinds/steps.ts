@@ -20,7 +20,7 @@ const step = object({
   undo: optional(label),
   isUndoMissing: flag,
 })
-const segment = object({ label, amount: nonNegative, isHeld: flag })
+const segment = object({ label, amount: number, isHeld: flag })
 
 const transfers = object({
   participants: list(label, 2),

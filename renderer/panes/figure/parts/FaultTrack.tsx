@@ -1,4 +1,5 @@
 import { type FaultMark, summarizeFaults } from '../../../../app/trace/fault-marks.ts'
+import { regionTargetPrefix } from '../../../../app/trace/fault-target-names.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from '../frame.ts'
 import { Cell, RequestDot } from './shapes.tsx'
@@ -11,14 +12,31 @@ export const faultTrackPx = 32
 const barPx = 11
 const crossPitchPx = 8
 
+const formatMachine = (name: string): string =>
+  name.replace(regionTargetPrefix, '').replace(/[#/]/g, ' ')
+
 function describeFault({ kind, target, peer, from, to }: FaultMark, frame: Frame): string {
   const fault = t('faultTrack.fault', {
     kind: peer === '*' ? 'isolation' : kind,
-    target: target.replace('#', ' '),
-    peer: peer.replace('#', ' '),
+    target: formatMachine(target),
+    peer: formatMachine(peer),
   })
   if (from === to || !frame.has(to)) return fault
   return t('faultTrack.ended', { fault, time: formatMs(Math.round(frame.run.getMs(to))) })
+}
+
+/** A drawing often counts only one method, so the most frequent method has its own number. */
+function describeFailures({ run }: Frame, total: number): string {
+  const counts = new Map<string, number>()
+  for (const { event } of run.faultMarks.failures.slice(0, total))
+    counts.set(run.reader.name(event), (counts.get(run.reader.name(event)) ?? 0) + 1)
+  const [name, count] = [...counts].sort(([, a], [, b]) => b - a)[0]!
+  if (count === total || count === 1) return t('faultTrack.failed', { count: total })
+  return t('faultTrack.failedByMethod', {
+    count,
+    method: shortenText(name, 90),
+    others: total - count,
+  })
 }
 
 /** Shows the faults up to the playhead below any drawing, with the requests that failed. */
@@ -36,12 +54,9 @@ export function FaultTrack({ frame }: { frame: Frame }) {
       .reverse()
       .map((failure) => [Math.round(getX(failure.endEvent) / crossPitchPx), failure]),
   )
-  const names = named
-    .map((fault) => describeFault(fault, frame))
-    .reverse()
-    .join(', ')
+  const names = named.map((fault) => describeFault(fault, frame)).join(', ')
   const others = otherCount > 0 ? `, ${t('faultTrack.others', { count: otherCount })}` : ''
-  const failed = failedCount > 0 ? ` · ${t('faultTrack.failed', { count: failedCount })}` : ''
+  const failed = failedCount > 0 ? ` · ${describeFailures(frame, failedCount)}` : ''
   const right = frame.width - marginPx
   const text =
     shortenText(names, right - axisLeftPx - measureText(others + failed)) + others + failed

@@ -15,7 +15,7 @@ export const formatMs = (ms: number): string => (ms === 0 ? '0 ms' : formatDurat
 
 function listTicks({ fromMs, toMs }: Period): { ms: number; text: string }[] {
   const stepMs = roundUp((toMs - fromMs) / 7)
-  const unitMs = toMs >= 1_500 ? 1_000 : 1
+  const unitMs = toMs > 1_000 ? 1_000 : 1
   const digits = clamp(Math.ceil(-Math.log10(stepMs / unitMs) - 1e-9), 0, 6)
   const first = Math.ceil(fromMs / stepMs)
   return Array.from({ length: Math.floor(toMs / stepMs) - first + 1 }, (_, i) => {

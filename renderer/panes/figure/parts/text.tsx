@@ -69,6 +69,10 @@ export function Label(props: LabelProps) {
   )
 }
 
+/** Formats an amount such as −$3,858. Edited code can make any amount negative. */
+export const formatAmount = (unit: string, amount: number): string =>
+  `${amount < 0 ? '−' : ''}${unit}${Math.abs(amount).toLocaleString('en-US')}`
+
 /** Returns the properties that center a label in a box. */
 export const centerText = ({
   x,

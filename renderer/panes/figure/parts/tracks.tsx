@@ -2,13 +2,22 @@
 import type { OutageKind } from '../../../../app/trace/indexes/outages.ts'
 import { axisLeftPx, type Frame, marginPx } from '../frame.ts'
 import { describeOutage } from './outage-words.ts'
-import { Cell, RequestDot } from './shapes.tsx'
+import { Cell, type Point, RequestDot } from './shapes.tsx'
 import { Label, measureText } from './text.tsx'
 
 const maxPlottedRequests = 800
 
 export function TrackLine({ frame, y }: { frame: Frame; y: number }) {
   return <path d={`M${axisLeftPx} ${y}H${frame.width - marginPx}`} stroke="var(--line)" />
+}
+
+/** Makes the marks of a single path lead to their events, as `data-event` does for an element. */
+export function EventPoints({ points }: { points: readonly (Point & { event: number })[] }) {
+  return (
+    <g
+      data-points={points.map(({ x, y, event }) => [Math.round(x), Math.round(y), event]).join(' ')}
+    />
+  )
 }
 
 /** Returns the part of the axis between two events, up to the playhead. */

@@ -50,16 +50,15 @@ export function EdgesHistory(
         const rowTop = sourceBottom + i * pitch + 14
         const base = sourceBottom + (i + 1) * pitch - (key === undefined ? 0 : bandPx + 3)
         const reads = own.reads.filter(isVisible)
-        const slowestMs = reads.reduce((max, { latencyMs = 0 }) => Math.max(max, latencyMs), 0)
+        // The slowest read is a miss with or without a cache, so it would hide the difference.
+        const meanMs = reads.reduce((sum, { latencyMs = 0 }) => sum + latencyMs, 0) / reads.length
         return (
           <g key={edge.name}>
             <TrackLabel
               y={sourceBottom + (i + 0.55) * pitch}
               title={edge.place}
               detail={
-                reads.length > 0
-                  ? t('copiesFigure.slowest', { latency: formatWholeMs(slowestMs) })
-                  : ''
+                reads.length > 0 ? t('copiesFigure.mean', { latency: formatWholeMs(meanMs) }) : ''
               }
             />
             <TrackLine frame={frame} y={base} />
@@ -79,7 +78,8 @@ export function EdgesHistory(
                   <path
                     d={`M${x} ${base}V${y}`}
                     stroke={tones.cost.line}
-                    strokeWidth={radius / 2.5}
+                    strokeWidth={radius * 1.4}
+                    strokeLinecap="butt"
                   />
                   <ReadDot x={x} y={y} radius={radius} read={read} frame={frame} />
                 </g>

@@ -35,7 +35,10 @@ type Layout = ReturnType<typeof layOut>
 export function EvictionLayout(props: LayoutProps) {
   const { data, frame, histories } = props
   const { orders = [] } = data
-  const capacity = Math.max(1, data.cache?.capacity ?? data.keys.length)
+  // A cache that fails to evict holds more than its capacity. An insertion can briefly add one.
+  const size = orders.findLast(({ event }) => frame.has(event))?.keys.length ?? 0
+  const limit = Math.max(1, data.cache?.capacity ?? data.keys.length)
+  const capacity = size > limit + 1 ? size : limit
   const layout = layOut(frame, capacity)
   const { room, pitch, columns, hidden, gap, getSlot, isHidden } = layout
   const first = getSlot(0)

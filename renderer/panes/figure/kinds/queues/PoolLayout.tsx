@@ -170,7 +170,16 @@ function Pool(
   const { connections, limit } = pool
   const visits = data.visits.filter(({ station }) => pool.stations.includes(station))
   const { connected, queued } = listPresent(data, visits, frame)
-  const [slotColumns, placeColumns] = [Math.ceil(connections / 2), Math.ceil((limit ?? 0) / 2)]
+  // Edited code can open more connections than the pool allows.
+  // A call that has just handed over its connection does not count.
+  const holders = connected.filter(
+    ({ finishedEvent }) => frame.run.getMs(finishedEvent) > frame.nowMs,
+  )
+  const slots = Math.max(connections, holders.length)
+  const [slotColumns, placeColumns] = [
+    Math.ceil(Math.min(64, slots) / 2),
+    Math.ceil((limit ?? 0) / 2),
+  ]
   const pitch = Math.min(maxPitch, (right - left - 50) / (slotColumns + Math.max(placeColumns, 8)))
   const queueRight = right - Math.max(slotColumns * pitch + 16, 112)
   const queueLeft = limit === undefined ? left + 20 : queueRight - placeColumns * pitch
@@ -207,14 +216,24 @@ function Pool(
           {t('queuesFigure.boundedQueue', { count: queued.length, limit })}
         </Label>
       )}
-      <Label x={right} y={labelY} anchor="end" maxWidth={104}>
-        {t('queuesFigure.connections', { count: connections })}
+      <Label
+        x={right}
+        y={labelY}
+        anchor="end"
+        maxWidth={104}
+        ink={slots > connections ? 'failure' : 'normal'}
+      >
+        {t('queuesFigure.connections', { count: slots })}
       </Label>
-      {range(connections).map((index) => {
+      {range(slots).map((index) => {
         const [cell, visit] = [getCell(right, index), connected[index]]
         return (
           <g key={index}>
-            <Cell {...cell} tone={visit ? 'cost' : 'context'} radius={3} />
+            <Cell
+              {...cell}
+              tone={index >= connections ? 'failure' : visit ? 'cost' : 'context'}
+              radius={3}
+            />
             {visit && (
               <RequestDot
                 event={visit.event}

@@ -30,16 +30,22 @@ function listLinks({ data, layout }: LinksProps): Link[] {
     const y = a.y + Math.max(104, a.height * 0.55)
     return [{ names: [names[0]!, names[1]!], left: a.x + a.width, right: b.x, y }]
   }
-  const connect = (a: number, b: number, offset: number, depth: number): Link => ({
-    names: [names[a]!, names[b]!],
-    left: getCenterX(getBox(a)) + offset,
-    right: getCenterX(getBox(b)) - offset,
-    y: getBottom(getBox(a)) + depth,
-    riseY: getBottom(getBox(a)),
-  })
-  return names.length < 2
-    ? []
-    : [connect(0, 1, 24, 15), connect(1, 2, 24, 15), connect(0, 2, -24, 40)]
+  // The farther apart two holders are, the deeper their link runs.
+  const spreadPx = Math.min(24, (layout.boxes.get(names[0] ?? '')?.width ?? 0) / 4)
+  return names.flatMap((_, a) =>
+    names.slice(a + 1).map((name, skipped): Link => {
+      const share = skipped / (names.length - 2)
+      const offset = interpolate(spreadPx, names.length === 3 ? -spreadPx : 4, share)
+      const riseY = getBottom(getBox(a))
+      return {
+        names: [names[a]!, name],
+        left: getCenterX(getBox(a)) + offset,
+        right: getCenterX(getBox(a + skipped + 1)) - offset,
+        y: riseY + interpolate(15, 40, share),
+        riseY,
+      }
+    }),
+  )
 }
 
 /** Returns the latest message that is traveling or has just arrived, and how far it has come. */
@@ -82,7 +88,7 @@ export function ReplicaLinks(props: LinksProps) {
         />
       ))}
       {links.length === 3 && (
-        <Label x={links[2]!.left - 8} y={links[2]!.y - 12} anchor="end" ink="faint">
+        <Label x={links[1]!.left - 8} y={links[1]!.y - 12} anchor="end" ink="faint">
           {t('replicasFigure.replication')}
         </Label>
       )}

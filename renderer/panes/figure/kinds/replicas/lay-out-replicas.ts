@@ -49,7 +49,7 @@ export function layOutReplicas(data: ReplicasData, frame: Frame): ReplicasLayout
   const historyTop = frame.height - axisHeightPx - 4 - names.length * laneHeight - historyHeaderPx
 
   const count = Math.max(1, data.holders.length)
-  const gap = count === 2 && !isSeparate ? innerWidth * 0.28 : 30
+  const gap = count === 2 && !isSeparate ? innerWidth * 0.28 : count > 3 ? 8 : 30
   const width = (innerWidth - gap * (count - 1)) / count
   const top = (data.router === undefined ? 76 : 98) + extra * 0.2
   const storeHeight = 68 + extra * 0.24
@@ -69,7 +69,11 @@ export function layOutReplicas(data: ReplicasData, frame: Frame): ReplicasLayout
     boxes.set(data.store.name, box)
   }
 
-  const clientWidth = clamp(names.length === 1 ? 320 : width, 0, innerWidth / names.length - 10)
+  const clientWidth = clamp(
+    names.length === 1 ? 320 : Math.max(230, width),
+    0,
+    innerWidth / names.length - 10,
+  )
   const getClientX = (i: number) =>
     marginPx + (innerWidth - clientWidth) * (names.length === 1 ? 0.5 : i / (names.length - 1))
   const clients = new Map(

@@ -125,9 +125,18 @@ function StoredKeys(props: RingProps) {
   )
   return (
     <>
-      {shown.map(({ stay: { source, owner, slot }, color, box }) => {
-        if (source === undefined || !layout.names.includes(source.owner)) return null
-        return <Trail key={`${owner} ${slot}`} from={locate(source)} to={box} color={color} />
+      {shown.map(({ stay: { event, source, owner, slot }, box }) => {
+        if (source === undefined || !frame.has(event) || layout.pitch < 52) return null
+        return (
+          <Label
+            key={`${owner} ${slot}`}
+            {...centerText(box)}
+            y={box.y + box.height + 15}
+            maxWidth={box.width + 6}
+          >
+            {t('ringFigure.from', { number: layout.names.indexOf(source.owner) + 1 })}
+          </Label>
+        )
       })}
       {vacated.map((box) => (
         <rect
@@ -153,19 +162,6 @@ function StoredKeys(props: RingProps) {
       })}
     </>
   )
-}
-
-/** An arrow from the place that a key has left. */
-function Trail({ from, to, color }: { from: Box; to: Box; color: string }) {
-  const direction = Math.sign(to.y - from.y)
-  if (Math.abs(to.y - from.y) < to.height + 10) return null
-  const [x1, x2] = [from.x + from.width / 2, to.x + to.width / 2]
-  const y1 = from.y + (from.height / 2) * (1 + direction)
-  const y2 = to.y + (to.height / 2) * (1 - direction) - direction
-  const middle = (y1 + y2) / 2
-  const tip = `m-4 ${-6 * direction}l4 ${6 * direction}l4 ${-6 * direction}`
-  const curve = `M${x1} ${y1}C${x1} ${middle} ${x2} ${middle} ${x2} ${y2}`
-  return <path d={curve + tip} stroke={color} strokeWidth={1.5} opacity={0.7} />
 }
 
 const overlaps = (a: Box, b: Box): boolean =>

@@ -78,6 +78,7 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
       {shown.map(({ event, atMs, value, isFailure }) => (
         <path
           key={`${event} ${atMs}`}
+          data-event={event}
           d={`M${getLeft(atMs) + width / 2} ${bottom}V${getTop(value)}`}
           stroke={isFailure ? tones.failure.line : color}
           strokeWidth={width}

@@ -4,6 +4,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { type Box, Cell, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
@@ -24,7 +25,7 @@ export function ClientsLayout({ data, frame }: DrawingProps<SplitData>) {
   const middle = grid.y + grid.height / 2
   const edge = grid.x + grid.width + 10
   const box = { x: edge + 22, y: middle - 52, width: 112, height: 104 }
-  const card = { width: frame.width * 0.24, height: Math.min(210, grid.height / 2 - 8) }
+  const card = { width: frame.width * 0.24, height: Math.min(146, grid.height / 2 - 8) }
   const sent = listSent(data, frame)
   return (
     <>
@@ -33,27 +34,29 @@ export function ClientsLayout({ data, frame }: DrawingProps<SplitData>) {
       <rect x={edge} y={middle - bandPx / 2} width={22} height={bandPx} fill="var(--line)" />
       {groups.slice(0, 2).map((group, i) => {
         const y = i === 0 ? middle - 8 - card.height : middle + 8
-        const x = marginPx + 6 + i * 130
+
         return (
-          <g key={group.name}>
-            <Version
-              {...{ data, frame, group }}
-              sent={sent.filter((request) => request.group === group.name)}
-              from={{ x: box.x + box.width, y: middle }}
-              side={i === 0 ? -1 : 1}
-              box={{ ...card, x: frame.width - marginPx - card.width, y }}
-            />
-            <RequestDot x={x} y={frame.height - 14} radius={4} tone={group.color} />
-            <Label x={x + 10} y={frame.height - 10} maxWidth={114}>
-              {t('splitFigure.requestTo', { name: group.name })}
-            </Label>
-          </g>
+          <Version
+            key={group.name}
+            {...{ data, frame, group }}
+            sent={sent.filter((request) => request.group === group.name)}
+            from={{ x: box.x + box.width, y: middle }}
+            side={i === 0 ? -1 : 1}
+            box={{ ...card, x: frame.width - marginPx - card.width, y }}
+          />
         )
       })}
-      <RequestDot x={marginPx + 266} y={frame.height - 14} radius={4} state="failed" />
-      <Label x={marginPx + 276} y={frame.height - 10}>
-        {t('splitFigure.failure')}
-      </Label>
+      <Legend
+        x={marginPx}
+        y={frame.height - 10}
+        items={[
+          ...groups.slice(0, 2).map(({ name, color }) => ({
+            text: t('splitFigure.requestTo', { name }),
+            dot: { tone: color },
+          })),
+          { text: t('splitFigure.failure'), dot: { state: 'failed' } },
+        ]}
+      />
       {router && <SplitRouterBox {...{ data, frame, router, box }} />}
       <Label x={frame.width - marginPx} y={32} anchor="end" size={14} isBold maxWidth={360}>
         {data.marks?.findLast(({ event }) => frame.has(event))?.text ?? ''}
@@ -82,7 +85,8 @@ function Crowd({ data, frame, box, sent }: PartProps) {
     const opacity = isExposed ? 1 : 0.4
     if (width < 26)
       return <circle key={client} cx={x} cy={y} r={width * 0.36} fill={fill} opacity={opacity} />
-    const latest = own.slice(-5)
+    // The requests of a client who has seen only the first version would all look the same.
+    const latest = own.slice(-5).filter((request) => isExposed || isHarmed(request, frame))
     const pitch = Math.min(8, (width - 4) / 5)
     return (
       <g key={client}>
@@ -181,19 +185,17 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
           </g>
         )
       })}
-      {sent
-        .slice(Math.max(0, Math.ceil((sent.length - capacity) / columns)) * columns)
-        .map((request, i) => (
-          <RequestDot
-            key={request.event}
-            event={request.event}
-            x={left + 6 + (i % columns) * 14}
-            y={box.y + 71 + Math.floor(i / columns) * 14}
-            radius={4.5}
-            tone={tone}
-            state={getDotState(request, frame)}
-          />
-        ))}
+      {sent.slice(-capacity).map((request, i) => (
+        <RequestDot
+          key={request.event}
+          event={request.event}
+          x={left + 6 + (i % columns) * 14}
+          y={box.y + 71 + Math.floor(i / columns) * 14}
+          radius={4.5}
+          tone={tone}
+          state={getDotState(request, frame)}
+        />
+      ))}
       <Label x={left} y={box.y + box.height - 30} size={14} ink="strong">
         {t('splitFigure.requests', { count: sent.length })}
       </Label>

@@ -18,6 +18,10 @@ export function measureHistory(data: SplitData, frame: Frame, laneCount: number)
   return marksPx + body + getGaugeHeight(data, frame) + axisHeightPx + 4
 }
 
+/** A gauge already sums up the requests that were served, so the lanes mark only the others. */
+const listMarked = (data: SplitData, frame: Frame) =>
+  listSent(data, frame).filter(({ outcome }) => !data.gauge || outcome !== undefined)
+
 type TrackProps = DrawingProps<SplitData> & { top: number; bottom: number }
 
 export function SplitHistory(props: DrawingProps<SplitData> & { names: string[]; top: number }) {
@@ -48,7 +52,11 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
         if (fits) freeX = left + width + 8
         return (
           <g key={`${event} ${text}`}>
-            <path d={`M${x} ${top - 6}V${axisY}`} stroke="var(--line2)" strokeDasharray="2 3" />
+            <path
+              d={`M${x} ${top - 6}V${data.gauge ? bottom : axisY}`}
+              stroke="var(--line2)"
+              strokeDasharray="2 3"
+            />
             {fits && (
               <Label x={left} y={top - 11} ink="strong">
                 {text}
@@ -57,7 +65,7 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
           </g>
         )
       })}
-      {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 12} bottom={axisY} />}
+      {data.gauge && <Gauge gauge={data.gauge} frame={frame} top={bottom + 22} bottom={axisY} />}
       <Highlight frame={frame} part="history" y={top - 4} height={axisY - top + 4} />
       <TimeAxis frame={frame} top={top} />
     </>
@@ -66,9 +74,9 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
 
 /** Explains the kinds of dot that have appeared in the lanes. */
 function Outcomes({ data, frame, top, bottom }: TrackProps) {
-  const states = new Set(listSent(data, frame).map((request) => getDotState(request, frame)))
+  const states = new Set(listMarked(data, frame).map((request) => getDotState(request, frame)))
   const items = (['normal', 'hollow', 'failed', 'wrong'] as const)
-    .filter((state) => states.has(state))
+    .filter((state) => states.has(state) && !(data.gauge && state === 'normal'))
     .slice(0, Math.floor((bottom - top) / 17))
     .map((state) => ({ text: t(`splitFigure.dots.${state}`), dot: { state, radius: 4 } }))
   return <Legend x={marginPx - 3} y={top + 13} pitch={17} maxWidth={70} items={items} />
@@ -125,7 +133,7 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
   }
   const own = data.targets?.filter((target) => target.name === name && frame.has(target.event))
   // Failures are drawn last, so that other requests do not cover them.
-  const requests = listSent(data, frame)
+  const requests = listMarked(data, frame)
     .filter(({ target }) => target === name)
     .sort((a, b) => Number(isHarmed(a, frame)) - Number(isHarmed(b, frame)))
   const outages = run

@@ -38,7 +38,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
   ]
     .filter(Boolean)
     .join(', ')
-  const hasDetail = box.height >= 44
+  const hasDetail = box.height >= 44 && (target.detail !== undefined || !data.gauge)
   const y = box.y + box.height / 2 + (hasDetail ? -4 : 5)
   const version = data.hasFrames || target.group === target.name ? '' : (target.group ?? '')
   const title = target.name.replace('#', ' ')

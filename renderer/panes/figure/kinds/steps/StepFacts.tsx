@@ -92,11 +92,12 @@ function Segments({
 }) {
   const minWidths = segments.map(({ label }) => measureText(label, { isBold: true }) + 8)
   const spare = slot.width - minWidths.reduce((sum, width) => sum + width, 0)
-  const total = segments.reduce((sum, { amount }) => sum + amount, 0)
+  const total = segments.reduce((sum, { amount }) => sum + Math.abs(amount), 0)
   let right = slot.x
   return segments.map(({ label, amount, isHeld }, i) => {
-    const width = minWidths[i]! + spare * (total > 0 ? amount / total : 1 / segments.length)
-    const isHarm = isHeld && isFailure
+    const width =
+      minWidths[i]! + spare * (total > 0 ? Math.abs(amount) / total : 1 / segments.length)
+    const isHarm = amount < 0 || (isHeld && isFailure)
     right += width
     return (
       <g key={label}>

@@ -9,7 +9,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { type Box, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { formatAmount, Label } from '../../parts/text.tsx'
 import { chooseWorkflow } from './steps-state.ts'
 import { TransferHistory } from './TransferHistory.tsx'
 import { TransferMessages } from './TransferMessages.tsx'
@@ -41,9 +41,6 @@ export function describeTransfer(transfers: TransferProtocol, workflow: Workflow
     locked: accounts.filter(({ isLocked }) => isLocked).length,
   })
 }
-
-const formatAmount = ({ unit }: TransferProtocol, amount: number): string =>
-  `${unit}${Math.abs(amount).toLocaleString('en-US')}`
 
 export function TransferLayout({ data, frame }: DrawingProps<StepsData>) {
   const workflow = chooseWorkflow(data, frame.run, frame.focusEvent)
@@ -126,14 +123,15 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
   const row = { x: box.x + 10, y: box.y + box.height - 62, width: box.width - 20, height: 50 }
   const middle = { x: box.x + box.width / 2, anchor: 'middle', maxWidth: row.width - 4 } as const
   const y = (box.y + 30 + row.y) / 2
-  const sign = change && change.amount < 0 ? '−' : '+'
+  const ink = balance < 0 ? 'failure' : undefined
+  const sign = change && change.amount < 0 ? '' : '+'
   return (
     <InstanceBox {...box} frame={frame} name={participant}>
-      <Label {...middle} y={y - 28}>
-        {account}
+      <Label {...middle} y={y - 28} ink={ink}>
+        {balance < 0 ? t('stepsFigure.overdrawn', { account }) : account}
       </Label>
-      <Label {...middle} y={y + 4} size={30} isBold>
-        {formatAmount(transfers, balance)}
+      <Label {...middle} y={y + 4} size={30} isBold ink={ink}>
+        {formatAmount(transfers.unit, balance)}
       </Label>
       {isLocked && (
         <>
@@ -156,7 +154,7 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
       />
       <Label {...middle} y={row.y + (change ? 20 : 30)} isMono={change !== undefined}>
         {change
-          ? `${workflow.name} ${sign}${formatAmount(transfers, change.amount)}`
+          ? `${workflow.name} ${sign}${formatAmount(transfers.unit, change.amount)}`
           : t('stepsFigure.noRecord', { name: workflow.name })}
       </Label>
       {change && (
@@ -179,12 +177,15 @@ function Sum({
   const total = left.balance + right.balance
   const difference = left.committed + right.committed
   const width = frame.width - 2 * marginPx
-  const scale = width / Math.max(1, total, total - difference)
+  // An overdraft is a red bar with the length of the debt.
+  const [leftSize, rightSize] = [Math.abs(left.balance), Math.abs(right.balance)]
+  const scale = width / Math.max(1, leftSize + rightSize + Math.max(0, -difference))
+  const getTone = ({ balance }: TransferAccount) => (balance < 0 ? 'failure' : 'cost')
   const bar = { y: y - 2, height: 22 }
-  const gap = { x: marginPx + left.balance * scale, width: -difference * scale }
-  const format = (amount: number) => formatAmount(transfers, amount)
+  const gap = { x: marginPx + leftSize * scale, width: -difference * scale }
+  const format = (amount: number) => formatAmount(transfers.unit, amount)
   const problem = t(difference < 0 ? 'stepsFigure.missing' : 'stepsFigure.extra', {
-    amount: format(difference),
+    amount: format(Math.abs(difference)),
   })
   return (
     <>
@@ -196,14 +197,14 @@ function Sum({
         isBold
         ink={difference === 0 ? 'strong' : 'failure'}
       >
-        {`${format(left.balance)} + ${format(right.balance)} = ${format(total)}`}
+        {`${format(left.balance)} ${right.balance < 0 ? '−' : '+'} ${format(rightSize)} = ${format(total)}`}
       </Label>
-      <Cell {...bar} x={marginPx} width={left.balance * scale - 1.5} tone="cost" />
+      <Cell {...bar} x={marginPx} width={leftSize * scale - 1.5} tone={getTone(left)} />
       <Cell
         {...bar}
-        x={marginPx + width - right.balance * scale + 1.5}
-        width={right.balance * scale - 1.5}
-        tone="cost"
+        x={marginPx + width - rightSize * scale + 1.5}
+        width={rightSize * scale - 1.5}
+        tone={getTone(right)}
       />
       {difference < 0 && <rect {...bar} {...gap} rx={2} fill={tones.failure.fill} />}
       {difference < 0 && <Cell {...bar} {...gap} tone="failure" state="missing" />}

@@ -4,7 +4,7 @@ import { type DrawingProps, ease, interpolate } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { Arrow, ArrowHead, Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { formatAmount, Label } from '../../parts/text.tsx'
 import type { TapeColumn } from './tape-state.ts'
 
 export interface TapeLayout {
@@ -146,7 +146,7 @@ function Total({ data, frame, layout, column: { entry, total }, x }: PartProps) 
   const topY = interpolate(beforeY, getY(total.total), growth)
   const box = { x: x - width / 2, width }
   const tone = isFailure ? 'failure' : 'cost'
-  const ink = isFailure ? 'failure' : 'strong'
+  const ink = isFailure || total.total < 0 ? 'failure' : 'strong'
   const rowBottom = layout.row.y + (data.rows.length > 0 ? layout.row.height + 2 : 0)
   // The note belongs inside the part of the bar that it describes, if that is high enough.
   const hasNoteInside = change > 0 ? beforeY - topY >= 38 : baseY - beforeY >= 22
@@ -170,7 +170,7 @@ function Total({ data, frame, layout, column: { entry, total }, x }: PartProps) 
       {growth === 1 && (
         <>
           <Label x={x} y={labelY} anchor="middle" size={20} isBold ink={ink}>
-            {String(total.total)}
+            {formatAmount('', total.total)}
           </Label>
           {beforeY - topY >= 14 && (
             <Label x={x} y={middleY} anchor="middle" isBold ink={ink}>

@@ -10,9 +10,10 @@ import {
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { type Box, getStripes, Highlight, type Point } from '../../parts/shapes.tsx'
 import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { EventPoints, OutageBars, TrackLine } from '../../parts/tracks.tsx'
 import { getLoad, type Job, type Machine, type PoolLoad } from './collect-load.ts'
 import { splitOutcomes } from './GroupLatencies.tsx'
 import { isWaitingVisit } from './LinesLayout.tsx'
@@ -145,16 +146,10 @@ function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
           </g>
         )
       })}
-      {[
-        ...new Set(
-          failed.map(({ endEvent }) => Math.round(frame.getX(frame.run.getMs(endEvent)) / 10)),
-        ),
-      ].map((column) => (
-        <RequestDot key={column} x={10 * column} y={bottom - 8} radius={3.5} state="failed" />
-      ))}
+
       {failed.length > 0 && (
         <Label x={marginPx} y={bottom - 4} isBold ink="failure">
-          {`× ${t('tiersFigure.failed', { count: failed.length })}`}
+          {t('tiersFigure.failed', { count: failed.length })}
         </Label>
       )}
       <Highlight frame={frame} part="outcomes" y={chartTop} height={bottom - chartTop + 2} />
@@ -180,11 +175,13 @@ function CpuShares(props: DrawingProps<TiersData> & { load: PoolLoad; period: Fr
   }
   const idleMs = [...busyMs.values()].reduce((rest, ms) => rest - ms, capacityMs)
   const parts = [
-    ...data.groups.map(({ name, color }) => ({
-      name,
-      fill: tones[color].line,
-      ms: busyMs.get(name) ?? 0,
-    })),
+    ...data.groups
+      .filter(({ name }) => busyMs.has(name))
+      .map(({ name, color }) => ({
+        name,
+        fill: tones[color].line,
+        ms: busyMs.get(name) ?? 0,
+      })),
     { name: t('tiersFigure.idle'), fill: tones.context.fill, ms: Math.max(0, idleMs) },
   ]
   const items = parts.map(({ name, fill, ms }) => ({
@@ -212,14 +209,15 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
   const pitch = box.height / machine.cores
   const gap = Math.min(6, pitch * 0.16)
   const getX = (ms: number) => frame.getX(Math.min(ms, frame.nowMs))
+  const points: (Point & { event: number })[] = []
   const paths = new Map<string | undefined, string>()
   for (const job of load.jobs) {
     const [x, endX] = [getX(job.startMs), getX(job.endMs)]
     if (job.machine !== machine || endX <= x) continue
     const group = isShared ? undefined : getGroup(data, job)
-    // A gap separates the jobs that are wide enough to be counted.
-    const width = endX - x > 4 ? endX - x - 1 : endX - x
-    const mark = `M${x.toFixed(1)} ${(box.y + (job.core + 0.5) * pitch).toFixed(1)}h${width.toFixed(2)}`
+    const y = box.y + (job.core + 0.5) * pitch
+    points.push({ x: (x + endX) / 2, y, event: job.event })
+    const mark = `M${x.toFixed(1)} ${y.toFixed(1)}H${endX.toFixed(1)}`
     paths.set(group, (paths.get(group) ?? '') + mark)
   }
   const phases = listPhases(frame.run, machine).filter(({ from }) => frame.has(from))
@@ -250,38 +248,17 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
           {t('tiersFigure.cores', { count: machine.cores })}
         </Label>
       )}
-      {phases.map((phase) => {
-        const [x, endX] = [getX(frame.run.getMs(phase.from)), getX(frame.run.getMs(phase.to))]
-        return (
-          <g key={phase.from}>
-            <rect
-              {...inset}
-              x={x}
-              width={endX - x}
-              fill={isDown(phase) ? getStripes('failure') : tones.context.fill}
-              stroke={isDown(phase) ? tones.failure.line : undefined}
-            />
-            {isDown(phase) && endX - x > 55 && (
-              <Label
-                x={(x + endX) / 2}
-                y={middle + 4.5}
-                anchor="middle"
-                isBold
-                ink="failure"
-                maxWidth={endX - x}
-              >
-                {t(phase.state === 'crash' ? 'figure.down' : 'figure.paused')}
-              </Label>
-            )}
-          </g>
-        )
-      })}
+      {Array.from({ length: machine.cores }, (_, core) => (
+        <TrackLine key={core} frame={frame} y={box.y + (core + 0.5) * pitch} />
+      ))}
+      <OutageBars frame={frame} name={machine.name} {...inset} />
+      <EventPoints points={points} />
       {[...paths].map(([group, path]) => (
         <path
           key={group ?? ''}
           d={path}
           stroke={tones[data.groups.find(({ name }) => name === group)?.color ?? 'cost'].line}
-          strokeWidth={pitch - gap}
+          strokeWidth={Math.min(12, pitch * 0.4)}
           strokeLinecap="butt"
         />
       ))}
@@ -304,23 +281,14 @@ function Messages({ data, frame, boxes }: DrawingProps<TiersData> & { boxes: Map
   const tone = data.groups[1]?.color ?? 'context'
   return [...arcs].map(([key, { fromY, toY, share }]) => {
     const [rx, ry] = [12 + (80 * Math.abs(toY - fromY)) / frame.height, (toY - fromY) / 2]
-    const angle = Math.PI * share
+
     return (
-      <g key={key}>
-        <path
-          d={`M${machineX} ${fromY}A${rx} ${Math.abs(ry)} 0 0 ${Number(ry < 0)} ${machineX} ${toY}`}
-          stroke={tones[tone].line}
-          strokeOpacity={0.55}
-        />
-        {share > 0 && share < 1 && (
-          <RequestDot
-            x={machineX - rx * Math.sin(angle)}
-            y={fromY + ry * (1 - Math.cos(angle))}
-            radius={2.5}
-            tone={tone}
-          />
-        )}
-      </g>
+      <path
+        key={key}
+        d={`M${machineX} ${fromY}A${rx} ${Math.abs(ry)} 0 0 ${Number(ry < 0)} ${machineX} ${toY}`}
+        stroke={tones[tone].line}
+        strokeOpacity={share < 1 ? 0.5 : 0.2}
+      />
     )
   })
 }

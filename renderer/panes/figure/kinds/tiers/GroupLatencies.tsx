@@ -6,6 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
+import { EventPoints } from '../../parts/tracks.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
 const getLatencyMs = ({ run }: Frame, { event, endEvent }: TierRequest): number =>
@@ -82,6 +83,13 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
         {isSingle && <path d={plot(slow, dot)} strokeWidth={5} />}
         <path d={plot(failed, () => `${top + 5}m-3 -3l6 6m0 -6l-6 6`)} strokeWidth={1.5} />
       </g>
+      <EventPoints
+        points={[...served, ...failed].filter(isInPeriod).map((request) => ({
+          x: getX(request),
+          y: request.isFailure ? top + 5 : getY(getLatencyMs(frame, request)),
+          event: request.event,
+        }))}
+      />
       {focus && isInPeriod(focus) && (
         <RequestDot
           event={focus.event}

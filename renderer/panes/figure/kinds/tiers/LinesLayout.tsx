@@ -25,6 +25,7 @@ import {
 import { formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { GroupLatencies, getPercentileMs, splitOutcomes } from './GroupLatencies.tsx'
+import { GroupOutcomes } from './GroupOutcomes.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
 const pillWidth = 112
@@ -82,6 +83,7 @@ function LinesDrawing({ data, frame }: DrawingProps<TiersData>) {
     },
     visits: (data.visits ?? []).filter((visit) => visit.pool === pool.name),
   }))
+  const History = groups.length > 2 ? GroupOutcomes : GroupLatencies
   const laneX = frame.width * 0.34
   const groupPitch = groups.length === 2 ? Math.min(230, height - 112) : height / groups.length
   const { served } = splitOutcomes(data, frame)
@@ -145,8 +147,8 @@ function LinesDrawing({ data, frame }: DrawingProps<TiersData>) {
           toY={box.y}
         />
       ))}
-      <GroupLatencies {...{ data, frame }} top={chartTop} />
-      <TimeAxis frame={frame} top={chartTop} />
+      <History {...{ data, frame }} top={chartTop} />
+      <TimeAxis frame={frame} top={chartTop + 18} />
     </>
   )
 }

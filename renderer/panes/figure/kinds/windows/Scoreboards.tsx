@@ -54,7 +54,8 @@ function Board({ data, frame, contest, index, ...box }: Props & Box & { index: n
   const [first = 0, second = 0] = values
   const arrived = data.events.filter(({ event, atMs }) => frame.has(event) && atMs < data.windowMs!)
   const missing = arrived.length - first - second
-  const isHarm = index === 0 && arrived.some(({ isFailure }) => isFailure)
+  const excess = first + second - data.events.filter(({ atMs }) => atMs < data.windowMs!).length
+  const isHarm = excess > 0 || (index === 0 && arrived.some(({ isFailure }) => isFailure))
   const window = `${windowName} 1`
   const leader = Number(second > first)
   const tie = t(first === 0 ? 'windowsFigure.noResult' : 'windowsFigure.tie', { window })
@@ -105,7 +106,7 @@ function Board({ data, frame, contest, index, ...box }: Props & Box & { index: n
       >
         {first === second ? tie : t('windowsFigure.leads', { window, lane: lanes[leader] ?? '' })}
       </Label>
-      {missing > 0 && (
+      {(missing > 0 || excess > 0) && (
         <Label
           x={x + width - 14}
           y={y + height - 12}
@@ -113,7 +114,9 @@ function Board({ data, frame, contest, index, ...box }: Props & Box & { index: n
           isBold={isHarm}
           ink={isHarm ? 'failure' : 'normal'}
         >
-          {t('windowsFigure.missing', { count: missing })}
+          {t(missing > 0 ? 'windowsFigure.missing' : 'windowsFigure.excess', {
+            count: Math.max(missing, excess),
+          })}
         </Label>
       )}
     </InstanceBox>
