@@ -89,7 +89,7 @@ export function assembleDesignLab(design: PreparedDesign, scenario?: string): La
     system,
     scenarios,
     usesServer,
-    ...(archivedPlatform === undefined && { salt: deriveSalt(design.files) }),
+    ...(archivedPlatform?.version !== 1 && { salt: deriveSalt(design.files) }),
   }
   const files: Record<string, string> = {
     'lab.ts': `import challenge from './${labSupportFolder}/${id}/challenge.ts'

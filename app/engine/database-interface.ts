@@ -2,7 +2,7 @@
 
 import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
-import type { PageRows, StatementAccesses } from '../sdk/orrery.d.ts'
+import type { OverlapOptions, PageRows, StatementAccesses } from '../sdk/orrery.d.ts'
 import type { ServiceInstance } from './instances/instance.ts'
 import type { EventDeferredByPause, ScheduledEvent } from './scheduler/scheduled-event.ts'
 
@@ -51,7 +51,12 @@ export interface SimulationDatabaseApi {
   /** Holds the traffic between a database and the instances that match `peer` for an interval. */
   addPartition(name: string, peer: string, fromUs: number, untilUs: number): void
   /** Delays some commits of a database, as an `overlap` fault specifies. */
-  delayCommits(name: string, delayUs: number, endUs: number): void
+  delayCommits(name: string, options: OverlapOptions, endUs: number): void
+  /**
+   * Makes a held commit visible at once and delays only its response. The run then has the delays
+   * of a race test without its races.
+   */
+  holdsOnlyResponses?: boolean
   /**
    * Breaks a crashed database's connections and rolls back open transactions. `row` is the crash.
    */
@@ -74,8 +79,8 @@ export interface SimulationDatabaseApi {
   hasMetOutage?(instance: ServiceInstance): boolean
   /** Returns the warnings for a run that ended at `endUs`. */
   listWarnings(endUs: number): RunWarning[]
-  /** Returns the embedded databases in which transactions could have overlapped. */
-  listOverlaps(): TransactionOverlap[]
+  /** Returns the databases in which transactions could have overlapped. */
+  listOverlaps(endUs: number): TransactionOverlap[]
 }
 
 export interface PageHistoryApi {

@@ -144,6 +144,10 @@ export interface DatabaseActorHost<J extends DatabaseJob> {
    * `gone`.
    */
   respond(job: J): void
+  /** Whether a fault may hold the commit of this standalone statement on a server. */
+  mayHoldCommit?(job: J): boolean
+  /** Called before a server commits a write. Returns the time until it may do so, in µs. */
+  holdCommit?(job: J): number
   /** Absent where no virtual time passes, as while migrations are applied before a run. */
   readonly timers?: DatabaseTimeoutHost<J>
 }

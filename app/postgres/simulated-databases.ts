@@ -11,9 +11,9 @@ import type { SimulationContext } from '../engine/simulation-context.ts'
 import { formatFileAndLine, locateLine } from '../engine/source-locations.ts'
 import type { TransactionOverlap } from '../protocol/race-types.ts'
 import type { RunWarning } from '../protocol/run-types.ts'
+import type { OverlapOptions } from '../sdk/orrery.d.ts'
 import { databaseTargetPrefix, parseDatabaseTarget } from '../trace/fault-target-names.ts'
 import { EventKind, type TableRowChange } from '../trace/format.ts'
-import { CommitDelay } from './commit-delay.ts'
 import {
   connectionLostError,
   crashedDuringStatementError,
@@ -35,6 +35,8 @@ import {
 } from './pending-statement.ts'
 import type { ConnectionLossListener, DatabaseDriverPort } from './pg-module-backend.ts'
 import type { PreparedDatabase } from './prepared-database.ts'
+import { CommitDelay } from './races/commit-delay.ts'
+import { CommitScheduler } from './races/commit-scheduler.ts'
 import { ReadReplica } from './replication/read-replica.ts'
 import { ReplicaSet } from './replication/replica-set.ts'
 import { ReplicaStore } from './replication/replica-store.ts'
@@ -136,6 +138,9 @@ export class SimulatedDatabases
   #partitions: DatabasePartitions | null = null
   /** Null unless an `overlap` fault delays commits. */
   #commitDelays: Map<DatabaseHealth, CommitDelay> | null = null
+  /** The scheduler of each primary, by its name. */
+  readonly #commits = new Map<string, CommitScheduler>()
+  holdsOnlyResponses = false
   /** The primaries. Unlike {@link #databases}, it has no read replicas. */
   readonly #prepared: readonly PreparedDatabase[]
   readonly #keepsHistory: boolean
@@ -176,6 +181,7 @@ export class SimulatedDatabases
         : new ServerDatabaseActor<PendingStatement>(server, port, this, state, actorOptions)
     if (actor instanceof EmbeddedDatabaseActor) actor.reset(state)
     this.#databases.set(name, { actor, health: new DatabaseHealth(options.maxConnections) })
+    this.#commits.set(name, new CommitScheduler(state.applied))
     this.finalTables.add(services, actor)
     if (storage !== undefined) this.#storage.set(name, storage)
     if (replicaSet !== undefined) this.#addReplicas(prepared, replicaSet, options)
@@ -293,7 +299,9 @@ export class SimulatedDatabases
   }
   readonly #openers = new WeakMap<DbTransaction, number>()
 
-  delayCommits(name: string, delayUs: number, endUs: number): void {
+  delayCommits(name: string, options: OverlapOptions, endUs: number): void {
+    this.#commits.get(this.#resolveName(name))?.addFault(options)
+    const delayUs = msToUs(options.commitDelayMs ?? 0)
     if (delayUs === 0) return
     this.#commitDelays ??= new Map()
     this.#commitDelays.set(this.getHealth(name)!, new CommitDelay(delayUs, endUs))
@@ -303,12 +311,28 @@ export class SimulatedDatabases
     const sim = this.#sim
     const delay = this.#commitDelays!.get(job.health)
     if (!delay?.selects(job, sim.now)) return false
-    const { instance, nameId, row, request } = job
-    sim.record(EventKind.delay, instance.lane, 0, nameId, 0, row, request, delay.delayUs)
-    sim.payload(`fault: the transaction stays open for ${delay.delayUs / 1000} ms`)
+    const { row, request } = job
+    this.#recordDelay(job, delay.delayUs)
     const atUs = sim.now + delay.delayUs
     sim.scheduler.add(atUs, ScheduledActionCode.statement, null, job, delayedCommit, row, request)
     return true
+  }
+
+  #recordDelay({ instance, nameId, row, request }: PendingStatement, delayUs: number): void {
+    this.#sim.record(EventKind.delay, instance.lane, 0, nameId, 0, row, request, delayUs)
+    this.#sim.payload(`fault: the transaction stays open for ${delayUs / 1000} ms`)
+  }
+
+  mayHoldCommit(job: PendingStatement): boolean {
+    return !this.holdsOnlyResponses && this.#commits.get(job.databaseName)!.mayHold(job)
+  }
+
+  holdCommit(job: PendingStatement): number {
+    if (this.holdsOnlyResponses) return 0
+    const commits = this.#commits.get(job.databaseName)!
+    const holdUs = commits.takeHoldUs(job)
+    if (holdUs > 0) this.#recordDelay(job, holdUs)
+    return Math.max(holdUs, commits.windowUs)
   }
 
   #isSameRequest(holder: DbTransaction, job: PendingStatement): boolean {
@@ -556,11 +580,15 @@ export class SimulatedDatabases
     )
   }
 
-  listOverlaps(): TransactionOverlap[] {
-    return [...this.#databases].flatMap(([database, { actor }]) => {
-      if (!(actor instanceof EmbeddedDatabaseActor)) return []
-      const { score, statements } = actor.overlaps
-      return score === 0 ? [] : [{ database, score, statements }]
+  listOverlaps(endUs: number): TransactionOverlap[] {
+    return [...this.#commits].flatMap(([database, commits]) => {
+      const { actor } = this.#databases.get(database)!
+      const score = actor instanceof EmbeddedDatabaseActor ? actor.overlaps.score : 0
+      const conflicts = commits.listConflicts(endUs)
+      const { statements } = commits
+      return score === 0 && conflicts.length === 0
+        ? []
+        : [{ database, score, statements, conflicts }]
     })
   }
 
@@ -580,6 +608,11 @@ export class SimulatedDatabases
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
     if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
+    const commits = this.#commits.get(databaseName)
+    commits?.record(job, sim.now, row, sim.recorder.count)
+    if (commits && this.holdsOnlyResponses && job.hasCommitted)
+      job.costUs +=
+        Math.max(commits.takeHoldUs(job), commits.windowUs) / this.getSlowdownFactor(job)
     const { fatal } = job.database
     if (fatal === null) return
     const { session, instance } = job

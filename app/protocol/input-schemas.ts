@@ -115,6 +115,10 @@ const faultSchemas = {
     kind: z.literal('overlap'),
     target: name,
     commitDelayMs: z.optional(ms),
+    commitWindowMs: z.optional(ms),
+    holds: z.optional(
+      z.array(z.strictObject({ table: name, key: z.optional(z.string()), nth, forMs: ms })),
+    ),
   }),
   skew: z.strictObject({
     kind: z.literal('skew'),

@@ -1,16 +1,31 @@
 /** The types of the race tests, which repeat runs on a server with overlapping transactions. */
-import type { Fault } from '../sdk/orrery.d.ts'
+import type { CommitHold, Fault } from '../sdk/orrery.d.ts'
 
-/** The longest time for which a race test delays a commit. */
+/** The longest time for which a race test delays a commit that it selects by time. */
 export const maxCommitDelayMs = 1_000
+
+/** A commit that wrote what another request later read in order to decide on a write. */
+export interface CommitConflict {
+  /** Keeps the commit open until the other request has read. */
+  readonly hold: CommitHold
+  readonly atMs: number
+  /** The reading statement, without its constants. */
+  readonly guard: string
+  /** Whether one statement outside a transaction both reads and writes. */
+  readonly isInStatement: boolean
+  /** A positive number that grows with the likelihood that the hold exposes a race. */
+  readonly weight: number
+}
 
 /** Evidence that the transactions of an embedded database would overlap on a server. */
 export interface TransactionOverlap {
   readonly database: string
-  /** A positive number that grows with the number of statements that could have overlapped. */
+  /** A number that grows with the number of statements that could have overlapped. */
   readonly score: number
   /** The number of statements that the database executed. */
   readonly statements: number
+  /** The most promising conflict comes first. */
+  readonly conflicts: readonly CommitConflict[]
 }
 
 /** The settings that distinguish the runs of a sweep, a verification, or a grading job. */
@@ -33,6 +48,8 @@ export interface RaceCandidate {
   readonly score: number
   readonly statements: number
   readonly endMs: number
+  /** The databases that have conflicts. */
+  readonly conflicting?: readonly TransactionOverlap[]
 }
 
 /** An invariant that fails only if transactions overlap. */

@@ -389,7 +389,7 @@ export class RunSession {
       uncaught: [...sim.failures.problems.values()],
       idleFaults: this.#findUntriggeredFaults(),
       remarks: this.listWarnings(),
-      overlaps: sim.databases?.listOverlaps() ?? [],
+      overlaps: sim.databases?.listOverlaps(sim.endUs) ?? [],
       ...this.#measureTargets(exercise, judged.view),
       ...this.#tallyRequests(exercise, judged.view),
     }

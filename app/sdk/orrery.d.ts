@@ -1123,7 +1123,13 @@ export type Fault =
    * `database/<name>`.
    */
   | { kind: 'overtake'; to: string; nth: number; by: number; withinMs?: number }
-  | { kind: 'overlap'; target: string; commitDelayMs?: number }
+  | {
+      kind: 'overlap'
+      target: string
+      commitDelayMs?: number
+      commitWindowMs?: number
+      holds?: CommitHold[]
+    }
 /**
  * The trigger of a crash: a time, a trace event, or the moment before or after the nth SDK call
  * that matches `point`, such as `commit`, `publish`, or `call:pay`.
@@ -1258,11 +1264,33 @@ export function overtake(to: string, nth: number, by: number, withinMs?: number)
 /**
  * Creates a fault that runs a database, such as `database/order`, on a PostgreSQL server, so that
  * its transactions overlap. Each instance has four connections, and `pageMs` does not apply.
- *
- * With `commitDelayMs`, some transactions in the first half of the run stay open for that much
- * longer before they commit. Only one commit is delayed at a time.
  */
-export function overlap(target: string, options?: { commitDelayMs?: number }): Fault
+export function overlap(target: string, options?: OverlapOptions): Fault
+
+/** The commits that an `overlap` fault delays. */
+export interface OverlapOptions {
+  /**
+   * Some transactions in the first half of the run stay open for this much longer before they
+   * commit. Only one commit is delayed at a time.
+   */
+  commitDelayMs?: number
+  /** Every write stays uncommitted for this long, even a statement outside a transaction. */
+  commitWindowMs?: number
+  /** Particular commits that stay open, so that another request reads the earlier state. */
+  holds?: CommitHold[]
+}
+
+/** Selects a transaction, or a statement outside a transaction, by what it writes. */
+export interface CommitHold {
+  /** The name of the table, without its schema. */
+  table: string
+  /** A parameter of the writing statement, as text. By default, every write to the table counts. */
+  key?: string
+  /** The position among the matching commits, starting at 1. */
+  nth: number
+  /** How long the commit is held. */
+  forMs: number
+}
 
 // ---- checks.ts ---------------------------------------------------------------------------
 

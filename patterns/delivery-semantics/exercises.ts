@@ -213,7 +213,7 @@ export default [
     question: 'Is your change still correct if the transactions of two copies overlap?',
     hint: 'All copies of a vote have the same ID. Consider what the database contains if the ledger crashes between any two of your statements.',
     answer:
-      'It is correct if the ID has a unique constraint and commits in the same transaction as the vote. The second insert then waits for the first transaction and conflicts if that transaction commits. A plain `select` inside the transaction passes these tests but is wrong at the default isolation level, Read Committed, because both transactions can find no row and count the vote. Without a constraint, you need a lock on the ID or the Serializable isolation level.',
+      'It is correct if the ID has a unique constraint and commits in the same transaction as the vote. The second insert then waits for the first transaction and conflicts if that transaction commits. A plain `select` inside the transaction is wrong at the default isolation level, Read Committed, because both transactions can find no row and count the vote. Without a constraint, you need a lock on the ID or the Serializable isolation level.',
     scenario: 'lost-answers',
     variant: 'no-dedup',
     editable: ['ledger.ts'],

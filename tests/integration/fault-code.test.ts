@@ -61,7 +61,13 @@ const byKind: Record<Fault['kind'], fc.Arbitrary<Fault>> = {
   duplicate: fc.record({ kind: kind('duplicate'), ...way }),
   deliver: fc.record({ kind: kind('deliver'), ...way }),
   overlap: fc.record(
-    { kind: kind('overlap'), target: name, commitDelayMs: ms },
+    {
+      kind: kind('overlap'),
+      target: name,
+      commitDelayMs: ms,
+      commitWindowMs: ms,
+      holds: fc.array(fc.record({ table: name, key: name, nth, forMs: ms })),
+    },
     { requiredKeys: ['kind', 'target'] },
   ) as fc.Arbitrary<Fault>,
   overtake: fc.record(

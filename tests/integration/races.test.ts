@@ -31,7 +31,7 @@ const files = {
         together: after('deposit', 110),
         refund: after('refund', 110),
         close: after('deposit', 300),
-        apart: after('deposit', 2000),
+        apart: after('refund', 2000),
       },
     })`,
   'checks.ts': `import { always } from 'orrery'
@@ -128,7 +128,7 @@ describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
   test.each([
     ['together', overlap],
     ['refund', overlap],
-    ['close', { ...overlap, commitDelayMs: 400 }],
+    ['close', { ...overlap, holds: [{ table: 'wallets', nth: 1, forMs: 169 }] }],
   ])(
     'a sweep finds the lost update in %s, and a single run repeats it',
     async (scenario, fault) => {
@@ -143,13 +143,13 @@ describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
 
   test('a delayed commit does not fail a correct design that has a latency limit', async () => {
     const { violations, races } = await sweep('together', locked)
-    expect([violations, races]).toEqual([0, { runs: 2, untested: null }])
+    expect([violations, races]).toEqual([0, { runs: 3, untested: null }])
   })
 
   test('grading rejects a racy answer and accepts one that locks the row', async () => {
     const { failed } = await grade('lock', racy)
     expect(failed).toMatchObject({ check: 'no deposit is lost', faults: [overlap] })
-    expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 2 } })
+    expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 3 } })
   })
 
   test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {

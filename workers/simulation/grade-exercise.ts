@@ -216,7 +216,7 @@ class Grader {
     const { variant, answer: code } = this.#code
     const base = { ...candidates[0]!.settings, faults: [], lab, limits, variant, code, exercise }
     const tester = new RaceTester(runner, base, new TraceBufferPool(run, post))
-    this.#total += 2 * candidates.length
+    this.#total += candidates.length
     const reportProgress = () => this.#reportProgress(this.#runs + tester.summary.runs)
     let result = passed
     for await (const race of tester.findRaces(candidates, reportProgress)) {

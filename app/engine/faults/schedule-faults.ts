@@ -104,11 +104,7 @@ export function scheduleFaults(sim: FaultSchedulingContext, faults: readonly Fau
       case 'overlap':
         // The host has already placed the database on a server.
         sim.triggeredFaults.add(fault)
-        sim.databases?.delayCommits(
-          parseDatabaseTarget(fault.target)!,
-          msToUs(fault.commitDelayMs ?? 0),
-          sim.endUs,
-        )
+        sim.databases?.delayCommits(parseDatabaseTarget(fault.target)!, fault, sim.endUs)
         break
       case 'overtake':
         // The delivery reorderer applies this fault when a message arrives.

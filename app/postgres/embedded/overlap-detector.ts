@@ -8,12 +8,10 @@ const waitingWriteScore = 4
 export class TransactionOverlapDetector {
   /** This is 0 if no statement waited for a transaction or came soon after one that wrote. */
   score = 0
-  statements = 0
   #committedUs = Number.NEGATIVE_INFINITY
 
   /** `waitedUs` is the time for which the job waited for other transactions. */
   record({ control, transaction, hasCommitted }: DatabaseJob, waitedUs: number, nowUs: number) {
-    this.statements++
     if (control === 'commit' && hasCommitted) this.#committedUs = nowUs
     const mayWrite = control === 'begin' || (control === 'none' && !transaction && hasCommitted)
     if (waitedUs > 0) this.score += mayWrite ? waitingWriteScore : 1

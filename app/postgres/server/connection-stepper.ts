@@ -59,6 +59,8 @@ export class PgConnectionStepper<J extends DatabaseJob> {
       normalizeError: (error) => this.#normalizeError(error),
       nowUs: () => host.nowUs(),
       getSlowdownFactor: (job) => host.timers?.getSlowdownFactor(job as J) ?? 1,
+      mayHoldCommit: (job) => host.mayHoldCommit?.(job as J) ?? false,
+      holdCommit: (job) => host.holdCommit?.(job as J) ?? 0,
       warn: (job, message) => warnings.warn(job, message),
     }
     this.#createChangeLog()?.start(tables)
@@ -119,6 +121,13 @@ export class PgConnectionStepper<J extends DatabaseJob> {
     else this.#resume(settled, 0)
   }
 
+  /** Continues a held commit. With an error, the transaction is rolled back instead. */
+  release(active: PooledPgConnection<J>, error?: DatabaseErrorFields): void {
+    active.heldUntilUs = null
+    if (error !== undefined) Object.assign(active.job!, { result: null, error })
+    this.#advance(active)
+  }
+
   /** Fails a job without sending it to the server. */
   reject(job: J, error: DatabaseErrorFields = createBackendTerminatedError(this.fatal)): void {
     job.result = null
@@ -133,6 +142,13 @@ export class PgConnectionStepper<J extends DatabaseJob> {
     const unblocked: PooledPgConnection<J>[] = []
     for (;;) {
       const step = this.#attempt(() => active.work!.next())
+      if (typeof step?.value === 'number') {
+        const holdUs = Math.round(step.value + active.unblockDelayUs)
+        active.unblockDelayUs = 0
+        active.heldUntilUs = this.#host.nowUs() + holdUs
+        this.#host.timers!.expireAfter(holdUs, active.job!)
+        break
+      }
       const settled = step?.done === false ? this.#settle() : []
       if (step === undefined || settled === undefined) {
         this.#failTerminated(active)

@@ -30,9 +30,9 @@ import { needsTransactionProbe, transactionProbeSql } from './transaction-probe.
 
 /**
  * A generator that yields after each request and is resumed when the server has responded. Other
- * connections run in between.
+ * connections run in between. If it yields a number instead, it is resumed after that many µs.
  */
-export type PgRequestResponseGenerator<T> = Generator<void, T, void>
+export type PgRequestResponseGenerator<T> = Generator<number | undefined, T, void>
 
 /** These commands change planner statistics, which reloading the tables does not undo. */
 const changesStatisticsPattern = /^\s*(analyze|vacuum|cluster|reindex)\b/i

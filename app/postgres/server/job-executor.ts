@@ -41,6 +41,8 @@ export interface SharedServerDatabaseState extends SqlExecutionOptions, Database
   readonly applied: Set<string>
   /** Rewrites an error so that it does not depend on the server's process IDs or real clock. */
   readonly normalizeError: (error: DatabaseErrorFields) => DatabaseErrorFields
+  readonly mayHoldCommit: (job: DatabaseJob) => boolean
+  readonly holdCommit: (job: DatabaseJob) => number
 }
 
 /** Executes the jobs of one server connection and computes their virtual cost. */
@@ -149,9 +151,15 @@ export class PgServerJobExecutor {
     switch (job.control) {
       case 'begin':
         return yield* this.#begin(job, job.transaction!)
-      case 'commit':
+      case 'commit': {
+        const transaction = this.#connection.transaction!
+        if (transaction.hasWritten) yield* this.#holdCommit(job)
+        const { error } = job
+        const changes = yield* this.#end(job, error ? 'rollback' : 'commit', transaction)
+        if (error) fail(job, error)
+        return changes
+      }
       case 'rollback':
-        return yield* this.#end(job, job.control, this.#connection.transaction!)
       case 'gone':
         return yield* this.#end(job, 'rollback', this.#connection.transaction!)
       case 'migrate':
@@ -160,6 +168,12 @@ export class PgServerJobExecutor {
         if (job.transaction === null) return yield* this.#executeStandalone(job)
         return yield* this.#executeInTransaction(job, job.transaction)
     }
+  }
+
+  /** Waits while a fault holds a commit. If the database crashes meanwhile, the job has an error. */
+  *#holdCommit(job: DatabaseJob): PgRequestResponseGenerator<void> {
+    const holdUs = this.#context.holdCommit(job)
+    if (holdUs > 0) yield holdUs
   }
 
   *#begin(
@@ -213,7 +227,8 @@ export class PgServerJobExecutor {
   }
 
   *#executeStandalone(job: DatabaseJob): PgRequestResponseGenerator<readonly CommittedRowChange[]> {
-    const mayBeUndone = this.#deadline !== null || this.#context.storage?.isFull
+    const mayBeUndone =
+      this.#deadline !== null || this.#context.storage?.isFull || this.#context.mayHoldCommit(job)
     if (mayBeUndone && canRunInTransactionBlock(classifyStatement(job.sql))) {
       const changes = yield* this.#executeInBlock(job)
       if (changes !== null) return changes
@@ -245,6 +260,7 @@ export class PgServerJobExecutor {
     this.#history?.add(response.rowChanges)
     this.#enforceStorageLimit(job)
     this.#enforceDeadline(job)
+    if (job.error === null && this.#hasWritten) yield* this.#holdCommit(job)
     yield* connection.control(job.error === null ? 'commit' : 'rollback')
     this.#history?.add(response.rowChanges)
     if (response.error !== null) fail(job, normalizeError(response.error))

@@ -22,6 +22,8 @@ export class PooledPgConnection<J extends DatabaseJob> {
   work: PgRequestResponseGenerator<readonly CommittedRowChange[]> | null = null
   /** The virtual time at which it began to wait for a lock, or null if it is not waiting. */
   waitsSinceUs: number | null = null
+  /** When its held commit continues, or null if no commit is held. */
+  heldUntilUs: number | null = null
   /** When its lock wait or its idle transaction times out. */
   deadline: SqlTimeoutDeadline | null = null
   /** When its current job started, in virtual µs. */

@@ -116,6 +116,10 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
         candidate.job === job ||
         (job.transaction !== null && candidate.connection.transaction === job.transaction),
     )
+    if (active !== undefined && active.heldUntilUs !== null) {
+      if (active.heldUntilUs <= this.#host.nowUs()) this.#stepper.release(active)
+      return
+    }
     if (!active?.deadline || active.deadline.atUs > this.#host.nowUs()) return
     if (active.job === null) this.#terminate(active, job, active.deadline.error)
     else this.#stepper.cancel(active, active.deadline.error)
@@ -155,6 +159,8 @@ export class ServerDatabaseActor<J extends DatabaseJob> {
       )
       if (active!.waitsSinceUs !== null) this.#stepper.cancel(active!, crashedDuringStatementError)
     }
+    for (const active of this.#stepper.connections)
+      if (active.heldUntilUs !== null) this.#stepper.release(active, crashedDuringStatementError)
   }
 
   /** Whether a job is waiting for an advisory lock, which a standby may do forever. */

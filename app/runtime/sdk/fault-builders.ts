@@ -1,7 +1,13 @@
 /** The SDK functions that describe faults. Each one returns plain data. */
 import type { FaultKind } from '../../sdk/fault-kinds.ts'
 import type * as Sdk from '../../sdk/orrery.d.ts'
-import type { ClockSkew, CrashOptions, Fault, StartOptions } from '../../sdk/orrery.d.ts'
+import type {
+  ClockSkew,
+  CrashOptions,
+  Fault,
+  OverlapOptions,
+  StartOptions,
+} from '../../sdk/orrery.d.ts'
 
 const crash = (target: string) => {
   const atCrashPoint =
@@ -82,7 +88,7 @@ export const faultBuilders: Pick<typeof Sdk, FaultKind> = {
     byMs,
   }),
   deliver: (from: string, to: string, nth: number): Fault => ({ kind: 'deliver', from, to, nth }),
-  overlap: (target: string, options?: { commitDelayMs?: number }): Fault => ({
+  overlap: (target: string, options?: OverlapOptions): Fault => ({
     kind: 'overlap',
     target,
     ...options,

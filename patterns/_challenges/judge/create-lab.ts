@@ -1,6 +1,6 @@
 /** Defines the lab of a design: its services, and a scenario for each run of a trial. */
-import type { Knobs, LabSpec, Load, ScenarioSpec } from 'orrery'
-import { burst, constant, lab, poisson, ramp, scenario } from 'orrery'
+import type { Fault, Knobs, LabSpec, Load, ScenarioSpec } from 'orrery'
+import { burst, constant, lab, overlap, poisson, ramp, scenario } from 'orrery'
 import type {
   ChallengeLabSetup,
   ResolvedSystem,
@@ -18,6 +18,8 @@ import type { Action, WorkloadSettings } from './workload.ts'
 
 /** A probe has this long to prepare its data. */
 const probeLeadMs = 1000
+/** Simultaneous requests reach their database within this time, even through one small instance. */
+const commitWindowMs = 20
 
 export function createLab(setup: ChallengeLabSetup): LabSpec {
   const { challenge, platform, system, scenarios, usesServer } = setup
@@ -51,6 +53,14 @@ function countReadReplicas({ machines }: ResolvedSystem): Record<string, number>
   return counts
 }
 
+/** Keeps each write uncommitted until its rival has read, even if it is a single statement. */
+function listOverlapFaults({ system, usesServer }: ChallengeLabSetup): Fault[] {
+  if (!usesServer) return []
+  return system.machines
+    .filter(({ kind, hasDisk, primary }) => hasDisk || (kind === 'database' && !primary))
+    .map(({ name, hasDisk }) => overlap(hasDisk ? `database/${name}` : name, { commitWindowMs }))
+}
+
 function createScenario(setup: ChallengeLabSetup, item: TrialScenario): ScenarioSpec {
   const stage = setup.challenge.stages.findIndex(({ trials }) => trials.includes(item.trial))
   const schedule = (knobs: Knobs) => createSchedule(setup, item, knobs.schedule)
@@ -58,7 +68,7 @@ function createScenario(setup: ChallengeLabSetup, item: TrialScenario): Scenario
     title: item.title,
     about: `Stage ${stage + 1}. ${setup.challenge.stages[stage]!.about}`,
     endMs: (knobs) => schedule(knobs).timeline.endMs,
-    faults: (knobs) => schedule(knobs).faults,
+    faults: (knobs) => [...schedule(knobs).faults, ...listOverlapFaults(setup)],
     load: (knobs) => createLoads(setup, item, schedule(knobs)),
   })
 }

@@ -16,6 +16,10 @@ export interface StalenessProbe<Item> {
 const leadsMs = [10, 18, 30]
 /** The load balancer sends consecutive requests to different instances. */
 const readsPerRound = 4
+/** The shares of the limit after which an outer cache is filled from an inner one. */
+const refillShares = [0.3, 0.45, 0.6, 0.75, 0.9]
+/** The sequences start this far apart, so that they do not cause a spike of traffic. */
+const spacingMs = 100
 
 const sleepUntil = (atMs: number) => sleep(Math.max(0, atMs - performance.now()))
 
@@ -27,16 +31,30 @@ export function probeStaleness<Item>(
 ): Promise<unknown> {
   const readAll = (item: Item) =>
     Promise.all(Array.from({ length: readsPerRound }, () => probe.read(item)))
-  const check = async (prepare: (item: Item) => Promise<unknown>) => {
+  const check = async (prepare: (item: Item) => Promise<unknown>, refillShare?: number) => {
     const item = await probe.create()
     if (item === undefined) return
     await prepare(item)
     await probe.write(item)
-    await sleep(probe.limitMs + 1)
-    await readAll(item)
+    const readAfter = (ms: number) => sleep(ms).then(() => readAll(item))
+    await Promise.all([
+      refillShare !== undefined && readAfter(refillShare * probe.limitMs),
+      readAfter(probe.limitMs + 1),
+    ])
   }
-  // The caches are filled just before the write, so a TTL above the limit shows.
-  if (!hasFault) return check((item) => sleepUntil(faultMs).then(() => readAll(item)))
+  if (!hasFault) {
+    return Promise.all([
+      // The caches are filled just before the write, so a TTL above the limit shows.
+      check((item) => sleepUntil(faultMs).then(() => readAll(item))),
+      // One read fills a shared cache. The other instances copy its old value later, so the TTLs of
+      // stacked caches add up.
+      ...refillShares.map(async (share, i) => {
+        const offsetMs = (i + 1) * spacingMs
+        await sleep(offsetMs)
+        await check((item) => sleepUntil(faultMs + offsetMs).then(() => probe.read(item)), share)
+      }),
+    ])
+  }
   const fills: Promise<unknown>[] = []
   const checks = leadsMs.flatMap((leadMs) => [
     // The fault delays a fill, which then stores the old value after the invalidation.

@@ -73,7 +73,9 @@ export function formatFaultDescription(fault: Fault): string {
         by: formatFaultDuration(fault.byMs),
       })
     case 'overlap': {
-      const { target, commitDelayMs = 0 } = fault
+      const { target, commitWindowMs = 0, commitDelayMs = commitWindowMs, holds = [] } = fault
+      const tables = [...new Set(holds.map(({ table }) => table))].join(', ')
+      if (tables !== '') return t('faults.overlapWithHolds', { target, tables })
       return commitDelayMs === 0
         ? t('faults.overlap', { target })
         : t('faults.overlapWithDelay', { target, by: formatFaultDuration(commitDelayMs) })

@@ -27,7 +27,7 @@ export function formatFaultAsCode(fault: Fault): string {
     case 'deliver':
       return `${fault.kind}(${formatMessageArgs(fault)})`
     case 'overlap':
-      return `overlap(${quote(fault.target)}${formatOptions(fault, ['commitDelayMs'])})`
+      return `overlap(${quote(fault.target)}${formatOptions(fault, ['commitDelayMs', 'commitWindowMs', 'holds'])})`
     case 'overtake': {
       const { to, nth, by, withinMs } = fault
       const within = withinMs === undefined ? '' : `, ${formatNumber(withinMs)}`
@@ -40,6 +40,7 @@ export function formatFaultAsCode(fault: Fault): string {
 function formatOptions(fault: Fault, names: readonly string[]): string {
   const present = Object.entries(fault).filter(([name]) => names.includes(name))
   const entries = present.map(([name, value]) => {
+    if (Array.isArray(value)) return `${name}: ${JSON.stringify(value)}`
     return `${name}: ${typeof value === 'number' ? formatNumber(value) : quote(String(value))}`
   })
   return entries.length === 0 ? '' : `, { ${entries.join(', ')} }`

@@ -244,6 +244,28 @@ export const cases: ChallengeCases = {
       edits: readThenWrite,
     },
     {
+      name: 'seat-from-count',
+      base: 1,
+      stage: 1,
+      fails: 'seat-sold-once',
+      trial: 'isolation',
+      edits: [
+        [
+          'api.ts',
+          "handle('buy',",
+          `handle('buy', async ({ key, show }) => {
+            const { rows } = await db.query(
+              \`insert into tickets select $1, $2, count(*) + 1 from tickets where show = $1
+               having count(*) < (select seats from shows where id = $1) returning seat\`,
+              [show, key],
+            )
+            return { seat: rows[0]?.seat ?? null }
+          })
+          handle('unused',`,
+        ],
+      ],
+    },
+    {
       name: 'malformed-responses',
       base: 2,
       stage: 1,

@@ -225,6 +225,27 @@ export const cases: ChallengeCases = {
         ],
       ],
     },
+    ...[1000, 2400].map((ttlMs) => ({
+      name: `stacked-caches-${ttlMs}`,
+      base: 3,
+      stage: 3,
+      fails: 'disabled-links',
+      trial: 'basic',
+      edits: [
+        [
+          'api.ts',
+          "handle('resolve', async ({ code }) => ({ url: await resolveLink(code) }))",
+          `const local = new Map()
+          handle('resolve', async ({ code }) => {
+            if (local.has(code)) return { url: local.get(code) }
+            const url = await resolveLink(code)
+            if (url !== null) local.set(code, url)
+            setTimeout(() => local.delete(code), ${ttlMs})
+            return { url }
+          })`,
+        ] as const,
+      ],
+    })),
     {
       name: 'counter-lost-update',
       base: 1,

@@ -32,9 +32,12 @@ export function formatFaultForTerminal(fault: Fault): string {
     case 'delay':
       return `message ${fault.nth} from ${fault.from} to ${fault.to} is delayed by ${fault.byMs} ms`
     case 'overlap': {
-      const { target, commitDelayMs } = fault
+      const { target, commitDelayMs, commitWindowMs, holds = [] } = fault
       const delay = commitDelayMs ? `, and some commits are delayed by ${commitDelayMs} ms` : ''
-      return `transactions overlap in ${target}${delay}`
+      const window = commitWindowMs ? `, and each write commits ${commitWindowMs} ms later` : ''
+      const tables = [...new Set(holds.map(({ table }) => table))].join(', ')
+      const held = tables && `, and some writes to ${tables} commit late`
+      return `transactions overlap in ${target}${held || delay || window}`
     }
     case 'overtake': {
       const others = fault.by === 1 ? 'the next message' : `the next ${fault.by} messages`

@@ -22,7 +22,7 @@ export async function runRaceTests(
   const failedRaceRuns: FailedRaceRun[] = []
   const reportProgress = () => {
     const { violations } = findings
-    const counts = { done: tester.summary.runs, total: 2 * candidates.length, violations }
+    const counts = { done: tester.summary.runs, total: candidates.length, violations }
     post({ type: 'report', report: { type: 'sweep-progress', run, ...counts, racing: true } })
   }
   reportProgress()

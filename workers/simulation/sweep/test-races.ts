@@ -11,7 +11,8 @@ import type {
 } from '../../../app/protocol/race-types.ts'
 import { isCheckViolated, type RunProblem, type RunSpec } from '../../../app/protocol/run-types.ts'
 import type { FinishedRunOutcome } from '../../../app/runtime/run-outcome.ts'
-import { createAbortedRaceTests, planOverlapFaults } from '../../../app/sweep/race-candidates.ts'
+import type { RunSession } from '../../../app/runtime/run-session.ts'
+import { createAbortedRaceTests } from '../../../app/sweep/race-candidates.ts'
 import { isInvariant } from '../../../app/verify/faults/outcome-failures.ts'
 import { isRunProblem } from '../compile-lab.ts'
 import type { SimulationRunner } from '../simulation-runner.ts'
@@ -50,20 +51,19 @@ export class RaceTester {
       this.summary = { runs: 0, untested: noServer }
       return
     }
-    for (const candidate of candidates) {
-      for (const overlaps of planOverlapFaults(candidate)) {
-        const faults = [...candidate.settings.faults, ...overlaps]
-        const settings = { ...candidate.settings, faults }
-        const failures = await this.#findFailures(settings)
-        if (this.#runner.stopping) return
-        if (isRunProblem(failures)) {
-          this.summary = { ...this.summary, untested: createAbortedRaceTests(failures.message) }
-          break
-        }
-        this.summary = { ...this.summary, runs: this.summary.runs + 1 }
-        onRun()
-        if (failures.length > 0) yield { index: candidate.index, settings, failures }
+    const aborted = new Set<number>()
+    for (const { index, settings } of candidates) {
+      if (aborted.has(index)) continue
+      const failures = await this.#findFailures(settings)
+      if (this.#runner.stopping) return
+      if (isRunProblem(failures)) {
+        this.summary = { ...this.summary, untested: createAbortedRaceTests(failures.message) }
+        aborted.add(index)
+        continue
       }
+      this.summary = { ...this.summary, runs: this.summary.runs + 1 }
+      onRun()
+      if (failures.length > 0) yield { index, settings, failures }
     }
   }
 
@@ -96,7 +96,10 @@ export class RaceTester {
     const prepared = await prepareSchedule(runner, spec, database === 'server' ? faults : [])
     if (isRunProblem(prepared)) return prepared
     const { seed, exercise } = spec
-    const options = exercise === undefined ? {} : { exercise }
+    const watch = ({ sim }: RunSession): void => {
+      sim.databases!.holdsOnlyResponses = database === 'embedded'
+    }
+    const options = exercise === undefined ? { watch } : { watch, exercise }
     const run = await runSweepSchedule(runner, prepared, { seed, faults }, this.#memory, options)
     if (isRunProblem(run)) return run
     runner.realm.api.leaveLabCode()

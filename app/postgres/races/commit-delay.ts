@@ -1,4 +1,4 @@
-import type { DatabaseJob } from './session-types.ts'
+import type { DatabaseJob } from '../session-types.ts'
 
 /**
  * Selects the commits that an `overlap` fault delays. A transaction that stays open exposes a race

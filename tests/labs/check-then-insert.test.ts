@@ -1,0 +1,98 @@
+/** Replaces the atomic claim of some reference solutions with a check that precedes the insert. */
+import { afterAll, expect, test } from 'vitest'
+import { buildAnswerCode } from '../../app/exercise/exercise-files.ts'
+import { resolveExerciseEdits } from '../../app/exercise/exercise-folder.ts'
+import type { Exercise } from '../../app/sdk/orrery.d.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { labsFolder } from '../support/test-scope.ts'
+
+/** The path consists of the lab, the exercise, its variant, and the file. */
+type Mistake = readonly [name: string, path: string, ...edits: (readonly [string, string])[]]
+
+const charges = 'message-queue/charge-once/pattern/billing.ts'
+const dropChargeKey = ['order_id text primary key', 'order_id text not null'] as const
+const findCharge =
+  "if ((await db.query('select from charges where order_id = $1', [order.id])).rowCount) return"
+
+const mistakes: readonly Mistake[] = [
+  [
+    'two statements',
+    charges,
+    dropChargeKey,
+    [' on conflict (order_id) do nothing', ''],
+    ['const inserted', `${findCharge}\nconst inserted`],
+  ],
+  [
+    'one statement',
+    charges,
+    dropChargeKey,
+    [
+      'values ($1, $2) on conflict (order_id) do nothing',
+      'select $1, $2 where not exists (select from charges where order_id = $1)',
+    ],
+  ],
+  [
+    'a transaction',
+    'delivery-semantics/count-votes-once/no-dedup/ledger.ts',
+    [
+      'const inserted =',
+      "const seen = await tx.query('select from processed where message_id = $1', [message.id])\n",
+    ],
+    ['inserted.rowCount === 0', 'seen.rowCount > 0'],
+  ],
+  [
+    'a transaction',
+    'idempotency/store-key-atomically/key-apart/account.ts',
+    [
+      'const claim =',
+      "const seen = await tx.query('select from idempotency_keys where account = $1 and key = $2', [account, key])\n",
+    ],
+    ['claim.rowCount === 0', 'seen.rowCount > 0'],
+  ],
+  [
+    'a transaction',
+    'publish-subscribe/points/pattern/loyalty.ts',
+    [
+      'const inserted =',
+      "const seen = await tx.query('select from purchases p (a, b) where a = $1 and b = $2', [program, id])\n",
+    ],
+    ['inserted.rowCount === 0', 'seen.rowCount > 0'],
+  ],
+  [
+    'a transaction',
+    'partitioned-log/from-the-first-record/from-now/audit.ts',
+    [
+      'const inserted =',
+      "const seen = await tx.query('select from processed p (id) where id = $1', [id])\n",
+    ],
+    ['inserted.rowCount > 0', 'seen.rowCount === 0'],
+  ],
+]
+
+const supervisor = createRealSupervisor()
+afterAll(() => supervisor.close())
+
+for (const [name, path, ...edits] of mistakes) {
+  const [labId, id, variant, file] = path.split('/') as [string, string, string, string]
+  test.runIf(installedPostgresBinaries !== null)(
+    `${labId}/${id} rejects a check and an insert in ${name}`,
+    { timeout: 300_000 },
+    async () => {
+      const lab = readLabFiles(labsFolder, labId)
+      const { start, solution } = resolveExerciseEdits(lab.files, {
+        id,
+        editable: [file],
+      } as unknown as Exercise)
+      const changes = edits.map(([find, put]) => ({ file, find, put }))
+      const code = buildAnswerCode(lab.files, { id, variant, ...(start && { start }) }, [
+        ...solution,
+        ...changes,
+      ])
+      const { verdict } = await supervisor.grade({ lab, exercise: id, code }).done
+      expect(verdict).toMatchObject({ solved: false, error: null, failed: { problem: null } })
+      expect(verdict.failed!.faults.at(-1)!.kind).toBe('overlap')
+    },
+  )
+}
