@@ -64,6 +64,8 @@ const layers: readonly Layer[] = [
       'app/contract/',
       'app/trace/',
       'app/note/',
+      'app/story/',
+      'app/protocol/story-types.ts',
       'app/study/',
       'app/search/',
       'app/exercise/exercise-report.ts',

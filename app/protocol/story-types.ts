@@ -1,0 +1,100 @@
+/** The story of a failure or an event as plain data, which the app draws and the CLI prints. */
+import type { SourceLocation } from '../trace/source-lines.ts'
+
+/** A remark that follows from the kind of an event. Each client words it in its own language. */
+export interface StoryNote {
+  readonly kind:
+    | StoryFaultKind
+    | 'back'
+    | 'restart'
+    | 'launch'
+    | 'drain'
+    | 'stop'
+    | 'took'
+    | 'queued'
+    | 'behind'
+    | 'sleep'
+    | 'work'
+    | 'unanswered'
+    | 'late'
+    | 'arrives'
+    | 'interval'
+    | 'retry'
+    | 'overlap'
+    | 'redelivery'
+    | 'undelivered'
+    | 'uncommitted'
+    | 'repeats'
+    | 'threw'
+    | 'harm'
+    | 'end'
+    | 'missing'
+  /** A name, a number, or a formatted time. */
+  readonly value: string
+}
+
+export const storyFaultKinds = [
+  'crash',
+  'pause',
+  'slow',
+  'partition',
+  'skew',
+  'drop',
+  'delay',
+  'duplicate',
+] as const
+export type StoryFaultKind = (typeof storyFaultKinds)[number]
+
+export interface StoryRow {
+  readonly kind: 'request' | 'response' | 'message' | 'statement' | 'local' | 'fault' | 'harm'
+  readonly event: number
+  readonly atMs: number
+  /** The machines that a message passes in order, or the one on which a step occurs. */
+  readonly path: readonly string[]
+  /** Rows of the same request or background task have the same number. 0 stands for none. */
+  readonly activity: number
+  /** A method, a topic, or the name of a variable. */
+  readonly label: string
+  /** A payload, a statement, or a reason. */
+  readonly detail: string
+  /** The response, unless it has a row of its own. */
+  readonly result: string
+  /** The table rows that this step commits. */
+  readonly commits: readonly string[]
+  readonly isError: boolean
+  readonly notes: readonly StoryNote[]
+  /** The event at which the fault of this row ends, or the last event of the run. */
+  readonly untilEvent?: number
+  readonly location: SourceLocation | null
+}
+
+export interface StoryCurve {
+  readonly measure: 'latency' | 'failures' | 'successes' | 'repeats' | 'throughput' | 'count'
+  /** The calls or statements that are measured. */
+  readonly of: string
+  /** From 0 to 100 for a latency, and otherwise 0. */
+  readonly percentile: number
+  readonly unit: string
+  /** Null if the check states its limit in another unit. */
+  readonly limit: number | null
+  readonly points: readonly { readonly atMs: number; readonly value: number }[]
+}
+
+export interface Story {
+  /** The message of the failed check. It is empty in the story of an event. */
+  readonly message: string
+  /** The key that the history follows, such as `o-17`. It is empty if a request has no key. */
+  readonly subject: string
+  /** The title of the view that the witness names. */
+  readonly view?: string
+  /** The event of the harm. */
+  readonly event: number
+  /** The subject's most important events, the most important one first. */
+  readonly evidence: readonly number[]
+  readonly machines: readonly string[]
+  /** With a curve, the rows follow one of the measured requests. */
+  readonly rows: readonly StoryRow[]
+  readonly curve: StoryCurve | null
+  /** The keys and instances that the message names and that occur in the run. */
+  readonly names: readonly string[]
+}

@@ -1,0 +1,106 @@
+/** Finds the faults of machines and links that touched the steps of a history. */
+import type { StoryFaultKind, StoryNote, StoryRow } from '../protocol/story-types.ts'
+import { isSeparatedByPartition, parseDatabaseTarget } from '../trace/fault-target-names.ts'
+import { EventKind } from '../trace/format.ts'
+import { OutageIndex } from '../trace/indexes/outages.ts'
+import type { TraceReader } from '../trace/reader.ts'
+import { formatTime } from '../trace/text/format-value.ts'
+import { getLastEvent, type Step } from './collect-steps.ts'
+import { createRow } from './create-row.ts'
+import type { Focus } from './find-focus.ts'
+import { formatReason } from './step-text.ts'
+
+export interface MachineFault {
+  readonly kind: StoryFaultKind
+  readonly lane: number
+  /** The events at which it starts and ends. `to` is Infinity if it does not end. */
+  readonly from: number
+  readonly to: number
+}
+
+export function listMachineFaults(trace: TraceReader): MachineFault[] {
+  const outages = new OutageIndex(trace)
+  outages.extend(trace.count)
+  const faults = outages.all.flatMap(({ kind, ...span }): MachineFault[] =>
+    kind === 'starting' || kind === 'draining' || kind === 'gone' ? [] : [{ kind, ...span }],
+  )
+  for (let row = 1; row <= trace.count; row++) {
+    if (trace.kind(row) !== EventKind.skew) continue
+    faults.push({ kind: 'skew', lane: trace.instance(row), from: row, to: Infinity })
+  }
+  return faults
+}
+
+function involves(trace: TraceReader, { kind, lane, from }: MachineFault, step: Step): boolean {
+  const usesDatabase = (name: string) =>
+    step.kind === 'statement' && trace.lane(step.to).database === parseDatabaseTarget(name)
+  if (kind === 'partition') {
+    const [a = '', b = ''] = String(trace.payload(from)).split(' – ')
+    if (step.isError && [a, b].some(usesDatabase)) return true
+    return isSeparatedByPartition({ a, b }, trace.lane(step.from), trace.lane(step.to))
+  }
+  const { name, service } = trace.lane(lane)
+  // A call has no receiver if every instance of its service is down.
+  if (step.to === 0 && step.output.includes(service)) return true
+  return step.from === lane || step.to === lane || usesDatabase(name)
+}
+
+function touches(focus: Focus, fault: MachineFault, steps: readonly Step[]): boolean {
+  const { trace, index, harmEvent, terms, message } = focus
+  const { kind, lane, from, to } = fault
+  const involved = steps.filter((step) => involves(trace, fault, step))
+  const isOpen = ({ endEvent, notes }: Step) =>
+    endEvent === 0 ||
+    (trace.lane(lane).kind === 'broker' && notes.some((note) => note.kind === 'undelivered'))
+  if (involved.some((step) => step.event < to && (isOpen(step) || step.endEvent > from)))
+    return true
+  const cause = index.findStep(from)
+  if (cause !== undefined && steps.includes(cause)) return true
+  if (from > harmEvent) return false
+  const isBlamed = /crash|restart|outage|down\b|unavailable|responding|pause/.test(message)
+  if (terms.lanes.includes(lane) && (isBlamed || to > harmEvent)) return true
+  // A crash erases what an instance remembers of the subject between two steps.
+  const losesData = trace.lane(lane).kind !== 'database' || /disk/.test(formatReason(trace, from))
+  if (kind !== 'crash' || !losesData || !involved.some(({ event }) => event < from)) return false
+  return isBlamed || involved.some((step) => step.event > from || step.kind === 'state')
+}
+
+const maxFaultRows = 3
+
+export function listFaultRows(
+  focus: Focus,
+  faults: readonly MachineFault[],
+  steps: readonly Step[],
+): StoryRow[] {
+  const { trace, anchor } = focus
+  const getDistance = ({ from }: MachineFault) => Math.abs(from - getLastEvent(anchor))
+  const sorted = faults.toSorted((a, b) => getDistance(a) - getDistance(b))
+  const touching = sorted.filter((fault) => touches(focus, fault, steps))
+  const rows = touching.slice(0, maxFaultRows).map(({ kind, lane, from, to }) => {
+    const reason = formatReason(trace, from)
+    const notes: StoryNote[] = [
+      { kind, value: kind === 'partition' ? reason : trace.lane(lane).name },
+    ]
+    if (to <= trace.count) notes.push({ kind: 'back', value: formatTime(trace.time(to)) })
+    if (kind === 'partition') return createRow(focus, 'fault', from, [], { notes })
+    const detail = reason.replace(/^at [\d.]+ ms(, )?|^right after event \d+/, '')
+    const span = kind !== 'skew' && { untilEvent: Math.min(to, trace.count) }
+    return createRow(focus, 'fault', from, [lane], { notes, detail, ...span })
+  })
+  // A restart is no fault of the subject, but it explains what the learner's code no longer knows.
+  const restarted = sorted.find(
+    ({ kind, lane, to }) =>
+      kind === 'crash' &&
+      to < focus.harmEvent &&
+      steps.some(
+        (step) =>
+          step.event > to &&
+          [step.from, step.to].includes(lane) &&
+          focus.files.rateOwnership(step) > 0,
+      ) &&
+      trace.lane(lane).kind === 'service',
+  )
+  if (restarted === undefined || touching.length > 0) return rows
+  const notes: StoryNote[] = [{ kind: 'restart', value: trace.lane(restarted.lane).name }]
+  return [createRow(focus, 'local', restarted.to, [restarted.lane], { notes })]
+}

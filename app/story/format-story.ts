@@ -1,0 +1,112 @@
+/** Formats a story as text for the command line. */
+import type { Story, StoryCurve, StoryNote, StoryRow } from '../protocol/story-types.ts'
+import { formatTime } from '../trace/text/format-value.ts'
+
+const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
+  crash: '{value} crashes.',
+  pause: '{value} is paused.',
+  slow: '{value} slows down.',
+  partition: 'The link {value} is cut.',
+  skew: 'The clock of {value} changes.',
+  drop: 'The message {value} is lost.',
+  delay: 'A fault delays it ({value}).',
+  duplicate: 'The message {value} is duplicated.',
+  back: 'It recovers at {value}.',
+  restart: '{value} restarts with empty memory.',
+  launch: '{value} is starting.',
+  drain: '{value} gets no new work.',
+  stop: '{value} stops.',
+  took: 'It takes {value}.',
+  queued: 'It is queued for {value}.',
+  behind: 'Ahead of it: {value}.',
+  sleep: 'It waits for {value}.',
+  work: 'It needs {value} of CPU time.',
+  unanswered: 'No response arrives.',
+  late: 'The handler still finishes at {value}.',
+  arrives: 'It still arrives at {value}.',
+  interval: 'It runs about every {value}.',
+  retry: 'This retry starts {value} after the failure.',
+  overlap: 'It overlaps the request from {value}.',
+  redelivery: 'This is delivery {value}.',
+  undelivered: 'No consumer receives it.',
+  uncommitted: 'It is never committed.',
+  repeats: 'This happens {value} times in all.',
+  threw: 'The error is not caught.',
+  harm: 'The check fails here.',
+  end: 'The run ends, and the check fails.',
+  missing: 'A row is missing from {value}.',
+}
+
+const measureTitles: Readonly<Record<StoryCurve['measure'], string>> = {
+  latency: 'latency',
+  failures: 'Failed requests',
+  successes: 'Successful requests',
+  repeats: 'Repeated calls',
+  throughput: 'Successful requests per second',
+  count: 'Running total',
+}
+
+export function formatCurveValue(value: number, unit: string): string {
+  const rounded = value >= 100 ? Math.round(value) : Number(value.toPrecision(3))
+  return `${rounded}${unit === 'ms' ? ' ' : ''}${unit}`
+}
+
+/** Returns the letter that tells the requests of a history apart, or '' if it has only one. */
+export function getActivityLetter({ rows }: Story, activity: number): string {
+  const order = [...new Set(rows.map((row) => row.activity))].filter(Boolean)
+  return activity === 0 || order.length < 2 ? '' : String.fromCharCode(65 + order.indexOf(activity))
+}
+
+const curveLines = 6
+
+function formatCurve({ measure, percentile, of, unit, limit, points }: StoryCurve): string[] {
+  const top = Math.max(limit ?? 0, ...points.map(({ value }) => value)) || 1
+  const getLevel = (value: number) => Math.round((value / top) * (curveLines - 1))
+  const columns = Math.max(1, Math.floor(48 / points.length))
+  const lines = Array.from({ length: curveLines }, (_, level) => {
+    const isLimit = limit !== null && getLevel(limit) === level
+    const marks = points.map(({ value }) =>
+      (getLevel(value) === level ? '•' : isLimit ? '╌' : ' ').repeat(columns),
+    )
+    const scale = level === curveLines - 1 ? formatCurveValue(top, unit) : level === 0 ? '0' : ''
+    const label = isLimit ? ` limit ${formatCurveValue(limit, unit)}` : ''
+    return `${scale.padStart(10)} │${marks.join('')}${label}`.trimEnd()
+  })
+  const [from, to] = [points[0]!, points.at(-1)!].map(({ atMs }) => formatTime(atMs * 1_000))
+  return [
+    `${percentile ? `P${percentile} ` : ''}${measureTitles[measure]}: ${of}`,
+    ...lines.reverse(),
+    `${' '.repeat(12)}${from}${to!.padStart(columns * points.length - from!.length)}`,
+  ]
+}
+
+function describeRow({ path, label, detail, result, notes, location }: StoryRow): string {
+  const parts = [
+    path.length > 0 && `${path.join(' → ')}:`,
+    label,
+    detail,
+    result && `⇒ ${result}`,
+    notes.length > 0 && label + detail !== '' && '·',
+    ...notes.map(({ kind, value }) => noteTexts[kind].replace('{value}', () => value)),
+    location && `(${location.file}:${location.line})`,
+  ]
+  return parts.filter(Boolean).join(' ')
+}
+
+/** `wrap` breaks a text into lines that fit after an indentation. */
+export function formatStory(
+  story: Story,
+  wrap: (text: string, indent: number) => string[] = (text) => [text],
+): string[] {
+  const { rows, curve, subject } = story
+  if (rows.length === 0) return []
+  const lines = rows.flatMap((row) => {
+    const sign = /fault|harm/.test(row.kind) ? '✗' : getActivityLetter(story, row.activity)
+    const head = `${formatTime(row.atMs * 1_000).padStart(10)} ${sign.padEnd(1)} `
+    return [describeRow(row), ...row.commits.map((text) => `committed: ${text}`)]
+      .flatMap((text) => wrap(text, head.length))
+      .map((line, at) => (at === 0 ? head : ' '.repeat(head.length + 2)) + line)
+  })
+  const title = subject ? `History of ${subject}` : curve ? 'An example' : 'History'
+  return [...(curve ? formatCurve(curve) : []), title, ...lines]
+}

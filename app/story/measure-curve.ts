@@ -1,0 +1,186 @@
+/** Measures the curve behind a failure of a percentile, a rate, or a large count. */
+import type { StoryCurve } from '../protocol/story-types.ts'
+import type { TraceReader } from '../trace/reader.ts'
+import {
+  findBest,
+  getDurationMs,
+  getLastEvent,
+  groupBy,
+  type Step,
+  type StepIndex,
+} from './collect-steps.ts'
+import type { MessageTerms } from './find-terms.ts'
+
+interface Quantity {
+  readonly value: number
+  readonly unit: string
+}
+
+/** What a message says that the check has measured. */
+interface Claim {
+  readonly measure: StoryCurve['measure']
+  readonly percentile: number
+  readonly value: number
+  readonly limit: number | null
+  readonly isAboutFailures: boolean
+}
+
+interface Population {
+  readonly name: string
+  readonly steps: readonly Step[]
+}
+
+/** Returns the first number of a text. A duration is converted to milliseconds. */
+export function parseQuantity(text: string): Quantity | undefined {
+  const [, digits, unit = ''] = /(?<![\w#.:/-])(\d[\d,]*(?:\.\d+)?)(%| m?s\b)?/.exec(text) ?? []
+  if (digits === undefined) return undefined
+  const value = Number(digits.replaceAll(',', ''))
+  return unit === ' s' ? { value: value * 1_000, unit: 'ms' } : { value, unit: unit.trim() }
+}
+
+/** A smaller count is easier to see in a history. */
+const minCount = 10
+
+export function parseClaim(message: string): Claim | null {
+  const [observed = '', expected = ''] = message.split(/\b(?:expected|the limit is)\b/i)
+  const [measured, bound] = [
+    parseQuantity(observed),
+    parseQuantity(/^\D{0,12}\S+( m?s\b)?/.exec(expected)?.[0] ?? ''),
+  ]
+  const isAboutFailures = /\b(failed|errors?)\b/.test(observed)
+  const create = (measure: Claim['measure'], unit: string): Claim => {
+    const limit = bound?.unit === unit ? bound.value : null
+    return { measure, percentile: 0, value: measured?.value ?? 0, limit, isAboutFailures }
+  }
+  const [, rank] = /\b(P[\d.]+|[Mm]edian)\b.*\b(latency|response time)/.exec(observed) ?? []
+  if (rank) return { ...create('latency', 'ms'), percentile: Number(rank.slice(1)) || 50 }
+  if (/\b(throughput|goodput)\b/i.test(observed)) return create('throughput', '')
+  if (measured?.unit === '%') {
+    if (/\b(retried|more calls)\b/.test(observed)) return create('repeats', '%')
+    if (isAboutFailures) return create('failures', '%')
+    if (!/\bsucce/.test(observed)) return null
+    const claim = create('successes', '%')
+    return /\bbelow\b/.test(observed) ? { ...claim, limit: measured.value } : claim
+  }
+  if (measured?.unit !== '' || measured.value < minCount) return null
+  if (/\bwithin\b|per second|in flight/.test(observed)) return null
+  const isCounted = isAboutFailures || /\b(calls|transactions|times)\b/.test(observed)
+  return isCounted ? create('count', '') : null
+}
+
+function listPopulations(
+  trace: TraceReader,
+  index: StepIndex,
+  terms: MessageTerms,
+  { measure, isAboutFailures }: Claim,
+): Population[] {
+  const split = (steps: readonly Step[], getName: (step: Step) => string): Population[] =>
+    [...groupBy(steps, getName)].map(([name, members]) => ({ name, steps: members }))
+  const getRoute = ({ from, to, name }: Step) =>
+    from === to ? name : `${name} (${trace.lane(from).service} → ${trace.lane(to).service})`
+  const requests = index.steps.filter(({ kind, from }) => kind === 'call' && index.isClient(from))
+  const clients = new Set(requests.map(({ from }) => trace.lane(from).service))
+  const ofClients = [
+    ...split(requests, ({ name, from }) => `${name} (${trace.lane(from).service})`),
+    ...split(requests, ({ name }) => name),
+    { name: [...clients].join(', '), steps: requests },
+    ...terms.keys.slice(0, 1).map(({ label, steps }) => {
+      return { name: label, steps: requests.filter((step) => steps.has(step)) }
+    }),
+  ]
+  if (measure === 'repeats' || (measure === 'count' && !isAboutFailures)) {
+    const inner = index.steps.filter(
+      ({ kind, from }) => /call|publish|statement/.test(kind) && !index.isClient(from),
+    )
+    const named = inner.filter(({ to }) => terms.lanes.includes(to))
+    return [
+      ...split(inner, getRoute),
+      ...split(named, ({ name, to }) => `${name} (${trace.lane(to).name})`),
+    ]
+  }
+  return ofClients
+}
+
+const hasFailed = ({ isError, endEvent, output }: Step): boolean =>
+  isError || endEvent === 0 || /^[45]\d\d ·/.test(output)
+
+function findRepeats(steps: readonly Step[]): Set<Step> {
+  // Each attempt can have its own ID and deadline.
+  const groups = groupBy(steps, ({ activity, from, name, input }) =>
+    [activity, from, name, input.replace(/\w+Ms: [\d.]+|[\da-f-]{36}/g, '')].join(),
+  )
+  return new Set([...groups.values()].flatMap((group) => group.slice(1)))
+}
+
+const units = { latency: 'ms', throughput: '/s', count: '' }
+
+/**
+ * A check does not say which requests it has measured. The curve therefore uses those whose total
+ * is closest to the number in the message, and it names them.
+ */
+export function measureCurve(
+  trace: TraceReader,
+  index: StepIndex,
+  terms: MessageTerms,
+  message: string,
+): { curve: StoryCurve; example: Step } | null {
+  const claim = parseClaim(message)
+  if (claim === null) return null
+  const { measure, percentile, limit, isAboutFailures } = claim
+  const repeats = findRepeats(measure === 'repeats' ? index.steps : [])
+  // A repeated call counts in the interval of its request.
+  const getStart = (step: Step) => (measure === 'repeats' ? step.activity : step.event)
+  const getMs = (step: Step) =>
+    trace.time(/throughput|successes/.test(measure) ? getLastEvent(step) : getStart(step)) / 1_000
+  const findRanked = (steps: readonly Step[]) =>
+    steps.toSorted((a, b) => getDurationMs(trace, a) - getDurationMs(trace, b))[
+      Math.min(steps.length, Math.ceil((steps.length * percentile) / 100)) - 1
+    ]!
+  const compute = (steps: readonly Step[], spanMs: number): number => {
+    if (measure === 'latency') return getDurationMs(trace, findRanked(steps))
+    const bad = steps.filter(measure === 'repeats' ? (step) => repeats.has(step) : hasFailed).length
+    const good = steps.length - bad
+    if (measure === 'count') return isAboutFailures ? bad : steps.length
+    if (measure === 'throughput') return (1_000 * good) / spanMs
+    if (measure === 'repeats') return (100 * bad) / Math.max(1, good)
+    return (100 * (measure === 'failures' ? bad : good)) / steps.length
+  }
+  const getSpanMs = (steps: readonly Step[]) => Math.max(1, getMs(steps.at(-1)!) - getMs(steps[0]!))
+  const getError = ({ steps }: Population) => {
+    const total = compute(steps, getSpanMs(steps))
+    return Math.abs(total - claim.value) / Math.max(total, claim.value, 1)
+  }
+  const candidates = listPopulations(trace, index, terms, claim)
+    .filter(({ steps }) => steps.length >= 4)
+    .filter((item) => measure !== 'count' || getError(item) <= (isAboutFailures ? 0.25 : 0))
+  const best = findBest(
+    candidates,
+    (item) =>
+      0.05 * Math.min(1, terms.countWords(item.name)) +
+      0.01 * Math.log(item.steps.length) -
+      (limit === null ? 0 : getError(item)),
+  )
+  if (best === undefined) return null
+  const steps = best.steps.toSorted((a, b) => getMs(a) - getMs(b))
+  const intervals = Math.min(40, Math.max(4, Math.floor(steps.length / 8)))
+  const [fromMs, stepMs] = [getMs(steps[0]!), getSpanMs(steps) / intervals]
+  const buckets = groupBy(steps, (step) =>
+    Math.min(intervals - 1, Math.floor((getMs(step) - fromMs) / stepMs)),
+  )
+  const points = measure === 'count' ? [{ atMs: fromMs, value: 0 }] : []
+  for (let i = 0; i < intervals; i++) {
+    if (!buckets.has(i) && !/count|throughput/.test(measure)) continue
+    const earlier = measure === 'count' ? points.at(-1)!.value : 0
+    const value = earlier + compute(buckets.get(i) ?? [], stepMs)
+    points.push({ atMs: fromMs + (i + (measure === 'count' ? 1 : 0.5)) * stepMs, value })
+  }
+  const notable = steps.filter((step) => (repeats.size > 0 ? repeats.has(step) : step.isError))
+  const typical = notable[notable.length >> 1] ?? steps[steps.length >> 1]!
+  const unit = units[measure as keyof typeof units] ?? '%'
+  const of = best.name.replace(/\s+/g, ' ').trim().slice(0, 70)
+  const shown = measure === 'count' && isAboutFailures ? 'failures' : measure
+  return {
+    curve: { measure: shown, of, percentile, unit, limit, points },
+    example: measure === 'latency' ? findRanked(steps) : typical,
+  }
+}

@@ -1,0 +1,169 @@
+/**
+ * Orders steps by how much they explain. A step's score is the relevance of its request times its
+ * own importance. Repetition lowers both, so that a history shows each different thing once.
+ */
+import { findCausalChain } from '../trace/causal-chain.ts'
+import type { TraceReader } from '../trace/reader.ts'
+import { findBest, getDurationMs, getLastEvent, groupBy, type Step } from './collect-steps.ts'
+import type { Focus } from './find-focus.ts'
+
+const minScore = 0.2
+
+/** Steps with the same signature do the same thing with different data. */
+export function getSignature(trace: TraceReader, step: Step): string {
+  const name = step.kind === 'state' ? step.name.split('.')[0] : step.name
+  const route = `${trace.lane(step.from).service} ${trace.lane(step.to).service}`
+  return `${step.kind} ${route} ${name} ${step.isError} ${step.commits.length > 0}`
+}
+
+export const overlaps = (a: Step, b: Step): boolean =>
+  a.event < getLastEvent(b) && b.event < getLastEvent(a)
+
+/** Rates how closely a request or a round of background work is related to the subject. */
+function createRelationRating(focus: Focus): (steps: readonly Step[]) => number {
+  const { trace, index, anchor, keys, terms, isNamed, message } = focus
+  const central = index.byActivity.get(anchor.activity)!
+  const rowKeys = new Set(central.flatMap((step) => step.rowKeys))
+  const lanes = new Set(central.flatMap(({ from, to }) => [from, to]))
+  const rareValues = terms.values.filter(({ steps }) => steps.size <= 20)
+  const handled = new Set([...(keys[0]?.steps ?? [])].map((step) => getSignature(trace, step)))
+  return (steps) => {
+    const has = (term: { steps: ReadonlySet<Step> }) => steps.some((step) => term.steps.has(step))
+    const sharesRow = steps.some((step) => step.rowKeys.some((key) => rowKeys.has(key)))
+    const isConcurrent = overlaps(steps[0]!, central[0]!)
+    const extra = 0.08 * Math.min(3, [...terms.keys.slice(1), ...rareValues].filter(has).length)
+    if (keys[0] && has(keys[0])) return (isNamed ? 0.75 : 0.6) + extra + (isConcurrent ? 0.15 : 0)
+    if (message === '') return 0
+    if (sharesRow && isConcurrent) return 0.9
+    if (sharesRow || keys.some(has)) return 0.35 + extra
+    const isOwn = steps.some((step) => focus.files.rateOwnership(step) === 1)
+    const isNear = steps.some(({ to }) => lanes.has(to) || terms.lanes.includes(to))
+    if (!isOwn && !isNear) return extra
+    // Background work, such as a health check or a cleanup, affects requests without naming them.
+    const isBackground = !index.isClient(steps[0]!.from) && trace.request(steps[0]!.event) === 0
+    const isForOthers =
+      isNamed &&
+      steps.some((step) => step.kind !== 'state' && handled.has(getSignature(trace, step)))
+    if (isBackground && isOwn && !isForOthers) return 0.45 + extra
+    return isNamed ? 0.1 + extra / 4 : 0.3 + extra + (isConcurrent ? 0.05 : 0)
+  }
+}
+
+function rateActivities(focus: Focus): Map<number, number> {
+  const { trace, index, anchor, harmEvent } = focus
+  const rateRelation = createRelationRating(focus)
+  const related = [...index.byActivity].map(([activity, steps]) => {
+    const signatures = steps
+      .filter(({ kind }) => kind !== 'state')
+      .map((step) => getSignature(trace, step) + step.faults[0]?.kind)
+    const shape = [
+      /^\W*(\d{3} |[a-z]*)/i.exec(steps[0]!.output)![0],
+      ...[...new Set(signatures)].sort(),
+    ].join()
+    const relation = rateRelation(steps) * (activity > harmEvent ? 0.15 : 1)
+    const kind = getSignature(trace, steps[0]!)
+    return { activity, shape, kind, relation, distance: Math.abs(activity - anchor.event) }
+  })
+  related.sort((a, b) => b.relation - a.relation || a.distance - b.distance)
+  const ratings = new Map([[anchor.activity, 1]])
+  const shapes = new Map<string, number>()
+  const kinds = new Map<string, number>()
+  const central = related.find(({ activity }) => activity === anchor.activity)!
+  for (const { activity, shape, kind, relation } of related) {
+    if (activity === anchor.activity) continue
+    const [alike, akin] = [shapes.get(shape) ?? 0, kinds.get(kind) ?? 0]
+    shapes.set(shape, alike + 1)
+    if (alike === 0) kinds.set(kind, akin + 1)
+    // Another request that fares like the central one adds little, unless they share their data.
+    const novelty = shape === central.shape && relation < 0.6 ? 0.65 : 1
+    ratings.set(activity, novelty * relation * 0.65 ** alike * 0.88 ** akin)
+  }
+  return ratings
+}
+
+const importanceByKind: Readonly<Record<Step['kind'], number>> = {
+  error: 1.2,
+  platform: 0.8,
+  publish: 0.55,
+  call: 0.5,
+  delivery: 0.5,
+  broker: 0.45,
+  statement: 0.3,
+  log: 0.25,
+  state: 0.1,
+  sleep: 0.1,
+  work: 0.05,
+}
+
+function rateImportance(focus: Focus, step: Step): number {
+  const { trace, terms, keys, index } = focus
+  const { kind, input } = step
+  if (kind === 'statement' && !step.isError) {
+    if (/^(begin$|set local)/i.test(input)) return 0
+    if (/^create /i.test(input)) return 0
+    if (step.transaction?.end === step && step.commits.length === 0) return 0
+  }
+  const totalMs = getDurationMs(trace, index.byActivity.get(step.activity)![0]!)
+  const isSlow = step.endEvent > 0 && getDurationMs(trace, step) > Math.max(5, totalMs / 4)
+  if (kind === 'work' && !isSlow) return 0
+  const holds = ({ steps }: { steps: ReadonlySet<Step> }) => steps.has(step)
+  const bonuses: readonly (readonly [boolean, number])[] = [
+    [step.commits.length > 0, 0.4],
+    // The commit shows the effect of a write.
+    [step.transaction?.end !== undefined && step.output.endsWith('1 row'), -0.25],
+    [step.faults.length > 0, 0.4],
+    [step.isError || (step.endEvent === 0 && kind !== 'sleep'), 0.25],
+    [isSlow && /\d m?s\b|per second|\b(late|slow)/.test(focus.message), 0.3],
+    [keys.slice(0, 1).some(holds), 0.15],
+    [terms.keys.slice(1).some(holds) || terms.values.some(holds), 0.15],
+    [terms.countWords(step.name) > 0, 0.15],
+    [terms.lanes.includes(step.to), 0.1],
+  ]
+  const base =
+    importanceByKind[kind] + focus.files.rateOwnership(step) * (kind === 'state' ? 0.25 : 0.45)
+  return bonuses.reduce((sum, [applies, bonus]) => sum + (applies ? bonus : 0), base)
+}
+
+/** `required` has the central step and a step for each name in the message. */
+export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remote', Step[]> {
+  const { trace, index, anchor, harmEvent, keys, terms } = focus
+  const causes = new Set(
+    findCausalChain(trace, getLastEvent(anchor), 16).map((row) => index.findStep(row)),
+  )
+  const scores = new Map<Step, number>()
+  const isOfSubject = (step: Step) => keys[0]?.steps.has(step) === true
+  for (const [activity, relevance] of rateActivities(focus)) {
+    if (relevance < minScore / 4) continue
+    const steps = index.byActivity.get(activity)!
+    const foreign = new Set<Step | undefined>()
+    const groups = [...groupBy(steps, (step) => getSignature(trace, step)).values()]
+    // A batch also handles other keys. Those steps and their effects are not part of this history.
+    for (const group of groups.filter((alike) => focus.isNamed && alike.some(isOfSubject)))
+      for (const step of group) if (!keys.some((key) => key.steps.has(step))) foreign.add(step)
+    for (const group of groups) {
+      const rated = group.map((step, at) => {
+        const importance = foreign.has(step) ? 0 : rateImportance(focus, step)
+        const bonus = (causes.has(step) ? 1.35 : 1) * (at === 0 ? 1.1 : 1)
+        return { step, score: importance * bonus * (step.event > harmEvent ? 0.6 : 1) }
+      })
+      const getDistance = (step: Step) => Math.abs(step.event - anchor.event)
+      rated.sort((a, b) => b.score - a.score || getDistance(a.step) - getDistance(b.step))
+      for (const [rank, { step, score }] of rated.entries())
+        scores.set(step, relevance * score * 0.8 ** (rank ** 1.5))
+    }
+  }
+  const rate = (step: Step) =>
+    (scores.get(step) ?? 0) - Math.abs(step.event - anchor.event) / trace.count / 100
+  const required = [anchor]
+  for (const { steps } of [...keys.slice(0, 1), ...terms.keys])
+    if (steps.size > 0 && !required.some((step) => steps.has(step)))
+      required.push(findBest(steps, rate)!)
+  // The cost of a query depends on the indexes that were created at startup.
+  const indexing = index.steps.findLast(({ input }) => /\bcreate (unique )?index\b/i.test(input))
+  if (indexing && /\d pages\b/.test(focus.message)) required.push(indexing)
+  const ranked = [...scores.keys()]
+    .filter((step) => scores.get(step)! > 0)
+    .sort((a, b) => rate(b) - rate(a))
+  const optional = ranked.filter((step) => scores.get(step)! >= minScore)
+  return { required, optional, remote: ranked.slice(optional.length) }
+}

@@ -1,0 +1,221 @@
+/** Turns the chosen steps into the rows of a history, with notes that follow from their events. */
+import type { StoryNote, StoryRow } from '../protocol/story-types.ts'
+import { EventKind } from '../trace/format.ts'
+import { formatDuration, formatTime, pluralize } from '../trace/text/format-value.ts'
+import { getDurationMs, groupBy, type Step } from './collect-steps.ts'
+import { createRow } from './create-row.ts'
+import type { Focus } from './find-focus.ts'
+import { getSignature, overlaps } from './rank-steps.ts'
+import { formatResponse, shorten } from './step-text.ts'
+
+/** A shorter step gets no note about its duration. */
+const notableMs = 20
+const maxCommits = 3
+
+/** A response has its own row if something that concerns it happens while the caller waits. */
+export function hasResponseRow(focus: Focus, step: Step, chosen: readonly Step[]): boolean {
+  if ((step.kind !== 'call' && step.kind !== 'delivery') || step.endEvent === 0) return false
+  if (step.replyEvent > 0 && step.faults.some(({ event }) => event > step.replyEvent)) return true
+  const isAside = step.activity !== focus.anchor.activity && step.endEvent > focus.harmEvent
+  if (isAside) return false
+  const isPlainAck = step.output === 'ack' && focus.files.rateOwnership(step) === 0
+  if (isPlainAck && step !== focus.anchor) return false
+  return chosen.some(
+    ({ event, from, activity }) =>
+      event > step.event &&
+      event < step.endEvent &&
+      (activity === step.activity ? from !== step.from : step === focus.anchor),
+  )
+}
+
+function describeQueue({ trace, index }: Focus, step: Step): StoryNote[] {
+  const { startEvent, event, to } = step
+  const waitUs =
+    startEvent && trace.time(startEvent) - trace.time(trace.parent(startEvent) || event)
+  const cpuWaitUs =
+    step.kind === 'work' && step.endEvent > 0
+      ? getDurationMs(trace, step) * 1_000 - trace.value(event)
+      : 0
+  if (Math.max(waitUs, cpuWaitUs) < 5_000) return []
+  const ahead = index.steps.filter(
+    (other) =>
+      other.to === to &&
+      other.activity !== step.activity &&
+      other.event < event &&
+      other.replyEvent > event,
+  )
+  const value = [...groupBy(ahead, ({ name }) => name)]
+    .sort((a, b) => b[1].length - a[1].length)
+    .slice(0, 2)
+    .map(([name, { length }]) => `${length} × ${name}`)
+    .join(', ')
+  const notes: StoryNote[] = waitUs > 0 ? [{ kind: 'queued', value: formatDuration(waitUs) }] : []
+  return value === '' ? notes : [...notes, { kind: 'behind', value }]
+}
+
+/** Relates a step to the similar steps before it. */
+function describeRepetition(focus: Focus, step: Step, chosen: readonly Step[]): StoryNote[] {
+  const { trace, index, keys, isNamed } = focus
+  if (!/call|publish|statement/.test(step.kind) || step.transaction?.end === step) return []
+  const notes: StoryNote[] = []
+  const siblings = index.byActivity.get(step.activity)!
+  const previous = siblings.findLast(
+    ({ event, from, to, name, input }) =>
+      event < step.event &&
+      from === step.from &&
+      trace.lane(to).service === trace.lane(step.to).service &&
+      name === step.name &&
+      input === step.input,
+  )
+  if (previous?.isError && previous.endEvent < step.event) {
+    const value = formatDuration(trace.time(step.event) - trace.time(previous.endEvent))
+    notes.push({ kind: 'retry', value })
+  }
+  const rival = chosen.findLast(
+    (other) => index.isClient(other.from) && other.event < step.event && overlaps(other, step),
+  )
+  const writes = ({ activity }: Step) =>
+    chosen.some((other) => other.activity === activity && other.commits.length > 0)
+  if (rival && index.isClient(step.from) && (writes(step) || writes(rival)))
+    notes.push({ kind: 'overlap', value: formatTime(trace.time(rival.event)) })
+  const signature = getSignature(trace, step)
+  const isOfSubject = isNamed && step.kind === 'publish' && keys[0]?.steps.has(step)
+  const alike = (isOfSubject ? [...keys[0]!.steps] : siblings).filter(
+    (other) => other.name === step.name && getSignature(trace, other) === signature,
+  )
+  const shown = alike.filter((other) => chosen.includes(other))
+  if (shown.at(-1) === step && alike.length > shown.length)
+    notes.push({ kind: 'repeats', value: String(alike.length) })
+  return notes
+}
+
+/** States the interval of background work, such as polling, at its first step in the history. */
+function describeInterval(
+  { trace, index }: Focus,
+  step: Step,
+  chosen: readonly Step[],
+): StoryNote[] {
+  const isSame = (other: Step) => other.name === step.name && other.from === step.from
+  if (
+    trace.request(step.event) > 0 ||
+    index.isClient(step.from) ||
+    !/call|statement/.test(step.kind)
+  )
+    return []
+  if (
+    chosen.some(
+      (other) => other.event < step.event && (isSame(other) || other.activity === step.activity),
+    )
+  )
+    return []
+  const times = index.steps
+    .filter((other) => isSame(other) && other.to === step.to)
+    .map(({ event }) => trace.time(event))
+  const gaps = times
+    .slice(1)
+    .map((time, at) => time - times[at]!)
+    .sort((a, b) => a - b)
+  const [low = 0, median = 0, high = 0] = [1, 2, 3].map(
+    (quarter) => gaps[(gaps.length * quarter) >> 2],
+  )
+  return gaps.length >= 3 && high < low * 1.2
+    ? [{ kind: 'interval', value: formatDuration(median) }]
+    : []
+}
+
+function describeOutcome({ trace, message }: Focus, step: Step): StoryNote[] {
+  const { kind, endEvent, replyEvent, transaction } = step
+  if (transaction && !transaction.end && /^(insert|update|delete)/i.test(step.input))
+    return [{ kind: 'uncommitted', value: '' }]
+  if (endEvent === 0) return /call|delivery/.test(kind) ? [{ kind: 'unanswered', value: '' }] : []
+  if (step.arrivalEvent > endEvent)
+    return [{ kind: 'arrives', value: formatTime(trace.time(step.arrivalEvent)) }]
+  if (replyEvent > endEvent) return [{ kind: 'late', value: formatTime(trace.time(replyEvent)) }]
+  const tookMs = getDurationMs(trace, step)
+  const plannedMs = /sleep|work/.test(kind) ? trace.value(step.event) / 1_000 : 0
+  const isNotable = tookMs - plannedMs >= (/\d m?s\b/.test(message) ? notableMs / 2 : notableMs * 5)
+  if (!isNotable || /\d ms/.test(step.output)) return []
+  return [{ kind: 'took', value: formatDuration(tookMs * 1_000) }]
+}
+
+function describeFaults({ trace }: Focus, faults: Step['faults']): StoryNote[] {
+  // A message can be delayed first and then lost, so only its last fault counts.
+  return faults.slice(-1).map(({ kind, event }) => {
+    const route = [trace.instance(event), trace.peer(event)].map((lane) => trace.lane(lane).name)
+    return { kind, value: route.filter(Boolean).join(' → ') }
+  })
+}
+
+const rowKinds: Partial<Record<Step['kind'], StoryRow['kind']>> = {
+  call: 'request',
+  publish: 'message',
+  delivery: 'message',
+  statement: 'statement',
+}
+
+function listCommits({ commits }: Step, wanted: readonly RegExp[]): string[] {
+  const first = wanted.flatMap((pattern) => commits.find((text) => pattern.test(text)) ?? [])
+  const count = commits.length > maxCommits ? maxCommits - 1 : maxCommits
+  const shown = [...new Set([...first, ...commits])].slice(0, count)
+  const rest = commits.length - shown.length
+  const texts = shown.map((text) => shorten(text, 84, wanted))
+  return rest > 0 ? [...texts, `… ${pluralize(rest, 'row')}`] : texts
+}
+
+export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]): StoryRow[] {
+  const { trace, terms, keys, isNamed } = focus
+  const { kind, event, endEvent, replyEvent, from, to, activity, isError } = step
+  const wanted = [...new Set([...keys.slice(0, isNamed ? 1 : 0), ...terms.keys, ...terms.values])]
+    .map(({ pattern }) => pattern)
+    .concat(/create (unique )?index[^;]{0,90}/i)
+  const isSplit = hasResponseRow(focus, step, chosen)
+  const isOnReturn = (fault: { event: number }) =>
+    isSplit && replyEvent > 0 && fault.event > replyEvent
+  const isStatement = kind === 'statement'
+  const isOwn = focus.files.rateOwnership(step) === 1
+  const commits = listCommits(step, wanted)
+  // Committed rows say more than the statement and its result.
+  const isImplied = (text: string) =>
+    commits.length > 0 &&
+    terms.keys.every(({ pattern }) => !pattern.test(text) || pattern.test(commits.join()))
+  const isHttp = kind === 'call' && step.input.startsWith('/')
+  const isCentral = step.activity === focus.anchor.activity
+  const output = isImplied(step.output) ? '' : shorten(step.output, isCentral ? 110 : 80, wanted)
+  const handler = focus.files.search(step)
+  const outcome = describeOutcome(focus, step)
+  const outbound = step.faults.filter((fault) => !isOnReturn(fault))
+  const first = createRow(focus, rowKinds[kind] ?? 'local', event, [from, to], {
+    activity,
+    label: isStatement ? '' : shorten(isHttp ? step.name.split(' ')[0]! : step.name, 48, wanted),
+    detail:
+      !isOwn && isImplied(step.input)
+        ? 'commit'
+        : shorten(step.input, isStatement && isOwn ? 240 : 96, wanted),
+    result: isSplit ? '' : output,
+    commits,
+    isError: isError && !isSplit,
+    notes: [
+      ...step.notes,
+      ...describeFaults(focus, outbound),
+      ...describeRepetition(focus, step, chosen),
+      ...describeInterval(focus, step, chosen),
+      ...describeQueue(focus, step),
+      ...(isSplit ? [] : outcome),
+    ],
+    location: focus.files.locate(event) ?? handler,
+  })
+  if (!isSplit) return [first]
+  // The callee can have succeeded although the caller sees an error.
+  const isLost = isError && replyEvent > 0 && trace.kind(replyEvent) === EventKind.reply
+  const faults = describeFaults(focus, step.faults.filter(isOnReturn))
+  const sent = isLost && faults.length > 0 ? shorten(formatResponse(trace, replyEvent), 40, []) : ''
+  const response = createRow(focus, 'response', endEvent, [to, from], {
+    activity,
+    detail: sent || output,
+    result: sent && output,
+    isError,
+    notes: [...faults, ...outcome],
+    location: handler ?? first.location,
+  })
+  return [first, response]
+}

@@ -1,0 +1,106 @@
+/** Formats the payloads and table rows of a history, and shortens them around what matters. */
+import { EventKind, type TableDefinition, type TableRowChange } from '../trace/format.ts'
+import type { HttpMessage } from '../trace/http-message-payloads.ts'
+import { readHttpRequest, readHttpResponse } from '../trace/http-rows.ts'
+import type { TraceReader } from '../trace/reader.ts'
+import { readDisplayPayload } from '../trace/text/display-payload.ts'
+import { formatValue } from '../trace/text/format-value.ts'
+
+/** A key is found only within this many characters of a payload. */
+export const maxSearchedLength = 4_000
+
+export function formatData(value: unknown): string {
+  if (value === undefined) return ''
+  const text = formatValue(value, maxSearchedLength)
+  return text.startsWith('{ ') && text.endsWith(' }') ? text.slice(2, -2) : text
+}
+
+function formatBody(body: string): string {
+  try {
+    return /^[[{]/.test(body) ? formatData(JSON.parse(body)) : body.slice(0, maxSearchedLength)
+  } catch {
+    return body.slice(0, maxSearchedLength)
+  }
+}
+
+function formatHttp(head: string, { headers = {}, body = '' }: HttpMessage): string {
+  const fields = Object.entries(headers)
+    .filter(([name]) => !/^(content-(type|length)|host)$/.test(name))
+    .map(([name, value]) => `${name}: ${value}`)
+  return [head, ...fields, formatBody(body)].filter(Boolean).join(' · ')
+}
+
+export function formatRequest(trace: TraceReader, row: number): string {
+  const http = readHttpRequest(trace, row)
+  if (http === null) return formatData(trace.payload(row) ?? undefined)
+  return formatHttp(http.path, http)
+}
+
+export function formatResponse(trace: TraceReader, row: number): string {
+  const http = readHttpResponse(trace, row)
+  if (trace.kind(row) === EventKind.reply)
+    return http ? formatHttp(String(http.status), http) : formatData(trace.payload(row)) || 'ok'
+  return http && http.status !== 500
+    ? formatHttp(String(http.status), http)
+    : formatReason(trace, row)
+}
+
+/** Formats the error or the reason that an event records. */
+export function formatReason(trace: TraceReader, row: number): string {
+  const payload = readDisplayPayload(trace, row) ?? ''
+  if (typeof payload === 'string') return payload.replace(/^fault: /, '')
+  const { message, why } = payload as { message?: unknown; why?: unknown }
+  return String(message ?? why ?? formatData(payload))
+}
+
+const formatCell = (cell: string | null = null): string =>
+  cell === null || /^(-?[\d.]+$|[[{])/.test(cell) ? String(cell) : `'${cell}'`
+
+/** An update shows the row's key and the cells that changed. */
+export function formatChange(change: TableRowChange, shape: TableDefinition | undefined): string {
+  const { table, op, before, after } = change
+  const key = shape?.key.length ? shape.key : [0]
+  const cells = (after ?? before ?? []).flatMap((cell, index) => {
+    const name = shape?.columns[index] ?? `column ${index + 1}`
+    if (op === 'update' && before?.[index] !== cell)
+      return `${name}: ${formatCell(before?.[index])} → ${formatCell(cell)}`
+    return op !== 'update' || key.includes(index) ? `${name}: ${formatCell(cell)}` : []
+  })
+  // Timestamps and trace IDs come last, so that shortening removes them first.
+  const isIncidental = (cell: string) => Number(/'(\d{4}-\d\d-\d\d |00-\w{32})/.test(cell))
+  cells.sort((a, b) => isIncidental(a) - isIncidental(b))
+  return `${{ insert: '+ ', delete: '− ', update: '' }[op]}${table} ${cells.join(', ')}`
+}
+
+const randomId = /[\w-]*[\da-f]{12}[\w-]*/g
+
+/** Shortens a text to about `length` characters. It keeps the start and what `wanted` matches. */
+export function shorten(whole: string, length: number, wanted: readonly RegExp[]): string {
+  // Control characters must not reach a terminal.
+  const text = whole
+    .replace(/[\s\p{Cc}]+/gu, ' ')
+    .replace(/(\.\d{3})\d{4,}\b/g, '$1')
+    .replace(/\d{4}-01-01 (00:[\d:]+(?:\.\d{1,3})?)\d*(\+00)?/g, '$1')
+    .replace(/(\D.{0,5}?)\1{7,}/g, '$1$1…')
+    .replace(randomId, (id) =>
+      !/[a-f]/.test(id) || wanted.some((pattern) => pattern.test(id))
+        ? id
+        : id.replace(/([\da-f]{4})[\da-f-]{5,}([\da-f]{3})/, '$1…$2'),
+    )
+  if (text.length <= length) return text
+  const matches = wanted.flatMap((pattern) => {
+    const match = pattern.exec(text)
+    return match ? { from: match.index, to: match.index + match[0].length } : []
+  })
+  if (matches.every(({ to }) => to < length - 8)) return `${text.slice(0, length)}…`
+  let end = Math.max(length >> 2, text.lastIndexOf(' ', length / 2))
+  let result = text.slice(0, end)
+  for (const { from, to } of matches.slice(0, 4).sort((a, b) => a.from - b.from)) {
+    const near = Math.max(from - 24, text.lastIndexOf(' ', from - 8) + 1)
+    const start = near < end + 12 ? end : near
+    const until = Math.max(end, to + Math.max(14, Math.floor(length / 3 / matches.length)))
+    result += (start > end ? ' … ' : '') + text.slice(start, until)
+    end = until
+  }
+  return end < text.length ? `${result}…` : result
+}

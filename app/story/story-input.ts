@@ -1,0 +1,37 @@
+/** What a story is derived from. */
+import type { CheckResult } from '../protocol/run-types.ts'
+import type { MissingRow } from '../sdk/orrery.d.ts'
+import type { TableDefinition, TableRowChange } from '../trace/format.ts'
+import type { TraceReader } from '../trace/reader.ts'
+
+export interface StoryRun {
+  readonly trace: TraceReader
+  readonly shapes: readonly TableDefinition[]
+  readonly changes: readonly TableRowChange[]
+  /** The files that the learner works on. The history prefers their steps. */
+  readonly ownFiles?: readonly string[] | undefined
+  /** A service that plays the users, as in a challenge. Each of its calls starts a request. */
+  readonly client?: string | undefined
+  /** Hides the later events, which would give away the answer to a prediction. */
+  readonly lastEvent?: number | undefined
+  /** Returns a service file, in which the handlers of requests are located. */
+  readonly readFile?: (file: string) => string | undefined
+}
+
+export interface StoryWitness {
+  readonly event: number
+  /** Omit the message for an event that is no failure. */
+  readonly because?: string
+  readonly subject?: string | undefined
+  readonly view?: string
+  /** The name of the check. */
+  readonly check?: string
+  /** True if the check judges the state at the end of the run. */
+  readonly isFinal?: boolean
+  readonly missing?: MissingRow | undefined
+}
+
+export function toStoryWitness({ name, kind, witness, missing }: CheckResult): StoryWitness {
+  const isFinal = kind === 'eventually'
+  return { event: 0, because: name, ...witness, check: name, isFinal, missing: missing?.[0] }
+}

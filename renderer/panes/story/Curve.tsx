@@ -1,0 +1,73 @@
+import type { StoryCurve, StoryRow } from '../../../app/protocol/story-types.ts'
+import { formatCurveValue } from '../../../app/story/format-story.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { t } from '../../base/i18n/translate.ts'
+
+const [leftPx, topPx, bottomPx] = [84, 12, 112]
+
+/** Draws a measurement over time. The side of the limit that violates the check is shaded. */
+export function Curve(props: { curve: StoryCurve; rows: readonly StoryRow[]; widthPx: number }) {
+  const { curve, rows, widthPx } = props
+  const { measure, percentile, of, unit, limit, points } = curve
+  const rightPx = widthPx - 112
+  const [fromMs, toMs] = [points[0]!.atMs, points.at(-1)!.atMs]
+  const top = Math.max(limit ?? 0, ...points.map(({ value }) => value)) || 1
+  const getX = (ms: number) => leftPx + ((ms - fromMs) / (toMs - fromMs || 1)) * (rightPx - leftPx)
+  const getY = (value: number) => bottomPx - (value / top) * (bottomPx - topPx)
+  const isMinimum = measure === 'successes' || measure === 'throughput'
+  const violates = (value: number) => limit !== null && (isMinimum ? value < limit : value > limit)
+  const title = t('story.curve', { measure, percentile, of })
+  const limitText = limit === null ? '' : t('story.limit', { limit: formatCurveValue(limit, unit) })
+  const limitLine = `M${leftPx} ${getY(limit ?? 0)}H${rightPx}`
+  const faults = rows.filter(({ kind, atMs }) => kind === 'fault' && fromMs <= atMs && atMs <= toMs)
+  return (
+    <>
+      <p className="story-title">{title}</p>
+      <svg
+        className="story-curve"
+        width={widthPx}
+        height={bottomPx + 22}
+        role="img"
+        aria-label={[title, limitText].join(', ')}
+      >
+        {limit !== null && (
+          <>
+            <path d={`${limitLine}V${isMinimum ? bottomPx : 4}H${leftPx}`} fill="var(--fail-bg)" />
+            <path d={limitLine} stroke="var(--fail)" strokeDasharray="5 4" />
+            <text className="story-limit" x={rightPx + 10} y={getY(limit) + 4}>
+              {limitText}
+            </text>
+          </>
+        )}
+        <path d={`M${leftPx} 4V${bottomPx}H${rightPx}`} fill="none" stroke="var(--line2)" />
+        {[0, top / 2, top].map((value) => (
+          <text key={value} x={leftPx - 8} y={getY(value) + 4} textAnchor="end">
+            {formatCurveValue(value, unit)}
+          </text>
+        ))}
+        {[...new Set([fromMs, (fromMs + toMs) / 2, toMs])].map((ms) => (
+          <text key={ms} x={getX(ms)} y={bottomPx + 17} textAnchor="middle">
+            {formatTime(Math.round(ms / 10) * 10_000)}
+          </text>
+        ))}
+        {faults.map(({ event, atMs }) => (
+          <path
+            key={event}
+            d={`M${getX(atMs)} ${bottomPx}V12m-4 -10l8 8m0 -8l-8 8`}
+            stroke="var(--fail)"
+          />
+        ))}
+        <polyline points={points.map(({ atMs, value }) => [getX(atMs), getY(value)]).join(' ')} />
+        {points.map(({ atMs, value }) => (
+          <circle
+            key={atMs}
+            cx={getX(atMs)}
+            cy={getY(value)}
+            r={3}
+            fill={violates(value) ? 'var(--fail)' : 'var(--subject)'}
+          />
+        ))}
+      </svg>
+    </>
+  )
+}

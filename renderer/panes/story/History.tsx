@@ -1,0 +1,139 @@
+import { type Story, type StoryRow, storyFaultKinds } from '../../../app/protocol/story-types.ts'
+import { getActivityLetter } from '../../../app/story/format-story.ts'
+import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
+import type { SourceLocation } from '../../../app/trace/source-lines.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { placeMachines, placeRow } from './place-row.ts'
+
+export interface HistoryProps {
+  readonly story: Story
+  readonly widthPx: number
+  /** The lab's services, in the order of their colors. */
+  readonly services: readonly string[]
+  readonly onShowEvent: (event: number) => void
+  readonly onShowCode: (location: SourceLocation) => void
+}
+
+const timePx = 84
+const tones = ['context', 'subject', 'other', 'third']
+const harmfulNotes: readonly string[] = [...storyFaultKinds, 'threw', 'harm', 'end', 'missing']
+
+export function History(props: HistoryProps & { title: string }) {
+  const { story, title, services, onShowEvent, onShowCode } = props
+  const isNarrow = props.widthPx < 760
+  const widthPx = Math.max(200, props.widthPx - timePx - (isNarrow ? 36 : 112))
+  const { gapPx, getX } = placeMachines(story.machines, widthPx)
+  const columns = { gridTemplateColumns: `${timePx}px ${widthPx}px minmax(0, 1fr)` }
+  const isDown = (machine: string, at: number) =>
+    story.rows
+      .slice(0, at + 1)
+      .some(
+        ({ path, untilEvent = 0 }) => path[0] === machine && story.rows[at]!.event <= untilEvent,
+      )
+  return (
+    <>
+      <p className="story-title">{title}</p>
+      <div className="story-machines" aria-hidden="true">
+        {story.machines.map((name) => (
+          <span key={name} title={name} style={{ left: timePx + getX(name), maxWidth: gapPx - 2 }}>
+            <i
+              style={{ background: getServiceColorByName(services, getServiceOfInstance(name)) }}
+            />
+            {name}
+          </span>
+        ))}
+      </div>
+      <ol className="story-rows" aria-label={title}>
+        {story.rows.map((row, at) => {
+          const { kind, event, activity, location } = row
+          const time = formatTime(row.atMs * 1_000)
+          const place = location && `${location.file}:${location.line}`
+          return (
+            <li
+              key={`${kind}/${event}`}
+              data-kind={kind}
+              data-tone={tones[activity]}
+              style={columns}
+            >
+              <button
+                type="button"
+                className="story-time"
+                title={t('story.showEvent')}
+                onClick={() => onShowEvent(event)}
+              >
+                {time} <b>{getActivityLetter(story, activity)}</b>
+              </button>
+              <div className="story-lanes">
+                {story.machines.map((name) => (
+                  <i key={name} data-down={isDown(name, at)} style={{ left: getX(name) }} />
+                ))}
+                <Step row={row} xs={row.path.map(getX)} widthPx={widthPx} />
+              </div>
+              {place && (
+                <button
+                  type="button"
+                  className="story-code"
+                  title={place}
+                  aria-label={place}
+                  onClick={() => onShowCode(location)}
+                >
+                  {!isNarrow && <span className="cut">{location.file.split('/').at(-1)}</span>}:
+                  {location.line}
+                </button>
+              )}
+            </li>
+          )
+        })}
+      </ol>
+    </>
+  )
+}
+
+function Step({ row, xs, widthPx }: { row: StoryRow; xs: readonly number[]; widthPx: number }) {
+  const { kind, path, result, commits, notes, isError } = row
+  const { leftPx, rightPx, pill, side, label, detail } = placeRow(row, xs, widthPx)
+  const isArrow = xs.length > 1
+  const isLost = isError && notes.some((note) => note.kind === 'drop')
+  const margins = {
+    marginLeft: side === 'right' ? rightPx + 10 : 0,
+    marginRight: side === 'left' ? widthPx - leftPx + 10 : 0,
+  }
+  return (
+    <div className="story-step" data-error={isLost || (isError && result === '')}>
+      <span className="hidden-text">{path.join(' → ')}</span>
+      {(isArrow ? xs.slice(0, -1) : xs).map((x) => (
+        <i key={x} className={kind === 'fault' ? 'story-cross' : 'story-dot'} style={{ left: x }} />
+      ))}
+      {isArrow && (
+        <span className="story-arrow" style={{ left: leftPx, width: rightPx - leftPx }}>
+          {pill && <span lang="en">{pill}</span>}
+          <i
+            className={isLost ? 'story-cross' : 'story-head'}
+            data-end={xs[0] === leftPx ? 'right' : 'left'}
+          />
+        </span>
+      )}
+      <div className="story-text" data-side={side} style={margins}>
+        {label + detail + result !== '' && (
+          <span className="story-data" lang="en">
+            <b>{label}</b> {detail} {result && <em data-error={isError}>⇒ {result}</em>}
+          </span>
+        )}
+        {commits.length > 0 && (
+          <span className="story-commits" title={t('story.committed')}>
+            {commits.map((text) => (
+              <span key={text}>{text}</span>
+            ))}
+          </span>
+        )}
+        {notes.map(({ kind: note, value }) => (
+          <span key={note} className="story-note" data-harm={harmfulNotes.includes(note)}>
+            {t(`storyNote.${note}`, { value })}
+          </span>
+        ))}
+      </div>
+    </div>
+  )
+}

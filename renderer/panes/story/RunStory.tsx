@@ -1,0 +1,59 @@
+/** Shows the story of a failed check or of an event of the displayed run. */
+import { useMemo } from 'react'
+import { usersService } from '../../../app/challenge/count-calls.ts'
+import type { CheckResult } from '../../../app/protocol/run-types.ts'
+import { type StoryWitness, toStoryWitness } from '../../../app/story/story-input.ts'
+import { tellStory } from '../../../app/story/tell-story.ts'
+import type { SourceLocation } from '../../../app/trace/source-lines.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getVariantFileText } from '../../base/store/variant-files.ts'
+import { listServicesInColorOrder } from '../../workspace/current-run/service-order.ts'
+import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
+import { StoryDrawing } from './StoryDrawing.tsx'
+
+interface Props {
+  readonly onShowCode?: ((location: SourceLocation) => void) | undefined
+}
+
+export function CheckStory({ check, onShowCode }: Props & { check: CheckResult }) {
+  const witness = useMemo(() => toStoryWitness(check), [check])
+  return <RunStory witness={witness} onShowCode={onShowCode} />
+}
+
+export function EventStory(props: Props & { event: number; subject?: string | undefined }) {
+  const { event, subject, onShowCode } = props
+  const witness = useMemo(() => ({ event, subject }), [event, subject])
+  return <RunStory witness={witness} onShowCode={onShowCode} />
+}
+
+function RunStory({ witness, onShowCode }: Props & { witness: StoryWitness }) {
+  const store = useRunStore()
+  const trace = useRun((run) => run.reader)
+  const request = useRun(({ result, cover, runRequest }) => (result || cover ? runRequest : null))
+  const lastEvent = useRun(({ cover }) => cover?.row)
+  const story = useMemo(() => {
+    if (request === null) return null
+    const { contents } = labStore.get()
+    const { code = {}, variant, exercise } = request
+    const { shapes, changes } = store.state
+    const editable = contents?.summary.description?.exercises.find(({ id }) => id === exercise)
+    const readFile = (file: string) =>
+      code[file] ?? (contents ? getVariantFileText(contents, code, variant, file) : undefined)
+    const ownFiles = editable?.editable ?? Object.keys(code)
+    const client = contents?.challenge && usersService
+    return tellStory({ trace, shapes, changes, readFile, ownFiles, client, lastEvent }, witness)
+  }, [store, trace, request, witness, lastEvent])
+  if (story === null) return null
+  return (
+    <StoryDrawing
+      story={story}
+      services={listServicesInColorOrder(trace)}
+      onShowCode={onShowCode ?? ((location) => revealSourceLocation(location, true))}
+      onShowEvent={(event) => {
+        store.pause()
+        store.seek(event)
+      }}
+    />
+  )
+}

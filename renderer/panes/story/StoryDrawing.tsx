@@ -1,0 +1,37 @@
+import type { Story } from '../../../app/protocol/story-types.ts'
+import { CodeText } from '../../base/controls/CodeText.tsx'
+import { useElementSize } from '../../base/controls/use-element-size.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { Curve } from './Curve.tsx'
+import { History, type HistoryProps } from './History.tsx'
+import './story.css'
+
+/** A message that starts with a key or a machine keeps its spelling. */
+function toCaption({ message, names, machines }: Story): string {
+  const [word = ''] = message.split(' ')
+  const isProse = /^[a-z]+$/.test(word) && ![...names, ...machines].includes(word)
+  const text = isProse ? message[0]!.toUpperCase() + message.slice(1) : message
+  return /[.?!]$/.test(text) ? text : `${text}.`
+}
+
+/** Draws the message of a failure, its curve if it has one, and the history of its subject. */
+export function StoryDrawing(props: Omit<HistoryProps, 'widthPx'>) {
+  const { story } = props
+  const { message, curve, rows, subject } = story
+  const { ref, widthPx } = useElementSize<HTMLDivElement>()
+  const title = subject
+    ? t('story.historyOf', { subject })
+    : t(curve ? 'story.example' : 'story.history')
+  return (
+    <div ref={ref} className="story">
+      {message !== '' && (
+        <p className="story-caption" lang="en">
+          <CodeText text={toCaption(story)} />
+        </p>
+      )}
+      {curve && widthPx > 0 && <Curve curve={curve} rows={rows} widthPx={widthPx} />}
+      {rows.length > 0 && <History {...props} title={title} widthPx={widthPx} />}
+      {rows.length === 0 && <p className="dim">{t('story.empty')}</p>}
+    </div>
+  )
+}

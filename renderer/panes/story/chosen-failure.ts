@@ -1,0 +1,17 @@
+import { type CheckResult, isCheckViolated } from '../../../app/protocol/run-types.ts'
+import { createStore, useStore } from '../../create-store.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+
+const chosenFailureStore = createStore<{ check: string | null }>({ check: null })
+
+/** Chooses the check whose story is shown, by its name or ID. Null closes the story. */
+export function chooseFailure(check: string | null): void {
+  chosenFailureStore.set({ check })
+}
+
+/** Returns the chosen check if it has failed in the displayed run. */
+export function useChosenFailure(): CheckResult | undefined {
+  const chosen = useStore(chosenFailureStore, ({ check }) => check)
+  const checks = useRun(({ result }) => result?.checks)
+  return checks?.filter(isCheckViolated).find(({ id, name }) => id === chosen || name === chosen)
+}
