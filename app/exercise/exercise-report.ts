@@ -1,4 +1,5 @@
 /** Derives what the app and the command line say about a verdict. */
+
 import type {
   ExerciseDescription,
   ExerciseTargetMeasurement,
@@ -7,6 +8,7 @@ import type {
   GradedTrial,
 } from '../protocol/exercise-types.ts'
 import type { LabDescription } from '../protocol/lab-description.ts'
+import type { Story } from '../protocol/story-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { toStandardWording } from '../trace/text/standard-wording.ts'
 import { getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
@@ -40,6 +42,8 @@ export interface ReportedFailure {
     readonly knobs: readonly { readonly id: string; readonly value: string }[]
   } | null
   readonly observed: string
+  /** Null if the code did not run to its end. */
+  readonly story: Story | null
   /** The trace row to show, or 0 for the end of the run. */
   readonly event: number
   /** Null if the failure concerns the whole run. */
@@ -174,6 +178,7 @@ function reportFailure(
     injected: failed && describeInjection(lab, failed, context?.faults ?? failed.faults),
     observed: toStandardWording(cause === '' ? message : `${message}\n\n${cause}`),
     event: context?.event ?? failed?.event ?? 0,
+    story: context?.story ?? null,
     atMs: context?.atMs ?? null,
     location: errorLocation ?? context?.location ?? null,
   }

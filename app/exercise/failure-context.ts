@@ -1,134 +1,61 @@
-/** Finds the faults that led to a failure and the learner's line that was involved in it. */
+/** Finds the faults that touched the subject of a failure, and the learner's line that led to it. */
+
 import type { FailureContext } from '../protocol/exercise-types.ts'
+import type { Story, StoryRow } from '../protocol/story-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
-import { findCausalChain } from '../trace/causal-chain.ts'
-import { EventKind } from '../trace/format.ts'
+import { matchesFaultTarget } from '../trace/fault-target-names.ts'
 import type { TraceReader } from '../trace/reader.ts'
 
-export interface FailingRun {
-  readonly trace: TraceReader
-  /** The row of the witness. A witness that names no event has the last row. */
-  readonly event: number
-  /** True for an `eventually` check, which any fault in the run can affect. */
-  readonly concernsWholeRun: boolean
-  /** The triggered faults of the scenario, and those that grading added. */
-  readonly scenarioFaults: readonly Fault[]
-  readonly addedFaults: readonly Fault[]
-  /** Returns undefined for a file that the learner cannot edit. */
-  readonly readLearnerFile: (file: string) => string | undefined
-}
-
-export function findFailureContext(run: FailingRun): Omit<FailureContext, 'measured'> {
-  const { trace, event, scenarioFaults, addedFaults } = run
-  const hasMoment = event > 0 && event < trace.count
-  const requestRows = hasMoment ? listRequestRows(trace, event) : []
-  // A witness often names the start of a request that failed later.
-  const lastRow =
-    hasMoment && !run.concernsWholeRun ? Math.max(event, requestRows.at(-1) ?? 0) : trace.count
-  const all = [...scenarioFaults, ...addedFaults]
-  const isEarlier = (fault: Fault) => precedesRow(trace, fault, all, lastRow)
-  // An added fault can cause the failure of an earlier request, as a crash that loses its data
-  // does.
-  const added = addedFaults.some(isEarlier) ? addedFaults.filter(isEarlier) : addedFaults
-  // An `eventually` check judges the final state, which the request's last step has produced.
-  const moment = run.concernsWholeRun ? Math.max(event, requestRows.at(-1) ?? 0) : event
-  const isWholeRequest = requestRows.length > 0 && (moment > event || startsRequest(trace, event))
-  const causes = isWholeRequest ? requestRows : hasMoment ? findCausalChain(trace, event, 200) : []
-  return {
-    event: moment,
-    atMs: hasMoment ? trace.time(moment) / 1000 : null,
-    faults: [...scenarioFaults.filter(isEarlier), ...added],
-    location: findLastLearnerLine(run, causes),
-  }
-}
-
-function startsRequest(trace: TraceReader, row: number): boolean {
-  const kind = trace.kind(row)
-  const isCall = kind === EventKind.send || kind === EventKind.arrive
-  return isCall && trace.lane(trace.instance(row)).kind === 'load'
-}
-
-function listRequestRows(trace: TraceReader, event: number): number[] {
-  const request = startsRequest(trace, event) ? event : trace.request(event)
-  if (request === 0) return []
-  return listRows(trace, request, (row) => trace.request(row) === request)
-}
-
-function listRows(trace: TraceReader, first: number, matches: (row: number) => boolean): number[] {
-  const rows: number[] = []
-  for (let row = first; row <= trace.count; row++) if (matches(row)) rows.push(row)
-  return rows
-}
-
-/** A write explains a failure better than another call, and a call better than any other step. */
-function rankEvent(trace: TraceReader, row: number): number {
-  const kind = trace.kind(row)
-  if (kind === EventKind.query) {
-    const sql = trace.name(row)
-    if (/^\s*(insert|update|delete|merge)\b/i.test(sql)) return 3
-    return /^(begin|commit|rollback)$/.test(sql) ? 1 : 2
-  }
-  if (kind === EventKind.send || kind === EventKind.publish) return 2
-  return kind === EventKind.reply ? 0 : 1
-}
-
-/** A response has no line in the trace, so it is attributed to the start of its handler. */
-function findHandlerLine(source: string, method: string): number {
-  return source.split('\n').findIndex((line) => line.includes(`handle('${method}'`)) + 1
-}
-
-function findLastLearnerLine(
-  { trace, readLearnerFile }: FailingRun,
-  rows: readonly number[],
-): FailureContext['location'] {
-  let best: { rank: number; location: FailureContext['location'] } = { rank: 0, location: null }
-  for (const row of rows) {
-    const lane = trace.lane(trace.instance(row))
-    const file = trace.module(row) ?? `${lane.service}.ts`
-    const source = lane.kind === 'service' ? readLearnerFile(file) : undefined
-    const rank = rankEvent(trace, row)
-    if (source === undefined || rank < best.rank) continue
-    const isReply = trace.kind(row) === EventKind.reply
-    const line = isReply ? findHandlerLine(source, trace.name(row)) : trace.line(row)
-    if (line > 0) best = { rank, location: { file, line, atMs: trace.time(row) / 1000 } }
-  }
-  return best.location
-}
-
-/** A fault that cannot be found in the trace counts as earlier, so that no cause is omitted. */
-function precedesRow(
+/** `faults` are the triggered faults of the run, and `ownFiles` are the learner's files. */
+export function findFailureContext(
   trace: TraceReader,
-  fault: Fault,
-  all: readonly Fault[],
-  row: number,
-): boolean {
-  const trigger = fault.kind === 'crash' ? fault.when : fault
-  if ('atMs' in trigger) return trigger.atMs * 1000 <= trace.time(row)
-  if ('fromMs' in trigger) return trigger.fromMs * 1000 <= trace.time(row)
-  if ('event' in trigger) return trigger.event <= row
-  return (findTriggerRow(trace, fault, all) ?? 0) <= row
+  story: Story,
+  faults: readonly Fault[],
+  ownFiles: readonly string[],
+): Omit<FailureContext, 'measured'> {
+  const { event } = story
+  const line = story.rows
+    .filter((row) => row.activity > 0 && row.event <= event)
+    .filter(({ location }) => location !== null && ownFiles.includes(location.file))
+    .sort((a, b) => rankRow(a) - rankRow(b))
+    .at(-1)
+  return {
+    event,
+    atMs: event < trace.count ? trace.time(event) / 1000 : null,
+    // Overlapping transactions have no event of their own, and they concern every request.
+    faults: faults.filter(
+      (fault) =>
+        fault.kind === 'overlap' || story.faults.some((row) => isRowOf(trace, row, fault, faults)),
+    ),
+    location: line ? { ...line.location!, atMs: line.atMs } : null,
+    story,
+  }
 }
 
-function findTriggerRow(trace: TraceReader, fault: Fault, all: readonly Fault[]) {
-  const isLane = (index: number, target: string) => {
-    const { name, service } = trace.lane(index)
-    return target === name || target === service
+/** A write explains a failure better than another step, and a response explains it least. */
+function rankRow({ kind, detail }: StoryRow): number {
+  if (kind === 'statement' && /^(insert|update|delete|merge)\b/i.test(detail)) return 2
+  return kind === 'response' ? 0 : 1
+}
+
+function isRowOf(trace: TraceReader, row: number, fault: Fault, all: readonly Fault[]): boolean {
+  if (fault.kind === 'overtake') return /overtaken/.test(String(trace.payload(row)))
+  if (trace.kindName(row) !== fault.kind) return false
+  const isLane = (target: string, lane: number) => matchesFaultTarget(target, trace.lane(lane))
+  if ('from' in fault) {
+    const { kind, from, to, nth } = fault
+    const isOnLink = (at: number) =>
+      trace.kindName(at) === kind && isLane(from, trace.instance(at)) && isLane(to, trace.peer(at))
+    let earlier = all.filter(
+      (other) => other.kind === kind && other.from === from && other.to === to && other.nth < nth,
+    ).length
+    for (let at = 1; at < row; at++) if (isOnLink(at)) earlier--
+    return earlier === 0 && isOnLink(row)
   }
-  if (fault.kind === 'crash') {
-    const isCrashAtCall = (row: number) =>
-      trace.kind(row) === EventKind.crash &&
-      isLane(trace.instance(row), fault.target) &&
-      /^(before|after) /.test(String(trace.payload(row)))
-    return listRows(trace, 1, isCrashAtCall)[0]
-  }
-  if (!('from' in fault) || fault.kind === 'deliver') return undefined
-  const { kind, from, to, nth } = fault
-  const earlier = all.filter(
-    (other) => other.kind === kind && other.from === from && other.to === to && other.nth < nth,
-  )
-  const isOnLink = (row: number) =>
-    trace.kind(row) === EventKind[kind] &&
-    isLane(trace.instance(row), from) &&
-    isLane(trace.peer(row), to)
-  return listRows(trace, 1, isOnLink)[earlier.length]
+  if ('target' in fault && !isLane(fault.target, trace.instance(row))) return false
+  if (fault.kind === 'partition' && trace.payload(row) !== `${fault.a} – ${fault.b}`) return false
+  const trigger = fault.kind === 'crash' ? fault.when : fault
+  const startMs = 'atMs' in trigger ? trigger.atMs : 'fromMs' in trigger ? trigger.fromMs : null
+  if (startMs === null) return !String(trace.payload(row)).startsWith('at ')
+  return Math.abs(startMs * 1000 - trace.time(row)) < 1
 }

@@ -1,4 +1,5 @@
 /** The request and result types of exercise grading. */
+
 import type {
   AlternativeSolution,
   Edit,
@@ -10,6 +11,7 @@ import type {
 import type { RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
+import type { Story } from './story-types.ts'
 
 /** A requirement whose `checks` are IDs. A constraint that names no check has none. */
 export interface DescribedRequirement extends Readonly<Requirement> {
@@ -112,10 +114,11 @@ export interface FailureContext {
   readonly event: number
   /** The time of that row, or null if the failure concerns the whole run. */
   readonly atMs: number | null
-  /** The faults that can have caused it, including those of the scenario. */
+  /** The faults that touched its subject, including those of the scenario. */
   readonly faults: readonly Fault[]
   /** The line of the learner's code that most directly led to it. */
   readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
+  readonly story: Story
   /** The measurements of this run. */
   readonly measured: readonly ExerciseTargetMeasurement[]
 }

@@ -132,7 +132,12 @@ export interface CheckResult {
    * The counterexample of a failed check, or the occurrence of an observed `sometimes` check. It is
    * the first of `count`.
    */
-  readonly witness: { readonly event: number; readonly because: string } | null
+  readonly witness: {
+    readonly event: number
+    readonly because: string
+    readonly subject?: string
+    readonly view?: string
+  } | null
   readonly count: number
   /** The first 50 table rows that the witnesses report as missing. Absent if there are none. */
   readonly missing?: readonly MissingRow[]

@@ -14,6 +14,7 @@ export interface StoryNote {
     | 'queued'
     | 'behind'
     | 'sleep'
+    | 'timer'
     | 'work'
     | 'unanswered'
     | 'late'
@@ -91,6 +92,8 @@ export interface Story {
   readonly event: number
   /** The subject's most important events, the most important one first. */
   readonly evidence: readonly number[]
+  /** The events of the faults that touched the subject. */
+  readonly faults: readonly number[]
   readonly machines: readonly string[]
   /** With a curve, the rows follow one of the measured requests. */
   readonly rows: readonly StoryRow[]

@@ -1305,6 +1305,13 @@ export interface Witness {
   because: string
   /** A row that should exist but does not. The map displays a placeholder for it. */
   missing?: MissingRow
+  /**
+   * The key whose history explains the failure, such as `o-17` or `customer 3`. By default, it is
+   * derived from `because` and from the payload at `event`.
+   */
+  subject?: string
+  /** The title of the view that shows the failure. The default is one that contains the subject. */
+  view?: string
 }
 /** A row that is expected in a table but is missing. */
 export interface MissingRow {

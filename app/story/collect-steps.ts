@@ -71,7 +71,8 @@ export function collectSteps(run: StoryRun, event: number): StepIndex {
   return new StepCollector(run, Math.max(1, last - maxEvents), last)
 }
 
-export const getLastEvent = ({ event, endEvent }: Step): number => Math.max(event, endEvent)
+export const getLastEvent = ({ kind, event, endEvent }: Step): number =>
+  kind === 'sleep' ? event : Math.max(event, endEvent)
 
 /** A step without an outcome lasts until the end of the run. */
 export const getDurationMs = (trace: TraceReader, { event, endEvent }: Step): number =>
@@ -189,6 +190,12 @@ class StepCollector implements StepIndex {
       case 'work': {
         const notes = [{ kind, value: formatDuration(trace.value(row)) }]
         return this.#add(row, kind, { notes, endEvent: 0 })
+      }
+      case 'timer': {
+        const notes = [{ kind, value: formatDuration(trace.value(row)) }]
+        // The trace does not record whether a timer is cleared, so it lasts until it is due.
+        const endEvent = trace.rowAt(trace.time(row) + trace.value(row))
+        return trace.request(row) > 0 ? this.#add(row, 'sleep', { notes, endEvent }) : undefined
       }
       case 'declare':
       case 'deadLetter': {

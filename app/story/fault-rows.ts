@@ -62,7 +62,14 @@ function touches(focus: Focus, fault: MachineFault, steps: readonly Step[]): boo
   // A crash erases what an instance remembers of the subject between two steps.
   const losesData = trace.lane(lane).kind !== 'database' || /disk/.test(formatReason(trace, from))
   if (kind !== 'crash' || !losesData || !involved.some(({ event }) => event < from)) return false
-  return isBlamed || involved.some((step) => step.event > from || step.kind === 'state')
+  if (isBlamed || involved.some((step) => step.event > from || step.kind === 'state')) return true
+  // The subject was still only in memory if the instance had neither stored it nor passed it on.
+  const last = involved.toSorted((a, b) => a.event - b.event).at(-1)!
+  const later = index.byActivity.get(last.activity)!.filter(({ event }) => event >= last.event)
+  return (
+    harmEvent === trace.count &&
+    !later.some((step) => step.from === lane && /call|publish|statement/.test(step.kind))
+  )
 }
 
 const maxFaultRows = 3

@@ -20,6 +20,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   queued: 'It is queued for {value}.',
   behind: 'Ahead of it: {value}.',
   sleep: 'It waits for {value}.',
+  timer: 'It sets a timer for {value}.',
   work: 'It needs {value} of CPU time.',
   unanswered: 'No response arrives.',
   late: 'The handler still finishes at {value}.',

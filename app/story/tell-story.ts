@@ -98,7 +98,7 @@ export function tellStory(whole: StoryRun, witness: StoryWitness): Story {
   const message = toStandardWording(witness.because ?? '')
   const focus = findFocus(run, witness, message)
   if (focus === null) {
-    const lists = { evidence: [], machines: [], rows: [], names: [] }
+    const lists = { evidence: [], faults: [], machines: [], rows: [], names: [] }
     return { message, subject: '', event: trace.count, curve: null, ...lists }
   }
   const { keys, terms, harmEvent, curve, anchor } = focus
@@ -119,16 +119,27 @@ export function tellStory(whole: StoryRun, witness: StoryWitness): Story {
   const activities = [...new Set([0, anchor.activity, ...all.map(({ activity }) => activity)])]
   const ofSubject = focus.isNamed ? steps.filter((step) => keys[0]?.steps.has(step)) : []
   // The subject's last step has produced the final state.
-  const isSettled = harmEvent === trace.count && ofSubject.length > 0
+  const hasMoment = witness.event > 0 && witness.event < trace.count
+  const isSettled = harmEvent === trace.count && (hasMoment || ofSubject.length > 0)
+  const lastEvents = [
+    ...[anchor, ...ofSubject].map(getLastEvent),
+    ...all
+      .filter(({ kind, activity }) => kind === 'fault' || activity === anchor.activity)
+      .map(({ event }) => event),
+  ]
   const instances = terms.lanes.map((lane) => trace.lane(lane).name)
   return {
     message,
     subject: ofSubject.length > 0 ? keys[0]!.label : '',
     ...(witness.view !== undefined && { view: witness.view }),
-    event: isSettled ? Math.max(...[anchor, ...ofSubject].map(getLastEvent)) : harmEvent,
+    event: isSettled ? Math.max(...lastEvents) : harmEvent,
     evidence: (ofSubject.length > 0 ? ofSubject : steps).flatMap((step) => [
       ...new Set([getLastEvent(step), step.event]),
     ]),
+    faults: [
+      ...all.filter(({ kind }) => kind === 'fault'),
+      ...steps.flatMap(({ faults }) => faults),
+    ].map(({ event }) => event),
     machines,
     rows: joinHops(all, machines).map((row) => ({
       ...row,

@@ -60,7 +60,8 @@ test('the user solves one exercise, and the others keep their own code', async (
   await test.step('a failure marks the line that led to it', async () => {
     await first.typeAnswer(createShop(chargeLater), 'shop.ts')
     expect(await first.grade()).toMatch(/Shop crashes at.*shop\.ts, line 4/s)
-    await expect(app.code.locator('.line-note.fail')).toBeVisible()
+    await expect(app.code.locator('.line-note')).toContainText('before the failure')
+    await expect(app.code.locator('.line-note.fail')).toHaveCount(0)
     expect(await first.listMarks()).toEqual(['Met', 'Not met', 'Not tested'])
   })
 

@@ -37,7 +37,7 @@ test('grades a wrong and a correct solution by keyboard', { tag: '@smoke' }, asy
     await panes.replaceCode(tooEarly)
     await page.keyboard.press('ControlOrMeta+Enter')
     await expect(result).toContainText('0 events were published for it', { timeout: 90_000 })
-    await expect(result).toContainText(/What was injected.*order crashes/i)
+    await expect(result).toContainText(/Scenario: .*order crashes/i)
     expect(await exercise.listMarks()).toContain('Not met')
     expect(await exercise.listMarks()).toContain('Not tested')
     const editor = await panes.code.locator('.code-view').boundingBox()

@@ -25,7 +25,7 @@ test('the three layouts', async ({ orrery }) => {
 
   await panes.showLayout('Solve')
   await page.getByRole('button', { name: /^Check my solution/ }).click()
-  await expect(page.getByText('What was observed')).toBeVisible()
+  await expect(page.locator('.story-rows')).toBeVisible()
   // Monaco colors the code when the window is idle.
   await page.locator('.view-line span', { hasText: /^import$/ }).waitFor()
   await save('solve')

@@ -121,6 +121,7 @@ describe('run', () => {
     expect(rows.length).toBeGreaterThan(3)
     expect(rows.length).toBeLessThanOrEqual(40)
     for (const row of rows) expect(row).toMatch(/^ +\d+\.\d{3} ms {2}\S+ +\w+/)
+    expect(out).toMatch(/^History of o-505\n.*committed: \+ orders id: 'o-505'.*order crashes/ms)
     expect(out).toMatch(/^Checks\n/m)
     expect(out).toMatch(/^ {2}✗ failed +(always|eventually) /m)
     expect(out).toMatch(/^Latency \(ms\) +count +rate\/s +P50 +P95 +P99 +P99\.9 +max$/m)

@@ -1,4 +1,5 @@
 /** Executes the runs of one grading job, with either the answer or the reference solution. */
+
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import type { FailedExerciseRun } from '../../app/protocol/exercise-types.ts'
 import type { RunProblem, RunSpec } from '../../app/protocol/run-types.ts'
@@ -6,6 +7,7 @@ import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
 import type { RunSession } from '../../app/runtime/run-session.ts'
 import { isOverlapFault } from '../../app/sweep/race-candidates.ts'
+import type { TableDefinition, TableRowChange } from '../../app/trace/format.ts'
 import { isRunProblem } from './compile-lab.ts'
 import type { SimulationThreadMessage } from './messages.ts'
 import type { PreparedRun, SimulationRunner } from './simulation-runner.ts'
@@ -21,6 +23,8 @@ export type GradingRunSettings = Pick<
 interface GradingRunObserver {
   /** Called before the first event, and again if the run is repeated. */
   readonly onStart?: (session: RunSession) => void
+  /** Makes the run record its committed rows, and receives them before `onFinish`. */
+  readonly onChanges?: (changes: readonly TableRowChange[], shapes: TableDefinition[]) => void
   /** Called after the checks, while the trace is still available. */
   readonly onFinish?: (session: RunSession, inputs: RunInputs, outcome: FinishedRunOutcome) => void
 }
@@ -72,7 +76,7 @@ export class GradingRunExecutor {
   async execute(
     code: LabFileMap,
     { faults, ...settings }: GradingRunSettings,
-    { onStart = () => {}, onFinish }: GradingRunObserver = {},
+    { onStart = () => {}, onChanges, onFinish }: GradingRunObserver = {},
   ): Promise<FinishedRunOutcome | RunProblem> {
     const { runner, run, post } = this.#job
     const { exercise, ...shared } = this.#shared
@@ -90,12 +94,16 @@ export class GradingRunExecutor {
     }
     const { prepared, memory } = this.#latest
     const schedule = { seed: settings.seed, faults }
-    const options = { exercise, watch: onStart }
+    const options = { exercise, watch: onStart, history: onChanges !== undefined }
     const completed = await runSweepSchedule(runner, prepared, schedule, memory, options)
     if (isRunProblem(completed)) return completed
     if (runner.stopping) return stoppedProblem
     // The observer is host code, so it must not run with the lab's changes to built-in objects.
     runner.realm.api.leaveLabCode()
+    onChanges?.(completed.tables.changes, [
+      ...completed.tables.finalTableDefinitions(),
+      ...prepared.databases.flatMap(({ state }) => state.tableDefinitions),
+    ])
     onFinish?.(completed.session, prepared.inputs, completed.outcome)
     completed.session.release()
     // Only an exercise with `editable` has a reference solution. Without one, race tests could not

@@ -130,6 +130,8 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
       : {
           event: resolveWitnessEvent(first, lastEvent),
           because: roundDecimals(first.because),
+          ...(first.subject && { subject: String(first.subject) }),
+          ...(first.view && { view: String(first.view) }),
         }
   const missing = found.flatMap(parseMissingRow).slice(0, maxMissingRows)
   const rows = missing.length === 0 ? {} : { missing }

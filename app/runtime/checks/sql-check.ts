@@ -49,6 +49,7 @@ export function evaluateSqlCheck(
   const columnValues = columns.flatMap((column, i) =>
     column.name === 'event' ? [] : [`${column.name} = ${first[i] ?? 'null'}`],
   )
+  const [subject, view] = [getCell('subject'), getCell('view')]
   const isRow = Number.isInteger(event) && event >= 1 && event <= lastEvent
   return {
     name,
@@ -58,6 +59,8 @@ export function evaluateSqlCheck(
     witness: {
       event: isRow ? event : lastEvent,
       because: getCell('because') ?? (columnValues.join(', ') || 'the query returned a row'),
+      ...(subject && { subject }),
+      ...(view && { view }),
     },
     count: rows.length,
   }

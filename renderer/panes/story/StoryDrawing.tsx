@@ -7,11 +7,15 @@ import { History, type HistoryProps } from './History.tsx'
 import './story.css'
 
 /** A message that starts with a key or a machine keeps its spelling. */
-function toCaption({ message, names, machines }: Story): string {
+export function StoryCaption({ message, names }: Pick<Story, 'message' | 'names'>) {
   const [word = ''] = message.split(' ')
-  const isProse = /^[a-z]+$/.test(word) && ![...names, ...machines].includes(word)
+  const isProse = /^[a-z]+$/.test(word) && !names.includes(word)
   const text = isProse ? message[0]!.toUpperCase() + message.slice(1) : message
-  return /[.?!]$/.test(text) ? text : `${text}.`
+  return (
+    <p className="story-caption" lang="en">
+      <CodeText text={/[.?!]$/.test(text) ? text : `${text}.`} />
+    </p>
+  )
 }
 
 /** Draws the message of a failure, its curve if it has one, and the history of its subject. */
@@ -25,9 +29,7 @@ export function StoryDrawing(props: Omit<HistoryProps, 'widthPx'>) {
   return (
     <div ref={ref} className="story">
       {message !== '' && (
-        <p className="story-caption" lang="en">
-          <CodeText text={toCaption(story)} />
-        </p>
+        <StoryCaption message={message} names={[...story.names, ...props.services]} />
       )}
       {curve && widthPx > 0 && <Curve curve={curve} rows={rows} widthPx={widthPx} />}
       {rows.length > 0 && <History {...props} title={title} widthPx={widthPx} />}

@@ -1,4 +1,5 @@
 /** Holds the options, progress, and result of a sweep. */
+
 import type { ApiEventPayload, ApiParams } from '../../../app/contract/api.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { toApiFailure } from '../../../app/contract/errors.ts'
@@ -12,12 +13,14 @@ import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
+import { showRunView } from '../../base/store/visible-panes.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { createStore } from '../../create-store.ts'
 import {
   getNextRunRequest,
   startRunAndSeek,
 } from '../../workspace/run-settings/start-and-stop-run.ts'
+import { chooseFailure } from '../story/chosen-failure.ts'
 
 export interface SweepFormOptions {
   mode: SweepMode
@@ -165,7 +168,7 @@ export function stopCurrentSweep(): void {
 
 /** Runs a finding's schedule with the code that the sweep used, and seeks to the failure. */
 export function openSweepViolation(
-  finding: Pick<SweepViolation, 'seed' | 'faults' | 'event'>,
+  finding: Pick<SweepViolation, 'seed' | 'faults' | 'event'> & { readonly check?: string },
 ): void {
   const { request } = sweepStore.get()
   if (request === null) return
@@ -189,5 +192,9 @@ export function openSweepViolation(
     ...(code === undefined ? {} : { code }),
   }
   showLabLayout('explore')
+  if (finding.check !== undefined) {
+    chooseFailure(finding.check)
+    showRunView('checks')
+  }
   startRunAndSeek(spec, finding.event)
 }

@@ -3,6 +3,7 @@ import type { ChallengeSpec } from '../../../app/challenge/challenge-types.ts'
 import { analyzeSystem } from '../../../app/challenge/design-workspace.ts'
 import type { SystemPart } from '../../../app/challenge/edit-system.ts'
 import { systemFile } from '../../../app/challenge/parse-system.ts'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -54,6 +55,7 @@ export function DesignFigure(props: {
   const isRunning = useRun(({ phase }) => phase === 'starting' || phase === 'running')
   const description = useStore(labStore, ({ contents }) => contents?.summary.description)
   const scenario = useRun(({ runRequest }) => runRequest?.scenario)
+  const failed = useRun(({ result }) => result?.checks.find(isCheckViolated))
   const row = useRun(({ cursorRow }) => (run ? cursorRow : 0))
   const nowUs = useRun((state) => (run ? state.nowUs : 0))
   // Nothing is busy at either end of a run, so the diagram shows the means there.
@@ -80,7 +82,11 @@ export function DesignFigure(props: {
           <span className="cut">{isRunning ? t('challenge.running') : t('challenge.noRun')}</span>
         ) : (
           <>
-            <b>{describeBusiestMachine(run)}</b>
+            <b>
+              {failed && !run.bottleneck
+                ? `${t('exercise.notMet')} ${failed.name}`
+                : describeBusiestMachine(run)}
+            </b>
             <span className="cut num">
               {title} · {moment}
             </span>

@@ -3,6 +3,7 @@ import { analyzeSystem } from '../../../app/challenge/design-workspace.ts'
 import { hasPart, type SystemPart } from '../../../app/challenge/edit-system.ts'
 import { systemFile } from '../../../app/challenge/parse-system.ts'
 import type { ChallengeContents } from '../../../app/contract/challenges.ts'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -17,7 +18,9 @@ import { userVariant } from '../../base/store/variant-files.ts'
 import { useStore } from '../../create-store.ts'
 import { ExportViewMenu } from '../../panes/export/ExportMenu.tsx'
 import { playFigure } from '../../panes/figure/figure-playback.ts'
-import { useRunStore } from '../../workspace/current-run/use-run.ts'
+import { chooseFailure, useChosenFailure } from '../../panes/story/chosen-failure.ts'
+import { CheckStory } from '../../panes/story/RunStory.tsx'
+import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
 import { AddPartMenu } from './AddPartMenu.tsx'
 import { useSelectedStage } from './challenge-store.ts'
 import { DesignFigure, useDesignRun } from './DesignFigure.tsx'
@@ -45,6 +48,8 @@ export function DesignMap({ challenge }: { challenge: ChallengeContents }) {
   if (declared && resolved && design?.declared !== declared)
     setDesign({ declared, machines: resolved.machines })
   const run = useDesignRun()
+  const chosen = useChosenFailure()
+  const failed = useRun(({ result }) => result?.checks.find(isCheckViolated))
   const runStore = useRunStore()
   const [selection, setSelection] = useState<SystemPart | null>(null)
   const selected = canEdit && declared && selection && hasPart(declared, selection) && selection
@@ -91,6 +96,11 @@ export function DesignMap({ challenge }: { challenge: ChallengeContents }) {
             {t('challenge.playTrial')}
           </Button>
         )}
+        {run && failed && (
+          <Button weight="quiet" onClick={() => chooseFailure(chosen ? null : failed.name)}>
+            {t(chosen ? 'story.showDiagram' : 'story.show')}
+          </Button>
+        )}
         <Bill challenge={challenge} bill={resolved?.bill} />
         <ExportViewMenu view="lab-view" />
       </div>
@@ -110,12 +120,18 @@ export function DesignMap({ challenge }: { challenge: ChallengeContents }) {
         </p>
       )}
       <div className="rest">
-        {design && (
-          <DesignFigure
-            {...{ design, spec, run }}
-            selected={selected || null}
-            onSelect={canEdit && declared ? setSelection : undefined}
-          />
+        {run && chosen && !selected ? (
+          <div className="scroll story-pane">
+            <CheckStory check={chosen} />
+          </div>
+        ) : (
+          design && (
+            <DesignFigure
+              {...{ design, spec, run }}
+              selected={selected || null}
+              onSelect={canEdit && declared ? setSelection : undefined}
+            />
+          )
         )}
       </div>
       {selected && (

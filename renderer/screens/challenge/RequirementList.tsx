@@ -98,7 +98,7 @@ function Requirement(props: JudgedDesign & { requirement: DesignRequirement; tit
           />
         )}
         {moment && code && (
-          <Button icon="jump" onClick={() => showFailingMoment(lab, code, moment)}>
+          <Button icon="jump" onClick={() => showFailingMoment(lab, code, moment, requirement.id)}>
             {t('challenge.showFailure')}
           </Button>
         )}

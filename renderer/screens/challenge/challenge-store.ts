@@ -1,4 +1,5 @@
 /** Tracks the user's progress in each challenge, and the submission that is being judged. */
+
 import { findEstimatedTrial, hashDesign } from '../../../app/challenge/design-workspace.ts'
 import { challengePlatform } from '../../../app/challenge/platform.ts'
 import type { JudgingProgress, RunMoment } from '../../../app/challenge/verdict-types.ts'
@@ -12,6 +13,7 @@ import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
 import { type FileTextsByName, userVariant } from '../../base/store/variant-files.ts'
 import { panesStore, showRunView } from '../../base/store/visible-panes.ts'
 import { createStore, useStore } from '../../create-store.ts'
+import { chooseFailure } from '../../panes/story/chosen-failure.ts'
 import { chooseScenario } from '../../workspace/run-settings/select-scenario.ts'
 import { startRunAndSeek } from '../../workspace/run-settings/start-and-stop-run.ts'
 
@@ -125,15 +127,17 @@ export function findEarlierPassVersion(
   return versions.includes(challengePlatform.version) ? undefined : versions.at(-1)
 }
 
-/** Repeats the run in which a requirement failed, and seeks to the failure. */
+/** Repeats the run in which a requirement failed, and shows the story of `check` or the diagram. */
 export function showFailingMoment(
   lab: string,
   code: FileTextsByName,
   { scenario, seed, event }: RunMoment,
+  check: string | null = null,
 ): void {
   const settings = { scenario, seed, knobs: { schedule: seed }, faults: [], history: true }
   // A maximized editor hides the diagram and the timeline, which show the failure.
   panesStore.set({ isCodeMaximized: false })
   showRunView('map')
+  chooseFailure(check)
   startRunAndSeek({ lab, variant: userVariant, code: { ...code }, ...settings }, event)
 }

@@ -24,6 +24,7 @@ export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisib
   const lab = useStore(labStore, (all) => all)
   // The figure closes by itself when another attempt or exercise replaces this one.
   const [attemptInFigure, setAttemptInFigure] = useState<GradingAttempt | null>(null)
+  const [event, setEvent] = useState<number>()
   const momentButton = useRef<HTMLButtonElement>(null)
   const getMarks = useLineMarks(state)
   useRelevantLine(state, isVisible)
@@ -47,11 +48,14 @@ export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisib
         <ResultPanel
           state={state}
           momentButton={momentButton}
-          onShowMoment={() => setAttemptInFigure(attempt)}
+          onShowMoment={(chosen) => {
+            setEvent(chosen)
+            setAttemptInFigure(attempt)
+          }}
         />
       </div>
       {showsFigure && report.failure && (
-        <Moment attempt={attempt} failure={report.failure} onClose={closeFigure} />
+        <Moment attempt={attempt} failure={report.failure} event={event} onClose={closeFigure} />
       )}
     </div>
   )
@@ -73,7 +77,9 @@ function useLineMarks({ contents, attempt, report: { failure } }: ExerciseState)
         location.atMs === null
           ? t('exercise.errorHere')
           : t('exercise.ledToFailure', { time: formatTime(location.atMs * 1_000) })
-      return [...marks, { line: location.line, kind: 'executing', colour: 'fail', text: note }]
+      // A line that only ran before the failure can be correct.
+      const colour = location.atMs === null ? 'fail' : 's0'
+      return [...marks, { line: location.line, kind: 'executing', colour, text: note }]
     },
     [startingCode, attempt, failure],
   )

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import type { ReportedFailure } from '../../../app/exercise/exercise-report.ts'
+import { chooseView } from '../../../app/story/choose-view.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -15,24 +16,29 @@ import { type GradingAttempt, startFailedRun } from './grading-store.ts'
 export function FailureMoment(props: {
   attempt: GradingAttempt
   failure: ReportedFailure
+  /** A step of the history to show instead of the harm. */
+  event: number | undefined
   onClose: () => void
 }) {
-  const { attempt, failure, onClose } = props
+  const { attempt, failure, event, onClose } = props
   const back = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     back.current?.focus()
     const spec = startFailedRun(attempt)
-    const unsubscribe = runStore.subscribe(() => {
-      const { spec: displayed, phase, rows, reader } = runStore.state
+    const show = () => {
+      const { spec: displayed, phase, rows, reader, views } = runStore.state
       if (displayed !== spec || phase === 'starting' || phase === 'running') return
       if (rows < reader.count) return
       unsubscribe()
-      const row = Math.min(failure.event || rows, rows)
+      const row = Math.min(event ?? (failure.event || rows), rows)
+      const view = failure.story && chooseView({ ...failure.story, event: row }, views)
       runStore.seek(row)
-      cueFigure({ title: null, part: null, row, plays: false })
-    })
+      cueFigure({ title: view?.title ?? null, part: null, row: view?.event ?? row, plays: false })
+    }
+    const unsubscribe = runStore.subscribe(show)
+    show()
     return unsubscribe
-  }, [attempt, failure.event])
+  }, [attempt, failure.event, failure.story, event])
   const explore = () => {
     showLabLayout('explore')
     showWindowView('run')

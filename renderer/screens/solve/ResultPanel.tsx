@@ -5,12 +5,12 @@ import { Button } from '../../base/controls/Button.tsx'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { useStore } from '../../create-store.ts'
 import { UntestedRaces } from '../../panes/sweep/UntestedRaces.tsx'
-import { describeInjection, formatReproduction } from './describe-injection.ts'
+import { formatReproduction } from './describe-injection.ts'
+import { FailureStory } from './FailureStory.tsx'
 import { getGradedEdits, isBeingGraded, submitExercise } from './grading-store.ts'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import { ClosingQuestion } from './Solution.tsx'
@@ -20,7 +20,7 @@ import type { ExerciseState } from './use-exercise-state.ts'
 
 interface ResultProps {
   readonly state: ExerciseState
-  readonly onShowMoment: () => void
+  readonly onShowMoment: (event?: number) => void
   readonly momentButton: Ref<HTMLButtonElement>
 }
 
@@ -86,13 +86,9 @@ function OutdatedNote({ state: { exercise, attempt } }: { state: ExerciseState }
   return <span className="solve-outdated">{t('exercise.resultOutdated')}</span>
 }
 
-/** The longer text gets the wider column, so that the panel stays low. */
-const getColumnWeight = (text: string): number => Math.min(240, Math.max(120, text.length))
-
 function Failure(props: ResultProps & { failure: ReportedFailure }) {
   const { state, failure } = props
-  const { requirement, injected, observed, atMs, location } = failure
-  const injection = injected ? describeInjection(injected) : ''
+  const { requirement, injected, atMs } = failure
   const heading =
     requirement === null ? (
       t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
@@ -105,7 +101,7 @@ function Failure(props: ResultProps & { failure: ReportedFailure }) {
     <>
       <OutdatedNote state={state} />
       {injected && (
-        <Button ref={props.momentButton} icon="play" onClick={props.onShowMoment}>
+        <Button ref={props.momentButton} icon="play" onClick={() => props.onShowMoment()}>
           {atMs === null
             ? t('exercise.showThisRun')
             : t('exercise.showMoment', { time: formatTime(atMs * 1_000) })}
@@ -115,33 +111,11 @@ function Failure(props: ResultProps & { failure: ReportedFailure }) {
   )
   return (
     <Panel tone="failed" heading={heading} actions={actions}>
-      <div className="solve-facts">
-        {injected && (
-          <div style={{ flexGrow: getColumnWeight(injection) }}>
-            <h3 className="cut" title={injected.scenarioTitle}>
-              {t('exercise.injected')} <span>· {injected.scenarioTitle}</span>
-            </h3>
-            <p>
-              <CodeText text={injection} />
-            </p>
-          </div>
-        )}
-        <div style={{ flexGrow: getColumnWeight(observed) }}>
-          {injected && <h3>{t('exercise.observed')}</h3>}
-          <p className="solve-observed">
-            <CodeText text={observed} />{' '}
-            {location && (
-              <button
-                type="button"
-                className="solve-link"
-                onClick={() => revealSourceLocation(location, true)}
-              >
-                {t('exercise.fileAndLine', { file: location.file, line: location.line })}
-              </button>
-            )}
-          </p>
-        </div>
-      </div>
+      <FailureStory
+        failure={failure}
+        services={state.contents.summary.description?.services ?? []}
+        onShowEvent={props.onShowMoment}
+      />
     </Panel>
   )
 }

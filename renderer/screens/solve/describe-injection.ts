@@ -21,10 +21,14 @@ function describeFault({ fault, count }: InjectedFault): string {
 }
 
 /** Returns a sentence for each fault and parameter. Parameter names are enclosed in backticks. */
-export function describeInjection({ faults, knobs }: NonNullable<ReportedFailure['injected']>) {
+export function describeInjection({
+  scenarioTitle,
+  faults,
+  knobs,
+}: NonNullable<ReportedFailure['injected']>) {
   const sentences = [
+    t('story.scenario', { title: scenarioTitle }),
     ...faults.map((fault) => toSentence(describeFault(fault))),
-    ...(faults.length === 0 ? [t('exercise.noFault')] : []),
     ...knobs.map(({ id, value }) => t('exercise.knobValue', { id: `\`${id}\``, value })),
   ]
   return sentences.join(' ')

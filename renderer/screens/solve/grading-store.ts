@@ -17,6 +17,7 @@ import {
   type WorkspaceState,
 } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
+import { chooseFailure } from '../../panes/story/chosen-failure.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import {
   startPresetRun,
@@ -85,6 +86,7 @@ function subscribeToGrading(): void {
     if (!answer || !isBeingGraded(answer) || (answer.run ?? run) !== run) return
     storeAttempt({ ...answer, verdict })
     if (verdict.solved) replaceEarlierRun(answer)
+    else if (verdict.context && isAnswerOpen(answer)) startFailedRun({ ...answer, verdict })
   })
 }
 
@@ -170,9 +172,18 @@ function getFailedRunRequest({
   }
 }
 
-/** Repeats the failed run of an attempt, and returns its request. */
+function isAnswerOpen({ lab, revision, exercise }: GradingAttempt): boolean {
+  const { id, contents, variant, exercise: workspace } = labStore.get()
+  const isOpen = id === lab && getRevisionParam(lab).revision === revision
+  return isOpen && variant === userVariant && workspace === getExerciseWorkspace(contents, exercise)
+}
+
+/** Displays the failed run of an attempt, and returns its request. */
 export function startFailedRun(attempt: GradingAttempt): ApiParams<'startRun'> | null {
   const spec = getFailedRunRequest(attempt)
+  const { spec: displayed, phase } = runStore.state
+  if (phase !== 'failed' && JSON.stringify(displayed) === JSON.stringify(spec)) return displayed
+  chooseFailure(attempt.verdict?.failed?.check ?? null)
   if (spec !== null) void startRunWithSettings(spec)
   return spec
 }

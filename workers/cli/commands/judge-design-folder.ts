@@ -1,5 +1,7 @@
 /** Implements `challenge run` and `challenge submit`. */
+
 import type { Challenge } from '../../../app/challenge/challenge-library.ts'
+import { usersService } from '../../../app/challenge/count-calls.ts'
 import {
   type JudgingHost,
   type JudgingRequest,
@@ -8,16 +10,15 @@ import {
 import { challengePlatform } from '../../../app/challenge/platform.ts'
 import type { DesignVerdict, JudgingProgress } from '../../../app/challenge/verdict-types.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import type { ChallengeArgs } from '../args/challenge.ts'
-import {
-  formatProblemLine,
-  formatTraceSection,
-  formatUncaughtErrorsSection,
-} from '../output/run-report.ts'
+import { formatProblemLine, formatUncaughtErrorsSection } from '../output/run-report.ts'
+import { formatCheckStory } from '../output/story-report.ts'
 import { formatDesignVerdict } from '../output/verdict-report.ts'
 import { readDesignFolder } from '../read-design-folder.ts'
 import { assertKnownName, type CliCommandContext } from '../resolve-run-arguments.ts'
+import { addRowChanges } from './run.ts'
 
 /** Returns the exit code. Without `--fail-on-violation`, it is 0 for a design that fails. */
 export async function judgeDesignFolder(
@@ -32,17 +33,22 @@ export async function judgeDesignFolder(
   let details: string[] = []
   const run: JudgingHost['run'] = async (spec, onTrace) => {
     const trace = new TraceReader()
-    const showsTrace = args.action === 'run' && !args.json
     const job = context.supervisor.run(spec, (report) => {
       if (report.type !== 'trace') return
       onTrace(report)
-      if (showsTrace) trace.append(report)
+      if (!args.json) trace.append(report)
     })
     context.setActiveJob(job)
     const done = await job.done
-    const hasFailed = done.result.checks.some(({ held }) => !held)
+    const failed = args.json ? undefined : done.result.checks.find(isCheckViolated)
+    // An overloaded run is too expensive to repeat, and its curve needs no rows.
+    const traced =
+      failed && !failed.measurement
+        ? await addRowChanges(context, spec, { trace, done })
+        : { trace, done }
+    const design = { client: usersService, ownFiles: Object.keys(files) }
     details = [
-      ...(showsTrace && hasFailed ? formatTraceSection(terminal, trace, done) : []),
+      ...formatCheckStory(terminal, spec, { ...traced, ...design }, failed),
       ...formatUncaughtErrorsSection(terminal, done),
     ]
     return done

@@ -3,7 +3,12 @@
 import { formatStalledRunMessage } from '../../../app/contract/stalled-run-message.ts'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
-import type { RunProgress, RunSpec } from '../../../app/protocol/run-types.ts'
+import {
+  isCheckViolated,
+  type RunDoneReport,
+  type RunProgress,
+  type RunSpec,
+} from '../../../app/protocol/run-types.ts'
 import type { TracePart } from '../../../app/trace/format.ts'
 import { TraceReader } from '../../../app/trace/reader.ts'
 import { computeLaneColumnWidth, formatTraceRow } from '../../../app/trace/text/format-trace.ts'
@@ -27,6 +32,7 @@ import {
   formatWarningsSection,
 } from '../output/run-report.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
+import { formatCheckStory } from '../output/story-report.ts'
 import { formatElapsedMs, groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { evaluateRun, reportVerdict } from '../output/violation-exit-code.ts'
@@ -69,6 +75,9 @@ export async function executeRunCommand(
       stringifyLosslessJson(compared === null ? done.result : { ...done.result, comparisons }),
     )
   } else {
+    const failed = done.result.checks.find(isCheckViolated)
+    const ownFiles = prepared.description.exercises.find(({ id }) => id === spec.exercise)?.editable
+    const run = failed ? await addRowChanges(context, spec, { trace, done }) : { trace, done }
     const claims =
       compared === null
         ? formatUnevaluatedComparisons(terminal, prepared.description)
@@ -77,6 +86,7 @@ export async function executeRunCommand(
       ...(watcher === null ? formatTraceSection(terminal, trace, done) : []),
       ...formatChecksSection(terminal, trace, done),
       ...claims,
+      ...formatCheckStory(terminal, spec, { ...run, ownFiles }, failed),
       ...formatLatencySection(terminal, done),
       ...formatUncaughtErrorsSection(terminal, done, spec),
       ...formatUntriggeredFaultsSection(terminal, done),
@@ -141,6 +151,19 @@ export async function runWithProgress(
   const done = await work.done
   end()
   return { trace, done }
+}
+
+/** Recording committed rows slows a run down, so only a run that has failed is repeated for them. */
+export async function addRowChanges(
+  context: CliCommandContext,
+  spec: RunSpec,
+  run: { trace: TraceReader; done: RunDoneReport },
+): Promise<typeof run> {
+  const { shapes, result } = run.done
+  if (spec.history || shapes.length === 0 || result.host !== 'simulation' || result.error)
+    return run
+  const { done } = await runWithProgress(context, { ...spec, history: true }, false)
+  return done.result.fingerprint === result.fingerprint ? { ...run, done } : run
 }
 
 function formatProgress(spec: RunSpec, latest: RunProgress | null, elapsedMs: number): string {

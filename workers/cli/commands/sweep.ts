@@ -2,9 +2,11 @@
  * The `sweep` command searches many runs for a failed check and prints the smallest failing
  * schedule.
  */
+
 import { availableParallelism } from 'node:os'
 import { stringifyLosslessJson } from '../../../app/formats/lossless-json.ts'
 import type { LabProcessReport } from '../../../app/protocol/lab-process-messages.ts'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import type { SweepProgress, SweepResult, SweepSpec } from '../../../app/protocol/sweep-types.ts'
 import { sweepAndShrink } from '../../../app/supervisor/sweep-and-shrink.ts'
 import { parseDatabaseTarget } from '../../../app/trace/fault-target-names.ts'
@@ -12,6 +14,7 @@ import { pluralize } from '../../../app/trace/text/format-value.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { saveReplayFile } from '../output/save-replay.ts'
+import { formatCheckStory } from '../output/story-report.ts'
 import { formatSweepCoverage } from '../output/sweep-coverage.ts'
 import {
   formatSweepFindings,
@@ -60,15 +63,26 @@ export async function executeSweepCommand(
   const { result } = await work.done
   end()
   const { shard } = spec
+  const wantsStory = !request.json && !shard && result.error === null
+  const failure =
+    wantsStory || file !== undefined ? await repeatSmallestFailure(context, spec, result) : null
   if (!request.json) {
+    const story =
+      wantsStory && failure
+        ? formatCheckStory(terminal, failure.spec, failure.run, failure.check)
+        : []
     const scope = shard
       ? ['', describeShard(shard)]
       : formatSweepCoverage(spec.mode, result, terminal.width)
-    await terminal.print(...formatSweepFindings(terminal, spec, result, code), ...scope)
+    await terminal.print(...formatSweepFindings(terminal, spec, result, code), ...story, ...scope)
   } else if (shard) await terminal.print(serializeSweepShard(result, shard, { title, spec, code }))
   else await terminal.print(stringifyLosslessJson(result))
   if (file !== undefined)
-    terminal.printError(await saveSmallestFailure(context, file, spec, result))
+    terminal.printError(
+      failure
+        ? await saveReplayFile(file, failure.spec, failure.run.trace, failure.run.done)
+        : `${file} was not written because no check failed.`,
+    )
   return reportSweepOutcome(terminal, spec, result, code, request)
 }
 
@@ -88,20 +102,21 @@ function createSweepSpec(
   return { base, ...options, ...(failOnViolation || options.shard ? { audit: true } : {}) }
 }
 
-/** Repeats the smallest failing schedule and saves it as a replay. Returns a status message. */
-async function saveSmallestFailure(
+async function repeatSmallestFailure(
   context: CliCommandContext,
-  file: string,
   { base, mode }: SweepSpec,
   { shrunk, first }: SweepResult,
-): Promise<string> {
+) {
   const found = shrunk[0] ?? first
-  if (found === null) return `${file} was not written because no check failed.`
+  if (found === null) return null
   const faults = [...(base.faults ?? []), ...found.faults]
   const scenarioFaults = mode === 'seeds' ? {} : { withoutScenarioFaults: true }
   const spec = { ...base, ...scenarioFaults, seed: found.seed, faults }
-  const { trace, done } = await runWithProgress(context, spec, true)
-  return saveReplayFile(file, spec, trace, done)
+  const run = await runWithProgress(context, { ...spec, history: true }, true)
+  const check = run.done.result.checks
+    .filter(isCheckViolated)
+    .find(({ name }) => name === found.check)
+  return { spec, run, check }
 }
 
 function formatProgress(latest: SweepProgress | null, elapsedMs: number): string {

@@ -1,4 +1,5 @@
 /** Formats the task of an exercise and the verdict on an answer. */
+
 import {
   createExerciseReport,
   type InjectedFault,
@@ -13,6 +14,7 @@ import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import { formatTime, pluralize } from '../../../app/trace/text/format-value.ts'
 import { formatFaultForTerminal } from './format-fault.ts'
 import { formatRerunCommand } from './run-report.ts'
+import { formatStorySection } from './story-report.ts'
 import { groupDigits, wrapText } from './table.ts'
 import type { Terminal } from './terminal.ts'
 
@@ -145,7 +147,6 @@ function formatFailure(terminal: Terminal, failure: ReportedFailure): string[] {
     `Scenario: ${scenarioTitle}`,
     ...knobs.map(({ id, value }) => `- ${id} is ${value}`),
     ...faults.map((fault) => `- ${formatInjectedFault(fault)}`),
-    ...(faults.length === 0 ? ['No fault preceded the failure.'] : []),
   ]
   const place = location && `${location.file}:${location.line}`
   const role = location?.atMs === null ? 'The error is at' : 'Your line that led to it:'
@@ -158,5 +159,6 @@ function formatFailure(terminal: Terminal, failure: ReportedFailure): string[] {
     ),
     ...formatSection(terminal, `What was observed${time}`, formatText(terminal, '  ', observed)),
     ...(place === null ? [] : [`  ${role} ${place}`]),
+    ...(failure.story ? formatStorySection(terminal, failure.story) : []),
   ]
 }

@@ -65,12 +65,15 @@ export interface SweepScheduleRunOptions {
   readonly watch?: (session: RunSession) => void
   /** The ID of an exercise whose check is also evaluated. */
   readonly exercise?: string
+  /** Records the committed row changes. */
+  readonly history?: boolean
 }
 
 /** A finished run and its outcome. */
 export interface EvaluatedScheduleRun {
   readonly session: RunSession
   readonly outcome: FinishedRunOutcome
+  readonly tables: Pick<StartableRun, 'changes' | 'finalTableDefinitions'>
 }
 
 /**
@@ -96,7 +99,7 @@ async function runOnce(
   prepared: PreparedRun,
   { seed, faults }: Pick<SweepSchedule, 'seed' | 'faults'>,
   memory: TraceBufferPool,
-  { watch, exercise }: SweepScheduleRunOptions,
+  { watch, exercise, history = false }: SweepScheduleRunOptions,
 ): Promise<EvaluatedScheduleRun | RunProblem> {
   memory.releaseAll()
   const { keepsMetrics } = memory
@@ -106,10 +109,13 @@ async function runOnce(
     faults: [...prepared.inputs.faults, ...faults],
     keepsMetrics,
   }
-  const ready = await runner.begin({ ...prepared, inputs }, createRecording(memory, inputs))
+  const ready = await runner.begin(
+    { ...prepared, inputs },
+    { ...createRecording(memory, inputs), history },
+  )
   if (isRunProblem(ready)) return ready
   const { session } = ready
   watch?.(session)
   await runner.advance(session)
-  return { session, outcome: await runner.evaluateChecks(prepared, ready, exercise) }
+  return { session, tables: ready, outcome: await runner.evaluateChecks(prepared, ready, exercise) }
 }

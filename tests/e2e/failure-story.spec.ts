@@ -1,0 +1,67 @@
+/** A failed exercise and a failed design show the history of their subject. */
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { findAxeViolations } from './axe.ts'
+import { ExercisePageObject } from './exercise-page.ts'
+import { expect, test } from './fixtures.ts'
+import { AppPageObject } from './panes.ts'
+
+test.use({ viewport: { width: 1440, height: 900 } })
+
+async function screenshot(page: Page, name: string): Promise<void> {
+  const folder = process.env.ORRERY_SHOTS
+  if (folder) await page.screenshot({ path: path.join(folder, `story-${name}.png`) })
+}
+
+test('a failed exercise leads to its code, its run, and its moment', async ({ orrery }) => {
+  const page = await orrery.open('#two-phase-commit')
+  const app = new AppPageObject(page)
+  await expect(page.locator('figcaption').first()).toBeVisible()
+  const exercise = new ExercisePageObject(app, 'log-decisions')
+  await exercise.enter()
+  await exercise.grade()
+  const history = page.getByRole('list', { name: 'History of t-502' })
+  await expect(history).toContainText(/coordinator crashes.*'prepared' → 'aborted'/)
+  await expect(app.code.locator('.line-note.fail')).toHaveCount(0)
+  await screenshot(page, 'solve')
+  expect.soft(await findAxeViolations(page, { within: '.solve-result' })).toEqual([])
+  await history
+    .getByRole('button', { name: /^bank\.ts:/ })
+    .last()
+    .click()
+  await expect(page.getByRole('tab', { name: /^bank\.ts/, selected: true })).toBeVisible()
+
+  await app.showLayout('Explore')
+  await expect(page.locator('.transport')).toContainText(/\d+ failed/)
+  await expect(page.getByText('Outdated')).toHaveCount(0)
+  await page.getByRole('tab', { name: /^Checks/ }).click()
+  await expect(history).toBeVisible()
+  await screenshot(page, 'explore')
+
+  await app.showLayout('Solve')
+  await page.getByRole('button', { name: /^Show this moment, at/ }).click()
+  await expect(page.locator('.solve-moment figure')).toContainText('t-502')
+  await screenshot(page, 'moment')
+})
+
+const deletesRow = `import { db, handle } from 'orrery'
+await db.migrate('create table links (code text primary key, key text unique, url text)')
+const insert = 'insert into links values ($1, $2, $3) on conflict (key) do update set key = $2 returning code'
+const find = async (sql: string, values: string[]) => (await db.query(sql, values)).rows[0]
+handle('shorten', ({ key, url }) => find(insert, [crypto.randomUUID().slice(0, 7), key, url]))
+handle('resolve', async ({ code }) => (await find('select url from links where code = $1', [code])) ?? { url: null })
+handle('disable', async ({ code }) => (await find('delete from links where code = $1', [code])) ?? {})
+// Done.`
+
+test('a failed design shows what happened to the key between two requests', async ({ orrery }) => {
+  const page = await orrery.open('#challenge-url-shortener')
+  await page.getByRole('tab', { name: 'api.ts' }).click()
+  await new AppPageObject(page).replaceCode(deletesRow)
+  await page.getByRole('button', { name: 'Submit stage 1' }).click()
+  await page.getByRole('button', { name: 'Show the failure' }).first().click({ timeout: 240_000 })
+  const history = page.getByRole('list', { name: /^History of/ })
+  await expect(history).toContainText(/shorten.*delete from links.*shorten/)
+  await screenshot(page, 'challenge')
+  await page.getByRole('button', { name: 'Show the diagram' }).click()
+  await expect(page.locator('.design-figure figcaption')).toContainText('Not met:')
+})
