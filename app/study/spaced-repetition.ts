@@ -121,6 +121,20 @@ export function selectDueCards<Card extends { lab: string; question: string }>(
   ]
 }
 
+/** Returns the cards whose last grade since a time is "Again", in the order of those grades. */
+export function selectMissedCards<Card extends { lab: string; question: string }>(
+  cards: readonly Card[],
+  reviews: readonly FlashcardReview[],
+  sinceMs: number,
+): readonly Card[] {
+  const missed = new Set<string>()
+  for (const review of reviews.filter(({ at }) => Date.parse(at) >= sinceMs)) {
+    missed.delete(getStudyCardKey(review))
+    if (review.grade === 1) missed.add(getStudyCardKey(review))
+  }
+  return [...missed].flatMap((key) => cards.find((card) => getStudyCardKey(card) === key) ?? [])
+}
+
 /** Formats an interval such as `10 min` or `3 days`. */
 export function formatReviewInterval(ms: number): string {
   const units = [

@@ -63,6 +63,10 @@ function describeLimiter(run: ViewRun): GateData {
   const marginMs = Math.max(15, (toMs - fromMs) / 12)
   const usage = describeUsage(run)
   const hasLimiter = usage.store !== undefined || countOf(run, 'script', 429) > 0
+  const limitText =
+    usage.store?.shape === 'bucket'
+      ? `Limit: ${run.knobs.burst} at once, ${limit} in ${windowMs / 1_000} s`
+      : `The limit is ${limit} requests in ${windowMs / 1_000} s.`
   const omissions = [
     hasLimiter &&
       !usage.store &&
@@ -75,9 +79,7 @@ function describeLimiter(run: ViewRun): GateData {
     algorithm: hasLimiter ? usage.algorithm : 'no limit',
     server: describeServer(run),
     clients: { subject: 'script', others: 'other users' },
-    limit: hasLimiter
-      ? { text: `The limit is ${limit} requests in ${windowMs / 1_000} s.`, count: limit, windowMs }
-      : undefined,
+    limit: hasLimiter ? { text: limitText, count: limit, windowMs } : undefined,
     requests: listRequests(run, 'script'),
     latencyScaleMs: run.scenario === 'bursts' ? 500 : 1_000,
     period: { fromMs: fromMs - marginMs, toMs: toMs + marginMs },
@@ -126,6 +128,11 @@ export default [
       'bursts/pattern': (run) => [
         after(run, 1, 'Each admitted request takes one token from the script’s bucket.'),
         after(run, 6, 'The bucket is empty, so the gateway rejects the rest of the burst.'),
+        after(
+          run,
+          40,
+          'The gateway admitted one request for each token, and the bucket now refills.',
+        ),
         after(
           run,
           41,

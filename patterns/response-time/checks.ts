@@ -227,9 +227,8 @@ export default [
     'The P95 response time exceeds six times the mean processing time',
     (run) => {
       const p95 = measurePercentile(run, 0.95)
-      const call = listServed(run).find(({ latencyMs }) => latencyMs === p95)
       const because = `The P95 response time was ${formatMs(p95)}.`
-      return p95 > 6 * run.knobs.serviceMs ? { event: call?.endEvent, because } : undefined
+      return p95 > 6 * run.knobs.serviceMs ? { because } : undefined
     },
     { id: 'twenty-waits-three-times', role: 'demonstration', scenarios: ['busy'] },
   ),

@@ -88,7 +88,6 @@ export default [
   {
     kind: 'queues',
     title: 'Two stopwatches',
-    knob: 'rate',
     variants: { naive: 'Timer in the handler', pattern: 'Timer in the gateway' },
     data: describeTimers,
     captions: {

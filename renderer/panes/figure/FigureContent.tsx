@@ -36,12 +36,14 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
   const frame = getFrame(figure, widthPx / scale, heightPx / scale - faultTrackPx, isOverview)
   const caption = getFigureCaption(plan, frame)
   const width = frame.width * scale
-  const moments = [...(plan.view?.data.moments ?? plan.view?.captions ?? [])].map(
-    ({ event }) => event,
-  )
   return (
     <>
-      <figcaption className="figure-caption" style={{ maxWidth: width }} data-overview={isOverview}>
+      <figcaption
+        className="figure-caption"
+        style={{ maxWidth: width }}
+        data-overview={isOverview}
+        data-outdated={isOutdated}
+      >
         {name}
         <span className="figure-sentence" title={caption}>
           {caption}
@@ -74,7 +76,7 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
         <FigureTransport
           frame={frame}
           scale={Math.min(scale, widthPx / frame.width)}
-          moments={moments}
+          figure={figure}
         />
       )}
     </>

@@ -9,6 +9,7 @@ import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { FigureContent } from './FigureContent.tsx'
+import { FigurePlaceholder } from './FigurePlaceholder.tsx'
 import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
 import { type Figure, useFigure } from './use-figure.ts'
 
@@ -28,9 +29,11 @@ export function FigurePane() {
     >
       {figure === null ? (
         <div className="figure-body">
-          <EmptyState>
-            {isIdle && !isLessonLeading ? t('figure.noRun') : t('figure.running')}
-          </EmptyState>
+          {isIdle && !isLessonLeading ? (
+            <EmptyState>{t('figure.noRun')}</EmptyState>
+          ) : (
+            <FigurePlaceholder />
+          )}
         </div>
       ) : (
         <FigureContent figure={figure} name={<RunName figure={figure} />} isOverview={isOverview} />
@@ -52,7 +55,7 @@ function RunName({ figure: { state, isOutdated } }: { figure: Figure }) {
         <b>{isEdited ? t('figure.yourCode') : (displayed?.variants[variant] ?? variant)}</b>
         {' · '}
         {description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario}
-        {isOutdated && ` · ${t('figure.outdated')}`}
+        {isOutdated && ` · ${t('figure.running')}`}
       </span>
       <span className="figure-tools" data-picture="none">
         {titles.length > 1 && (

@@ -1,40 +1,48 @@
 import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
+import { FigureSpeed } from './FigureSpeed.tsx'
 import { playFigure, prefersReducedMotion, seekFigure } from './figure-playback.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from './frame.ts'
+import { type PlayedFigure, paceFigure } from './pace-figure.ts'
+import { isAboutOtherSubject } from './plan-figure.ts'
 
 const scrubberSteps = 200
 /** Half of the scrubber's thumb, which extends beyond the ends of the axis. */
 const thumbRadiusPx = 7
 
-/** The play control, and a scrubber that lines up with the drawing's time axis. */
-export function FigureTransport(props: {
-  frame: Frame
-  scale: number
-  moments: readonly number[]
-}) {
-  const { frame, scale } = props
+/** The playback controls, and a scrubber that lines up with the drawing's time axis. */
+export function FigureTransport(props: { frame: Frame; scale: number; figure: PlayedFigure }) {
+  const { frame, scale, figure } = props
   const { period, run, nowMs, coverRow } = frame
   const store = useRunStore()
   const isPlaying = useRun((state) => state.playing)
   const spanMs = period.toMs - period.fromMs
   const lastMs =
     coverRow === null ? period.toMs : clamp(run.getMs(coverRow), period.fromMs, period.toMs)
-  const momentsMs = [...new Set(props.moments.map((event) => run.getMs(event)))].filter(
+  const { plan } = figure
+  const moments = (plan.view?.data.moments ?? plan.view?.captions ?? []).filter(
+    ({ event }) => !isAboutOtherSubject(plan, frame, event),
+  )
+  const momentsMs = [...new Set(moments.map(({ event }) => run.getMs(event)))].filter(
     (ms) => ms >= period.fromMs && ms <= lastMs,
   )
   const getShare = (ms: number) => clamp((ms - period.fromMs) / spanMs, 0, 1)
 
-  const togglePlay = () => {
-    if (isPlaying) return store.pause()
-    const fromMs = nowMs >= lastMs - spanMs / 1_000 ? period.fromMs : nowMs
-    if (!prefersReducedMotion()) return playFigure(store, period, { fromMs, toMs: lastMs })
+  const fromMs = nowMs >= lastMs - spanMs / 1_000 ? period.fromMs : nowMs
+  const showNextMoment = () => {
     const stops =
       momentsMs.length > 0 ? momentsMs : [1, 2, 3].map((n) => period.fromMs + (n * spanMs) / 4)
     seekFigure(store, Math.min(lastMs, stops.find((ms) => ms > fromMs + 0.001) ?? lastMs))
+  }
+  const togglePlay = () => {
+    if (isPlaying) return store.pause()
+    if (prefersReducedMotion()) return showNextMoment()
+    const from = fromMs > period.fromMs + 0.001 ? { ms: fromMs, row: frame.row } : null
+    playFigure(store, () => paceFigure(figure), { from, toMs: lastMs })
   }
   useCommandHandlers({ play: togglePlay })
 
@@ -57,7 +65,13 @@ export function FigureTransport(props: {
       >
         <Icon name={isPlaying ? 'pause' : 'play'} size={18} />
       </button>
-      <b className="num">{time}</b>
+      {!prefersReducedMotion() && (
+        <IconButton icon="last" label={t('figure.step')} onClick={showNextMoment} />
+      )}
+      <div className="figure-clock">
+        <b className="num">{time}</b>
+        {!prefersReducedMotion() && <FigureSpeed />}
+      </div>
       <div className="figure-scrubber" style={{ left, width }}>
         <span className="figure-track">
           <i style={{ width: `${100 * getShare(nowMs)}%` }} />

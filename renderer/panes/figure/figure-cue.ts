@@ -1,5 +1,7 @@
 /** Tracks what the figure pane should show and emphasize. */
+
 import { createStore } from '../../create-store.ts'
+import type { Playhead } from './pace.ts'
 
 export interface FigureCue {
   /** The title of a view. Null keeps the current figure. */
@@ -8,8 +10,10 @@ export interface FigureCue {
   readonly part: string | null
   /** The trace row that is the evidence. The figure highlights the item that it belongs to. */
   readonly row: number
-  /** If true, the figure plays a short interval that ends at `row`. Otherwise, it jumps there. */
+  /** If true, the figure plays an interval that ends at `row`. Otherwise, it jumps there. */
   readonly plays: boolean
+  /** If the previous cue had the same target, playback continues from here and does not restart. */
+  readonly resumesAt?: Playhead
 }
 
 /** Setting a new object repeats the cue. */

@@ -19,8 +19,6 @@ export const marginPx = 20
 /** Every kind must fit into the smallest size. A smaller pane scales or scrolls the drawing. */
 export const drawingSize = { minWidth: 800, minHeight: 460, maxWidth: 1_100, maxHeight: 680 }
 
-/** The real time in which Play covers a whole period. */
-export const periodRealMs = 7_000
 /** A real hop is too short to see, so every hop is drawn as this share of the period. */
 export const hopShare = 0.06
 
@@ -45,6 +43,11 @@ export class FigureRun {
   getMs(event: number | undefined): number {
     if (event === undefined || event > this.reader.count) return Number.POSITIVE_INFINITY
     return event < 1 ? 0 : this.reader.time(event) / 1_000
+  }
+
+  /** Returns the last event at or before a time. */
+  getRowAt(ms: number): number {
+    return this.reader.rowAt(Math.round(ms * 1_000))
   }
 
   /** Returns the ID of the end-to-end request that an event belongs to, or 0. */
@@ -176,6 +179,8 @@ export interface FigureKind<Data> {
   readonly Drawing: (props: DrawingProps<Data>) => ReactNode
   /** Returns one sentence of measured values, for a run or a moment without a written caption. */
   describe(data: Data, frame: Frame): string
+  /** If the figure shows one item at a time, returns the item that it shows for an event. */
+  chooseSubject?(data: Data, run: FigureRun, event: number): object | undefined
   /** Chooses the period to play, if it depends on the event in focus. */
   choosePeriod?(data: Data, run: FigureRun, focusEvent: number): Period | undefined
 }

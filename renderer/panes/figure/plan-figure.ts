@@ -39,10 +39,42 @@ export function getFigurePeriod(plan: FigurePlan, run: FigureRun, focusEvent: nu
     : choosePeriod(plan.view?.data.period, run, focusEvent)
 }
 
-/** Prefers a caption that is written for this run to one that is computed from it. */
-export function getFigureCaption({ view, kind, data }: FigurePlan, frame: Frame): string {
-  const findLatest = (captions: readonly ViewAnnotation[] = []) =>
-    captions.findLast(({ event }) => frame.has(event))?.text
-  const caption = findLatest(view?.captions) ?? findLatest(view?.data.annotations)
-  return caption ?? kind.describe(data, frame)
+/** Returns whether an event belongs to a request of an item that the figure does not show. */
+export function isAboutOtherSubject(
+  { kind, data }: FigurePlan,
+  frame: Frame,
+  event: number,
+): boolean {
+  const choose = (row: number) => kind.chooseSubject?.(data, frame.run, row)
+  return frame.run.getRequest(event) > 0 && choose(event) !== choose(frame.focusEvent)
+}
+
+/** A caption that would be replaced within this share of the period is not worth reading. */
+const leadInShare = 0.15
+
+/**
+ * Prefers a caption that is written for this run to one that is computed from it. A caption applies
+ * only to its own subject and period, except that one at event 0 introduces the whole run.
+ */
+export function getFigureCaption(plan: FigurePlan, frame: Frame): string {
+  const { view, kind, data } = plan
+  const { run, period } = frame
+  // The declared period can start after the event that its first caption describes.
+  const startMs = period.fromMs === view?.data.period?.fromMs ? 0 : period.fromMs
+  const isEarlier = (event: number) => run.getMs(event) < startMs
+  const isOwn = (event: number) => !isEarlier(event) && !isAboutOtherSubject(plan, frame, event)
+  const findLatest = (captions: readonly ViewAnnotation[] = []) => {
+    const latest = captions.findLast(
+      ({ event }) => frame.has(event) && (isEarlier(event) || isOwn(event)),
+    )
+    return latest && (latest.event === 0 || isOwn(latest.event)) ? latest.text : undefined
+  }
+  const written = findLatest(view?.captions)
+  if (written !== undefined) return written
+  const leadInEndMs = period.fromMs + leadInShare * (period.toMs - period.fromMs)
+  const isLeadIn = view?.captions?.some(
+    ({ event }) => run.getMs(event) <= leadInEndMs && isOwn(event),
+  )
+  if (view && isLeadIn && frame.row !== (frame.focusEvent || null)) return view.title
+  return findLatest(view?.data.annotations) ?? kind.describe(data, frame)
 }

@@ -1,4 +1,5 @@
 /** Derives the figure of the displayed run, and follows the cues of the lesson. */
+
 import { useEffect, useMemo, useRef } from 'react'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
@@ -8,6 +9,9 @@ import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
 import { type FigureCue, figureCueStore } from './figure-cue.ts'
 import { playFigure } from './figure-playback.ts'
 import { FigureRun, type Period } from './frame.ts'
+import type { Playhead } from './pace.ts'
+import { paceFigure } from './pace-figure.ts'
+import { pendingFigureStore } from './pending-figure.ts'
 import { type FigurePlan, getFigurePeriod, planFigure } from './plan-figure.ts'
 import { bindCue, resolveCue } from './resolve-cue.ts'
 import { chosenViewStore } from './use-displayed-view.ts'
@@ -52,9 +56,10 @@ export function useFigure(): Figure | null {
     () => run && plan && getFigurePeriod(plan, run, cue?.row ?? 0),
     [run, plan, cue],
   )
-  useCuePlayback(store, cue, run, period)
+  const isPending = useStore(pendingFigureStore, (pending) => pending.run !== null)
+  useCuePlayback(store, cue, run, plan, period)
   if (!state || !run || !plan || !period) return null
-  return { state, run, plan, period, cue, isOutdated: state !== current }
+  return { state, run, plan, period, cue, isOutdated: isPending || state !== current }
 }
 
 /** Plays up to a cue's event, from the previous cue if that was earlier in the same run. */
@@ -62,17 +67,24 @@ function useCuePlayback(
   store: RunStore,
   cue: FigureCue | null,
   run: FigureRun | null,
+  plan: FigurePlan | null,
   period: Period | null,
 ): void {
-  const previous = useRef<{ run: FigureRun; ms: number } | null>(null)
+  const previous = useRef<(Playhead & { run: FigureRun; plan: FigurePlan }) | null>(null)
   useEffect(() => {
-    if (!cue || !run || !period || playedCues.has(cue)) return
+    if (!cue || !run || !plan || !period || playedCues.has(cue)) return
     playedCues.add(cue)
-    const toMs = Math.min(run.getMs(cue.row), period.toMs)
-    const earlierMs = previous.current?.run === run ? previous.current.ms : 0
-    previous.current = { run, ms: toMs }
-    if (!cue.plays || toMs <= period.fromMs) return
-    const fromMs = earlierMs < toMs ? Math.max(earlierMs, period.fromMs) : period.fromMs
-    playFigure(store, period, { fromMs, toMs }, cue.row)
-  }, [store, cue, run, period])
+    const to = { ms: Math.min(run.getMs(cue.row), period.toMs), row: cue.row }
+    const earlier = previous.current?.run === run ? previous.current : null
+    previous.current = { ...to, run, plan }
+    if (!cue.plays || to.ms <= period.fromMs) return
+    const isRepeated = earlier?.plan === plan && earlier.ms === to.ms
+    const from = isRepeated
+      ? (cue.resumesAt ?? null)
+      : earlier && earlier.ms < to.ms
+        ? earlier
+        : null
+    const getPace = () => paceFigure({ plan, run, period, cue })
+    playFigure(store, getPace, { from, toMs: to.ms, untilRow: to.row })
+  }, [store, cue, run, plan, period])
 }

@@ -1,11 +1,11 @@
-import { type CSSProperties, useMemo } from 'react'
+import { useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { type CodeExcerptSettings, findCodeExcerpt } from '../../../app/note/code-excerpts.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { editAndRun } from '../../base/store/lab-layout.ts'
 import { patternVariantName } from '../../base/store/variant-files.ts'
-import { highlightCode } from './highlight-code.ts'
+import { CodeBlock } from './CodeBlock.tsx'
 import './code-excerpt.css'
 
 /** Quotes the lab's code. It shows `text`, the lesson's copy, only if the code no longer exists. */
@@ -20,11 +20,10 @@ export function LessonCodeExcerpt(props: {
   const source =
     contents.variants[folder === 'services' ? patternVariantName : folder]?.[name] ??
     contents.definition[path]
-  const { excerpt, lines } = useMemo(() => {
+  const excerpt = useMemo(() => {
     const found = source === undefined ? '' : findCodeExcerpt(settings, { [path]: source })
-    const excerpt = typeof found === 'string' ? null : found
-    return { excerpt, lines: highlightCode(excerpt?.text ?? text) }
-  }, [settings, path, source, text])
+    return typeof found === 'string' ? null : found
+  }, [settings, path, source])
   return (
     <div className="code-excerpt">
       <div className="code-excerpt-head">
@@ -41,26 +40,11 @@ export function LessonCodeExcerpt(props: {
           </Button>
         )}
       </div>
-      <pre>
-        {lines.map((tokens, index) => {
-          const line = excerpt ? excerpt.firstLine + index : 0
-          const indentation = /^ */.exec(tokens[0]?.text ?? '')![0].length
-          return (
-            <code
-              key={index}
-              data-line={line || undefined}
-              className={excerpt?.markedLines.includes(line) ? 'marked' : undefined}
-              style={{ '--indentation': indentation } as CSSProperties}
-            >
-              {tokens.map(({ kind, text: token }, position) => (
-                <span key={position} data-token={kind}>
-                  {token}
-                </span>
-              ))}
-            </code>
-          )
-        })}
-      </pre>
+      <CodeBlock
+        text={excerpt?.text ?? text}
+        firstLine={excerpt?.firstLine}
+        markedLines={excerpt?.markedLines}
+      />
     </div>
   )
 }

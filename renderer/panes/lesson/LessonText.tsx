@@ -9,6 +9,7 @@ import type { MarkdownBlock } from '../../../app/note/parse-markdown-blocks.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import { coreEndSection } from '../../../app/study/study-progress.ts'
 import { Icon } from '../../base/controls/Icon.tsx'
+import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
 import { type LessonContext, MarkdownBlocks } from './MarkdownBlocks.tsx'
 import { NextExercise } from './NextExercise.tsx'
@@ -108,8 +109,8 @@ function GatedPart(props: {
 }) {
   const { part, lab, context, children } = props
   const keys = part.after.map((question) => getQuestionKey(lab, question))
-  const isUnanswered = useStore(predictionAnswerStore, ({ answers }) =>
-    keys.some((key) => !answers.has(key)),
+  const firstUnanswered = useStore(predictionAnswerStore, ({ answers }) =>
+    keys.findIndex((key) => !answers.has(key)),
   )
   const isDeciding = useIsEvaluatingAnswer(keys)
   const content = (
@@ -120,15 +121,22 @@ function GatedPart(props: {
   )
   if (keys.length === 0) return content
   return (
-    // The element is focusable because skipping a question and navigating to a search result move
-    // the focus here.
-    <div
-      className="withheld"
-      tabIndex={-1}
-      hidden={isUnanswered || isDeciding}
-      data-after={part.after.map((question) => context.moments.get(question)).join(' ')}
-    >
-      {content}
-    </div>
+    <>
+      {firstUnanswered === keys.length - 1 && (
+        <p className="withheld-notice">
+          <Icon name="lock" size={14} />
+          {t('note.hiddenUntilAnswered')}
+        </p>
+      )}
+      {/* Skipping a question and navigating to a search result move the focus here. */}
+      <div
+        className="withheld"
+        tabIndex={-1}
+        hidden={firstUnanswered >= 0 || isDeciding}
+        data-after={part.after.map((question) => context.moments.get(question)).join(' ')}
+      >
+        {content}
+      </div>
+    </>
   )
 }

@@ -11,6 +11,8 @@ import type { EventLink } from '../../../app/note/resolve-event-link.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { WithTooltip } from '../../base/controls/Tooltip.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { CodeBlock } from './CodeBlock.tsx'
+import { canHighlight } from './highlight-code.ts'
 import { showLessonHeading } from './note-navigation.ts'
 
 /** Diagrams load separately, because their layout library would add 50 kB to the first bundle. */
@@ -114,6 +116,8 @@ function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
       )
     case 'code':
       if (block.excerpt && context.excerpt) return context.excerpt(block.excerpt, block.text)
+      if (canHighlight(block.language))
+        return <CodeBlock text={block.text} language={block.language} />
       return block.language === 'mermaid' ? (
         <LazyDiagram source={block.text} />
       ) : (

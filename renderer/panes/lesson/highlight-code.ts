@@ -1,4 +1,4 @@
-/** Highlights a few lines of TypeScript without the editor, which loads after the lesson. */
+/** Highlights a few lines of code without the editor, which loads after the lesson. */
 
 export interface CodeToken {
   readonly kind: 'comment' | 'string' | 'number' | 'keyword' | 'type' | 'plain'
@@ -11,7 +11,9 @@ const keywords = [
   /this|throw|true|try|type|typeof|undefined|void|while|yield/,
 ].map(({ source }) => source)
 
-const patterns: readonly (readonly [CodeToken['kind'], string])[] = [
+type Grammar = readonly (readonly [kind: CodeToken['kind'], pattern: string])[]
+
+const typeScript: Grammar = [
   ['comment', String.raw`\/\/.*|\/\*[^]*?(?:\*\/|$)`],
   ['string', String.raw`'(?:\\.|[^'\\\n])*'|"(?:\\.|[^"\\\n])*"|\x60(?:\\.|[^\x60\\])*(?:\x60|$)`],
   ['number', String.raw`\b\d[\w.]*`],
@@ -20,10 +22,40 @@ const patterns: readonly (readonly [CodeToken['kind'], string])[] = [
   ['type', String.raw`\b(?:[A-Z]\w*|(?:number|string|boolean|unknown)\b(?!:))`],
   ['plain', String.raw`[\w$]+|[^]`],
 ]
-const tokenPattern = new RegExp(patterns.map(([, pattern]) => `(${pattern})`).join('|'), 'g')
+
+const sqlKeywords = [
+  /add|alter|and|as|asc|begin|between|by|case|commit|conflict|create|delete|desc|distinct|do|drop/,
+  /else|end|exists|for|from|group|having|in|index|insert|into|is|join|left|limit|materialized|not/,
+  /nothing|null|offset|on|or|order|primary|returning|select|set|table|then|union|unique|update/,
+  /using|values|view|when|where|with/,
+]
+  .map(({ source }) => source)
+  .join('|')
+
+/** Other languages have the same strings and numbers as TypeScript. */
+const createGrammar = (comment: string, keyword: string): Grammar => [
+  ['comment', comment],
+  ['keyword', keyword],
+  ...typeScript.filter(([kind]) => ['string', 'number', 'plain'].includes(kind)),
+]
+const hashComment = String.raw`(?<!\S)#.*`
+
+const grammars: ReadonlyMap<string, Grammar> = new Map([
+  ...['ts', 'tsx', 'typescript', 'js', 'javascript', 'json'].map(
+    (name) => [name, typeScript] as const,
+  ),
+  ['sql', createGrammar('--.*', String.raw`\b(?:${sqlKeywords}|${sqlKeywords.toUpperCase()})\b`)],
+  ['graphql', createGrammar(hashComment, String.raw`\b\w+(?=\(| \{)`)],
+  ['yaml', createGrammar(hashComment, String.raw`\b\w+(?=:\s)`)],
+  ['sh', createGrammar(hashComment, String.raw`(?<!\S)--?[a-z][\w-]*`)],
+])
+
+export const canHighlight = (language: string): boolean => grammars.has(language)
 
 /** Returns the tokens of each line. */
-export function highlightCode(code: string): readonly (readonly CodeToken[])[] {
+export function highlightCode(code: string, language = 'ts'): readonly (readonly CodeToken[])[] {
+  const patterns = grammars.get(language) ?? typeScript
+  const tokenPattern = new RegExp(patterns.map(([, pattern]) => `(${pattern})`).join('|'), 'g')
   const lines: CodeToken[][] = [[]]
   for (const [token, ...groups] of code.matchAll(tokenPattern)) {
     const [kind] = patterns[groups.findIndex((group) => group !== undefined)]!

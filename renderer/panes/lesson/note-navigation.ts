@@ -71,3 +71,8 @@ export function showLessonHeading(id: string): void {
   const heading = `#note-${CSS.escape(id)}`
   showLessonTab('lesson', { selector: `summary:has(${heading}), ${heading}`, focus: true })
 }
+
+/** Opens the user's note and focuses it. */
+export function showUserNote(): void {
+  showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
+}

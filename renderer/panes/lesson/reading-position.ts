@@ -19,6 +19,7 @@ import { showWindowView } from '../../base/store/window-view.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { chooseReadingStep } from './choose-reading-step.ts'
 import { isFlashcardOpen, seekToFlashcard } from './flashcard-playback.ts'
 import {
   extractLessonRunAnchors,
@@ -158,6 +159,10 @@ export function goToAdjacentCaption(by: 1 | -1): void {
   const next = captions[findCurrentCaptionIndex(captions, reading) + by]
   if (next === undefined) return
   for (const question of findUnanswered(Math.max(0, reading.at), next.at)) skipQuestion(question)
+  if (next.inlines === null) {
+    goToLessonRunAnchor(next.at)
+    return
+  }
   if (scrollArea !== null) scrollToMoment(scrollArea, next.at)
   seekToEventLink(next.eventLink)
 }
@@ -236,7 +241,7 @@ export function revealLessonElement(element: HTMLElement): void {
 }
 
 /** Returns the unanswered questions from moment `from` up to, but not including, moment `to`. */
-function findUnanswered(from: number, to?: number): readonly ParsedPredictionQuestion[] {
+export function findUnanswered(from: number, to?: number): readonly ParsedPredictionQuestion[] {
   const { lab, moments } = readingPositionStore.get()
   return moments.slice(Math.max(0, from), to).flatMap(({ question }) => {
     const isUnanswered = question !== null && lab !== null && isQuestionUnanswered(lab.id, question)
@@ -300,6 +305,7 @@ export function useLessonScrollSync(
     isFirstRender.current = false
     pendingResume = null
     let timer: ReturnType<typeof setTimeout> | undefined
+    let restingPx = element.scrollTop
     const updateAfter = (delayMs: number) => {
       clearTimeout(timer)
       timer = setTimeout(() => {
@@ -307,8 +313,11 @@ export function useLessonScrollSync(
         if (element.clientHeight === 0) return
         // Scrolling that was caused by choosing a moment must not override that choice.
         if (element.scrollTop === chosenPx) return
+        const distancePx =
+          delayMs === 0 ? 0 : element.scrollTop - (chosenPx < 0 ? restingPx : chosenPx)
+        restingPx = element.scrollTop
         chosenPx = -1
-        const at = findCurrentMoment(element)
+        const at = findCurrentMoment(element, distancePx)
         lastScroll = { at, scrollTop: element.scrollTop }
         const isUnchanged = at === readingPositionStore.get().at
         if (at >= 0) setCurrentMoment(at)
@@ -339,16 +348,17 @@ const queryMoments = (area: HTMLElement) => [...area.querySelectorAll<HTMLElemen
 const getRelativeTop = (area: HTMLElement, element: HTMLElement) =>
   element.getBoundingClientRect().top - area.getBoundingClientRect().top
 
-function findCurrentMoment(area: HTMLElement): number {
-  const { scrollTop, scrollHeight, clientHeight } = area
-  const line = computeReadingLinePx(scrollTop, scrollHeight - clientHeight, clientHeight)
-  const all = queryMoments(area).filter(
-    (element) => element.closest('[hidden], details:not([open])') === null,
-  )
-  const current =
-    all.findLast((element) => getRelativeTop(area, element) <= line) ??
-    all.find((element) => getRelativeTop(area, element) < clientHeight)
-  return current === undefined ? -1 : Number(current.dataset.moment)
+function findCurrentMoment(area: HTMLElement, distancePx: number): number {
+  const { scrollTop, scrollHeight, clientHeight: heightPx } = area
+  const linePx = computeReadingLinePx(scrollTop, scrollHeight - heightPx, heightPx)
+  const steps = queryMoments(area)
+    .filter((element) => element.closest('[hidden], details:not([open])') === null)
+    .map((element) => {
+      const topPx = getRelativeTop(area, element)
+      return { at: Number(element.dataset.moment), topPx, bottomPx: topPx + element.offsetHeight }
+    })
+  const { at } = readingPositionStore.get()
+  return chooseReadingStep(steps, { at, distancePx, linePx, heightPx })
 }
 
 /** Scrolls so that the moment becomes the current one. */

@@ -1,4 +1,5 @@
 /** Seeks the simulation view to the events that a lesson links to. */
+
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { EventLink } from '../../../app/note/resolve-event-link.ts'
 import { resolveFigureCue, type ViewCue } from '../../../app/note/resolve-figure-cue.ts'
@@ -19,6 +20,7 @@ import { getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { applyRunSettings } from '../../workspace/run-history/select-run.ts'
 import { cueFigure, type FigureCue } from '../figure/figure-cue.ts'
+import { dimFigureUntil, pendingFigureStore } from '../figure/pending-figure.ts'
 import { resetTimelineZoom } from '../instruments/timeline/time-window.ts'
 import type { LessonRunAnchor } from './lesson-run-anchors.ts'
 import { resolveLessonRun } from './lesson-sliders.ts'
@@ -53,8 +55,9 @@ export async function withDisplayedRun(
   latestRequestId += 1
   const requestId = latestRequestId
   const shown = getCurrentRun()
+  pendingFigureStore.set({ run: null })
   if (shown !== null) return action(shown)
-  const record = await getOrExecuteRun(spec)
+  const record = await dimFigureUntil(getOrExecuteRun(spec))
   const isCurrent = requestId === latestRequestId && lessonFollowModeStore.get().isLeading
   if (record === null || !isCurrent || finishedRunCache.get(record.id) === undefined) return
   const rows = record.indexes.trace.count
@@ -109,10 +112,15 @@ export function seekToLessonRunAnchor(
     if (shown === undefined) return
     const row = findEventLinkRow(run, shown, lab) as number
     const links = [...moment.eventLinks, ...(ahead?.eventLinks ?? [])]
+    const resumesAt = { ms: runStore.state.nowUs / 1_000, row: runStore.state.cursorRow }
     seekAndHideLaterEvents(run, row, ahead && findLastLinkedRow(links, run, lab))
     showPaneForLink(shown, run, lab, cause === 'link')
-    const plays = ahead === null && cause !== 'slider'
-    cueFigure({ ...findFigureForLink(shown, run, lab), row, plays })
+    cueFigure({
+      ...findFigureForLink(shown, run, lab),
+      row,
+      plays: cause !== 'slider',
+      ...(cause === 'reading' && { resumesAt }),
+    })
   })
 }
 

@@ -18,6 +18,7 @@ import { userVariant } from '../../base/store/variant-files.ts'
 import { useStore } from '../../create-store.ts'
 import { ExportViewMenu } from '../../panes/export/ExportMenu.tsx'
 import { playFigure } from '../../panes/figure/figure-playback.ts'
+import { createSteadyPace } from '../../panes/figure/pace.ts'
 import { chooseFailure, useChosenFailure } from '../../panes/story/chosen-failure.ts'
 import { CheckStory } from '../../panes/story/RunStory.tsx'
 import { useRun, useRunStore } from '../../workspace/current-run/use-run.ts'
@@ -91,7 +92,7 @@ export function DesignMap({ challenge }: { challenge: ChallengeContents }) {
           <Button
             weight="quiet"
             icon="play"
-            onClick={() => playFigure(runStore, run.period, run.period)}
+            onClick={() => playFigure(runStore, () => createSteadyPace(run.period), run.period)}
           >
             {t('challenge.playTrial')}
           </Button>

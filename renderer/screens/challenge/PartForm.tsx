@@ -4,6 +4,7 @@ import { planRemoval, type SystemPart } from '../../../app/challenge/edit-system
 import { IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { HighlightedCode } from '../../panes/lesson/CodeBlock.tsx'
 import { changeSystem, openServiceFile } from './design-edits.ts'
 import { describeOffer, getClientExample } from './part-descriptions.ts'
 import { fieldsByKind } from './part-fields.tsx'
@@ -66,7 +67,9 @@ export function PartForm(props: {
         <Fields name={name} system={system} />
         {!isEntry && (
           <pre className="part-example">
-            <code>{getClientExample(part, system)}</code>
+            <code>
+              <HighlightedCode text={getClientExample(part, system)} />
+            </code>
           </pre>
         )}
       </div>

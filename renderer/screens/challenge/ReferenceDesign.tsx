@@ -5,6 +5,7 @@ import { systemFile } from '../../../app/challenge/parse-system.ts'
 import type { ChallengeContents } from '../../../app/contract/challenges.ts'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import { t } from '../../base/i18n/translate.ts'
+import { CodeBlock } from '../../panes/lesson/CodeBlock.tsx'
 import { BriefText, QuestionList } from './BriefText.tsx'
 import { DesignDiagram } from './diagram/DesignDiagram.tsx'
 import { buildDesignGraph } from './diagram/design-graph.ts'
@@ -27,9 +28,7 @@ export function ReferenceDesign({ challenge, stage }: StageProps) {
           <summary>
             <code>{file}</code>
           </summary>
-          <pre>
-            <code>{text}</code>
-          </pre>
+          <CodeBlock text={text} />
         </details>
       ))}
       <Debrief {...debrief} />

@@ -7,6 +7,7 @@ import { useStore } from '../../create-store.ts'
 import { FigureContent } from '../../panes/figure/FigureContent.tsx'
 import { playFigure } from '../../panes/figure/figure-playback.ts'
 import { FigureRun } from '../../panes/figure/frame.ts'
+import { paceFigure } from '../../panes/figure/pace-figure.ts'
 import { planFigure } from '../../panes/figure/plan-figure.ts'
 import { browserFrameScheduler } from '../../workspace/current-run/frame-scheduler.ts'
 import { RunStore } from '../../workspace/current-run/run-store.ts'
@@ -42,7 +43,7 @@ export function DemoFigure({ lab }: { lab: string }) {
   useEffect(() => {
     if (drawn === null) return
     store.cover(drawn.run.reader.rowAt(period.toMs * 1_000) + 1)
-    playFigure(store, period, period)
+    playFigure(store, () => paceFigure({ ...drawn, period, cue: null }), period)
   }, [store, drawn])
   return (
     <RunContext.Provider value={store}>

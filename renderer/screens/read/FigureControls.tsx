@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
@@ -91,7 +91,14 @@ function Parameter({ knob, label }: { knob: KnobDescription; label: string | und
   )
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
   useEffect(() => () => clearTimeout(timer.current), [])
+  const result = useRun((state) => state.result)
+  const [resultBefore, setResultBefore] = useState(result)
+  const hasNoEffect =
+    result !== null &&
+    result.fingerprint === resultBefore?.fingerprint &&
+    result.knobs[knob.id] !== resultBefore.knobs[knob.id]
   const change = (next: number | string) => {
+    setResultBefore(result)
     setKnob(knob.id, next)
     clearTimeout(timer.current)
     timer.current = setTimeout(() => void showRunOfControls(), sliderRestMs)
@@ -103,6 +110,9 @@ function Parameter({ knob, label }: { knob: KnobDescription; label: string | und
       <span className="dim cut" title={knob.about}>
         {label ?? formatIdAsLabel(knob.id)}
       </span>
+      <small className="dim" role="status">
+        {hasNoEffect && t('layouts.noEffect')}
+      </small>
       {knob.options ? (
         <Select
           label={knob.about}

@@ -1,6 +1,7 @@
 /** Runs the displayed code again and keeps the playhead at the same time. */
 
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
+import { dimFigureUntil } from '../../panes/figure/pending-figure.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
@@ -45,7 +46,7 @@ export async function showRunOfControls(): Promise<void> {
   const request = getNextRunRequest()
   if (request === null) return
   if (request.code !== undefined) return runAtSameTime()
-  const record = await getOrExecuteRun(request)
+  const record = await dimFigureUntil(getOrExecuteRun(request))
   const latest = getNextRunRequest()
   if (record === null || latest === null) return
   if (getRunCacheKey(latest) !== getRunCacheKey(request)) return

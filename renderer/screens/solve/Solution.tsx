@@ -1,4 +1,5 @@
 import { t } from '../../base/i18n/translate.ts'
+import { HighlightedCode } from '../../panes/lesson/CodeBlock.tsx'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import type { LoadedSolution } from './use-solution.ts'
 
@@ -17,7 +18,7 @@ export function ExerciseSolutionView(props: { solution: LoadedSolution | null; q
           <pre>
             {lines.map(({ sign, text }, index) => (
               <code key={index} className={classNames[sign]}>
-                {`${sign} ${text}\n`}
+                <HighlightedCode text={`${sign} ${text}\n`} />
               </code>
             ))}
           </pre>

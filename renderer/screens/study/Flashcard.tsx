@@ -24,23 +24,17 @@ interface CardProps {
   readonly card: StudyCard
   readonly context: LessonContext
   readonly lab: LabDescription | null
-  /**
-   * Focuses the card, so that its shortcuts work immediately: Space turns it, 1 to 4 grade it, and
-   * U undoes the grade.
-   */
-  readonly hasFocus?: boolean
   readonly onGraded?: () => void
   readonly children: ReactNode
 }
 
 /** Shows a question and, once the card is turned, its answer and the grade buttons. */
-export function Flashcard({ card, context, lab, hasFocus = false, onGraded, children }: CardProps) {
+export function Flashcard({ card, context, lab, onGraded, children }: CardProps) {
   const [turned, setTurned] = useState(false)
   const box = useRef<HTMLElement>(null)
   const text = useMemo(() => parseCardMarkdown(card), [card])
-  useEffect(() => {
-    if (hasFocus) box.current?.focus()
-  }, [hasFocus])
+  // The card's shortcuts need the focus: Space turns it, 1 to 4 grade it, and U undoes the grade.
+  useEffect(() => box.current?.focus(), [])
   useEffect(() => openFlashcard(text, lab, card.run), [text, lab, card])
   const turn = () => {
     if (!turned) revealFlashcardAnswer()

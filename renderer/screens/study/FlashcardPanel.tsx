@@ -1,7 +1,11 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useState } from 'react'
 import type { StudyCard } from '../../../app/contract/study.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
-import { findCardsReviewedToday, getStudyCardKey } from '../../../app/study/spaced-repetition.ts'
+import {
+  findCardsReviewedToday,
+  getStudyCardKey,
+  selectMissedCards,
+} from '../../../app/study/spaced-repetition.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { isRevisionDisplayed } from '../../base/store/lab-revision.ts'
@@ -72,13 +76,7 @@ function RoundCard({
           <Button onClick={endReviewRound}>{t('study.labCards')}</Button>
         </CardsFinished>
       ) : (
-        <Flashcard
-          key={`${getStudyCardKey(card)} ${done}`}
-          card={card}
-          context={context}
-          lab={lab}
-          hasFocus
-        >
+        <Flashcard key={`${getStudyCardKey(card)} ${done}`} card={card} context={context} lab={lab}>
           <Button weight="quiet" onClick={endReviewRound}>
             {t('study.endReview')}
           </Button>
@@ -88,7 +86,7 @@ function RoundCard({
   )
 }
 
-/** Browses a lab's cards one at a time. */
+/** Browses a lab's cards one at a time, and then repeats those that the user missed. */
 function CardBrowser({ cards, context, lab }: CardsProps) {
   const displayedKey = useStore(flashcardStore, (state) => state.displayedKey)
   const at = Math.max(
@@ -96,23 +94,33 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
     cards.findIndex((card) => getStudyCardKey(card) === displayedKey),
   )
   const card = cards[at]
-  // A card's buttons unmount with it, so the next card takes the focus.
-  const isChosen = useRef(false)
+  const [openedMs, setOpenedMs] = useState(Date.now)
   const isFinished = useStore(flashcardStore, (state) => state.isFinished)
   const reviews = useStore(flashcardStore, (state) => state.reviews)
   useEffect(() => () => flashcardStore.set({ isFinished: false }), [])
   if (!card) return null
   const step = (by: number) => {
-    isChosen.current = true
     flashcardStore.set({
       displayedKey: getStudyCardKey(cards[(at + by + cards.length) % cards.length]!),
       isFinished: false,
     })
   }
   const advance = () => {
-    isChosen.current = true
     if (at === cards.length - 1) flashcardStore.set({ isFinished: true })
     else step(1)
+  }
+  const missed = isFinished ? selectMissedCards(cards, reviews, openedMs) : []
+  if (missed[0]) {
+    return (
+      <section aria-labelledby="note-cards">
+        <h2 id="note-cards">{t('study.missedCards', { count: missed.length })}</h2>
+        <Flashcard key={reviews.length} card={missed[0]} context={context} lab={lab}>
+          <Button weight="quiet" onClick={() => setOpenedMs(Date.now())}>
+            {t('study.endReview')}
+          </Button>
+        </Flashcard>
+      </section>
+    )
   }
   if (isFinished) {
     const today = findCardsReviewedToday(reviews, Date.now())
@@ -135,7 +143,6 @@ function CardBrowser({ cards, context, lab }: CardsProps) {
         card={card}
         context={context}
         lab={lab}
-        hasFocus={isChosen.current}
         onGraded={advance}
       >
         {card.run && !isRevisionDisplayed(card.run.revision ?? 'current') && (

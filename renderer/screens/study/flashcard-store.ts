@@ -7,6 +7,7 @@ import {
   getStudyCardKey,
   type ReviewGrade,
   selectDueCards,
+  selectMissedCards,
 } from '../../../app/study/spaced-repetition.ts'
 import { selectScheduledCards } from '../../../app/study/study-progress.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -23,6 +24,7 @@ export interface CardReviewRound {
   readonly card: StudyCard | null
   /** The lab that the round is limited to, or null for all labs. */
   readonly lab: string | null
+  readonly startedMs: number
   /** The number of cards answered in this round. */
   readonly done: number
   /** The number of remaining cards, including the current one. */
@@ -82,7 +84,7 @@ export async function startReviewRound(lab: string | null = null): Promise<void>
   }
   // Follow mode lets the cards control the simulation view.
   lessonFollowModeStore.set({ isLeading: true })
-  await showNextDueCard(lab, 0)
+  await showNextDueCard({ lab, startedMs: Date.now() }, 0)
 }
 
 /** Ends the round. Grades that were already given are preserved. */
@@ -90,10 +92,20 @@ export function endReviewRound(): void {
   flashcardStore.set({ round: null })
 }
 
-async function showNextDueCard(lab: string | null, done: number): Promise<void> {
-  const due = getCardsDueNow(lab)
+type RoundScope = Pick<CardReviewRound, 'lab' | 'startedMs'>
+
+/** A card that was missed in a round returns before its end, even if the card is not due yet. */
+function listRemainingCards({ lab, startedMs }: RoundScope): readonly StudyCard[] {
+  const { cards, reviews } = flashcardStore.get()
+  return [
+    ...new Set([...getCardsDueNow(lab), ...selectMissedCards(cards ?? [], reviews, startedMs)]),
+  ]
+}
+
+async function showNextDueCard(scope: RoundScope, done: number): Promise<void> {
+  const due = listRemainingCards(scope)
   const card = due[0] ?? null
-  flashcardStore.set({ round: { card, lab, done, left: due.length } })
+  flashcardStore.set({ round: { ...scope, card, done, left: due.length } })
   if (card) await showFlashcard(card)
 }
 
@@ -118,7 +130,7 @@ export async function gradeFlashcard(
   getRpcClient()
     .addReview(review)
     .catch((error) => showError(error, 'cards'))
-  if (round !== null) await showNextDueCard(round.lab, round.done + 1)
+  if (round !== null) await showNextDueCard(round, round.done + 1)
 }
 
 /** Undoes the last grade and shows its card again. */
@@ -130,7 +142,7 @@ export async function undoFlashcardGrade(): Promise<void> {
   const card = cards?.find((candidate) => getStudyCardKey(candidate) === getStudyCardKey(review))
   if (!card) return
   if (round !== null) {
-    const left = getCardsDueNow(round.lab).length
+    const left = listRemainingCards(round).length
     flashcardStore.set({ round: { ...round, card, done: Math.max(0, round.done - 1), left } })
   }
   await showFlashcard(card)

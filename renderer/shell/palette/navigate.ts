@@ -12,7 +12,7 @@ import { updatePreferences } from '../../base/store/preferences.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import { getVariantFileText, userVariant } from '../../base/store/variant-files.ts'
 import { showWindowView } from '../../base/store/window-view.ts'
-import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
+import { showLessonTab, showUserNote } from '../../panes/lesson/note-navigation.ts'
 import { showExercise } from '../../screens/solve/selected-exercise.ts'
 import { showFlashcard } from '../../screens/study/flashcard-store.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
@@ -77,7 +77,7 @@ async function openLocation(
       showExercise(location.exercise)
       return
     case 'own note':
-      showLessonTab('own', { selector: '.own-note textarea, .own-note button', focus: true })
+      showUserNote()
       return
     case 'code':
       exitLessonFollowMode()

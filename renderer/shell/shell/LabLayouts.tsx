@@ -10,6 +10,7 @@ import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { showWindowView, type WindowViewId, windowViewStore } from '../../base/store/window-view.ts'
 import { useStore } from '../../create-store.ts'
+import { FigurePlaceholder } from '../../panes/figure/FigurePlaceholder.tsx'
 import { LazyDiagram } from '../../panes/lesson/MarkdownBlocks.tsx'
 import { useFigureFollowsLesson } from '../../screens/read/follow-lesson.ts'
 import { CardsLayout } from './CardsLayout.tsx'
@@ -136,7 +137,7 @@ function ReadLayout({ layout, heightPx }: LayoutProps) {
       layout={{ columns, noteWidth: noteWidth + (isEditing ? editorExtraPx : 0) }}
       heightPx={heightPx}
       lesson={note}
-      stage={<ReadStage />}
+      stage={<ReadStage fallback={<FigurePlaceholder />} />}
     />
   )
 }

@@ -6,7 +6,7 @@ import { Menu, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { useStore } from '../../create-store.ts'
-import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
+import { showLessonTab, showUserNote } from '../../panes/lesson/note-navigation.ts'
 
 /** The title of the open lab, which opens the actions on the lab as a whole. */
 export function LabMenu({ title }: { title: string }) {
@@ -25,7 +25,7 @@ export function LabMenu({ title }: { title: string }) {
       {contents !== null && !contents.challenge && (
         <>
           <MenuSeparator />
-          <MenuItem onSelect={() => showLessonTab('own')}>{t('note.myNote')}</MenuItem>
+          <MenuItem onSelect={showUserNote}>{t('note.myNote')}</MenuItem>
           <MenuItem onSelect={() => showLessonTab('sources')}>{t('note.sources')}</MenuItem>
           <MenuItem
             keys={formatShortcut(printCommandId)}

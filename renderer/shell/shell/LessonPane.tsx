@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { MarkdownBlock } from '../../../app/note/parse-markdown-blocks.ts'
 import { formatShortcut } from '../../base/commands/command-registry.ts'
-import { Button } from '../../base/controls/Button.tsx'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -15,6 +15,7 @@ import { useStore } from '../../create-store.ts'
 import { LabProblems } from '../../panes/lesson/LabProblems.tsx'
 import { LabScopeAndSources } from '../../panes/lesson/LabScopeAndSources.tsx'
 import { LessonProgressRail } from '../../panes/lesson/LessonProgressRail.tsx'
+import { LessonStepBar } from '../../panes/lesson/LessonStepBar.tsx'
 import { LessonText } from '../../panes/lesson/LessonText.tsx'
 import { useLessonBlocks, useLessonContext } from '../../panes/lesson/lesson-context.tsx'
 import { extractLessonRunAnchors } from '../../panes/lesson/lesson-run-anchors.ts'
@@ -30,6 +31,7 @@ import {
   useLessonScrollSync,
 } from '../../panes/lesson/reading-position.ts'
 import { UserNoteEditor } from '../../panes/lesson/UserNoteEditor.tsx'
+import { useAnswerKeys } from '../../panes/lesson/use-answer-keys.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { EarlierWorkLinks } from '../../workspace/revisions/EarlierWorkLinks.tsx'
 import '../../panes/lesson/note.css'
@@ -42,7 +44,7 @@ const ChallengePane = createLazyComponent(
   async () => (await import('../../screens/challenge/ChallengePane.tsx')).ChallengePane,
 )
 
-/** The open lab's lesson, which the user's note or the sources can cover. */
+/** The open lab's lesson, which the sources can cover. */
 export function LessonPane() {
   const { contents, problem } = useStore(labStore, (state) => state)
   if (contents?.challenge) {
@@ -70,13 +72,16 @@ function LabText({ contents }: { contents: LabContents }) {
   const [blocks] = useLessonBlocks(contents)
   const box = useRef<HTMLElement>(null)
   useScrollToTarget(box)
-  const isCovered = part === 'own' || part === 'sources'
+  const isCovered = part === 'sources'
+  const isInRead = useStore(labLayoutStore, ({ layout }) => layout === 'read')
   return (
     <section ref={box} className="note note-place" aria-label={t('note.note')} data-pane="note">
       {/* The lesson stays mounted to preserve its scroll position. */}
       <div className="col" inert={isCovered}>
         <Lesson blocks={blocks} contents={contents} context={context} />
         <FollowButton />
+        {isInRead && <LessonStepBar blocks={blocks} />}
+        {part === 'own' && <NoteDock contents={contents} />}
       </div>
       {isCovered && (
         <div className="note-cover col">
@@ -86,15 +91,26 @@ function LabText({ contents }: { contents: LabContents }) {
             </Button>
           </div>
           <ProsePage>
-            {part === 'own' ? (
-              <UserNoteEditor lab={contents.summary.id} text={contents.ownNote} />
-            ) : (
-              <LabScopeAndSources contents={contents} />
-            )}
+            <LabScopeAndSources contents={contents} />
           </ProsePage>
         </div>
       )}
     </section>
+  )
+}
+
+function NoteDock({ contents }: { contents: LabContents }) {
+  const close = () => {
+    showLessonTab('lesson')
+    document.querySelector<HTMLElement>('article.lesson')?.focus({ preventScroll: true })
+  }
+  return (
+    <div className="note-dock">
+      <div className="prose">
+        <UserNoteEditor lab={contents.summary.id} text={contents.ownNote} />
+      </div>
+      <IconButton icon="cross" label={t('note.closeNote')} onClick={close} />
+    </div>
   )
 }
 
@@ -134,6 +150,7 @@ function Lesson(props: {
   const { summary, faults } = contents
   const area = useRef<HTMLElement>(null)
   useLessonScrollSync(area, blocks, contents)
+  useAnswerKeys(area)
   const moments = useMemo(
     () => new Map(extractLessonRunAnchors(blocks).map(({ block }, at) => [block, at])),
     [blocks],

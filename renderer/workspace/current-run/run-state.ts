@@ -78,8 +78,8 @@ export interface RunState {
   readonly playing: boolean
   /** The ratio of virtual time to real time. */
   readonly speed: number
-  /** Set while a figure plays a part of the run at a constant speed that it chooses. */
-  readonly interval: { readonly untilUs: number; readonly speed: number } | null
+  /** Set while a figure plays a part of the run at its own pace. */
+  readonly interval: IntervalPlayer | null
   /** Selects the visible steps. */
   readonly filter: SequenceStepFilter
   /** Set while only the beginning of the run is shown and its result is hidden. */
@@ -266,4 +266,10 @@ export function reduceRunStartFailed(
   const refused = { spec: state.spec!, problem }
   const previousFields = { phase, run, spec, progress, stallMessage: '', problem: previousProblem }
   return { ...displayed, ...previousFields, isWaiting: false, refused }
+}
+
+export interface IntervalPlayer {
+  readonly untilUs: number
+  /** Advances playback by the real time of one frame, and returns the new position. */
+  advance(realMs: number): Pick<RunState, 'cursorRow' | 'nowUs' | 'playing'>
 }

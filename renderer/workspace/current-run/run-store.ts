@@ -19,6 +19,7 @@ import {
   type FinishedRun,
   findLastFinishedState,
   getRowTimeUs,
+  type IntervalPlayer,
   type RunState,
   type RunStatePatch,
   reduceRunDone,
@@ -59,8 +60,6 @@ export class RunStore extends RunCursorNavigator {
    */
   #targetRow: number | 'end' | null = null
   #playedAtMs = 0
-  /** The row at which an interval leaves the cursor. It can lie after the interval. */
-  #intervalEndRow = 0
   #tables: TableHistory | null = null
   /** The last finished run, which is kept or restored if the new run cannot start. */
   #previousRun: RunState | null = null
@@ -262,7 +261,7 @@ export class RunStore extends RunCursorNavigator {
   }
 
   #advancePlayback(change: RunStatePatch, nowMs: number): void {
-    const { indexes, cover, interval, reader } = this.state
+    const { indexes, cover, interval } = this.state
     const realMs = Math.max(0, nowMs - this.#playedAtMs)
     this.#playedAtMs = nowMs
     if (interval === null) {
@@ -270,12 +269,8 @@ export class RunStore extends RunCursorNavigator {
       if (cover?.isRevealing) indexes.until = change.cursorRow!
       return
     }
-    change.nowUs = Math.min(interval.untilUs, this.state.nowUs + realMs * 1_000 * interval.speed)
-    change.cursorRow = Math.min(this.#intervalEndRow, reader.rowAt(change.nowUs))
-    if (change.nowUs < interval.untilUs) return
-    const cursorRow = this.#intervalEndRow
-    const nowUs = Math.max(change.nowUs, getRowTimeUs(this.state, cursorRow))
-    Object.assign(change, { playing: false, interval: null, cursorRow, nowUs })
+    Object.assign(change, interval.advance(realMs))
+    if (!change.playing) change.interval = null
   }
 
   /** Hides a finished run after the given row, as if it had only progressed that far. */
@@ -333,13 +328,12 @@ export class RunStore extends RunCursorNavigator {
     this.store.set({ cursorRow: Math.min(lastRow, reader.rowAt(nowUs)), nowUs })
   }
 
-  /** Plays from one time to another in `realMs`, without skipping idle time. */
-  playInterval(fromUs: number, untilUs: number, realMs: number, untilRow?: number): void {
-    this.seekExactTime(fromUs)
+  /** Lets `player` move the playhead in every frame until it stops playing. */
+  playInterval(player: IntervalPlayer): void {
+    this.#targetRow = null
     this.#playedAtMs = this.#ports.frames.nowMs()
-    this.#intervalEndRow = untilRow ?? this.state.reader.rowAt(untilUs)
-    const speed = (untilUs - fromUs) / 1_000 / realMs
-    this.store.set({ playing: true, interval: { untilUs, speed } })
+    const start = player.advance(0)
+    this.store.set({ ...start, interval: start.playing ? player : null })
     this.#requestFrame()
   }
 

@@ -1,4 +1,5 @@
 /** The logs of several replicas, aligned by index, above the history of leaders and requests. */
+
 import type { LogsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { sortNames } from '../../../../workspace/current-run/view-records.ts'
@@ -18,6 +19,7 @@ import {
 } from './lay-out-logs.ts'
 import { computeLogsState, findWrite, getOutcome, isConfirmed, listHolders } from './logs-state.ts'
 import { readbackLayout } from './ReadbackLayout.tsx'
+import { chooseSession } from './readback-state.ts'
 import { topicLayout } from './TopicLayout.tsx'
 
 export const logs: FigureKind<LogsData> = {
@@ -26,6 +28,7 @@ export const logs: FigureKind<LogsData> = {
     return <Drawing {...props} />
   },
   describe: (data, frame) => chooseLayout(data).describe(data, frame),
+  chooseSubject: ({ readback }, run, event) => readback && chooseSession(readback, run, event),
   choosePeriod: (data, run, focusEvent) => chooseLayout(data).choosePeriod?.(data, run, focusEvent),
 }
 

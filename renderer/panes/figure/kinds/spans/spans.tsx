@@ -31,6 +31,7 @@ export const spans: FigureKind<SpansData> = {
     const time = formatMs(getWaitedMs(trace, frame))
     return t('spansFigure.summary', { title: trace.title, time, status: status.text })
   },
+  chooseSubject: (data, run, event) => (data.series ? undefined : chooseTrace(data, run, event)),
   choosePeriod(data, run, focusEvent) {
     const trace = chooseTrace(data, run, focusEvent)
     // A call that lost to a hedge can last so long that all other bars would be too short to see.

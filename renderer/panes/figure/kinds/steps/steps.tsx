@@ -38,6 +38,8 @@ export const steps: FigureKind<StepsData> = {
       undone: count(true),
     })
   },
+  chooseSubject: (data, run, event) =>
+    data.progress ? undefined : chooseWorkflow(data, run, event),
   choosePeriod(data, run, focusEvent) {
     const workflow = chooseWorkflow(data, run, focusEvent)
     if (workflow === undefined || data.progress) return undefined

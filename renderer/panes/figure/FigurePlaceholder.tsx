@@ -1,0 +1,25 @@
+import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { useStore } from '../../create-store.ts'
+import './figure-placeholder.css'
+
+/** Introduces the lab and its services until the first run has finished. */
+export function FigurePlaceholder() {
+  const lab = useStore(labStore, ({ contents }) => contents?.summary)
+  const services = lab?.description?.services ?? []
+  return (
+    <div className="figure-placeholder">
+      <p lang="en">{lab?.summary}</p>
+      <ul>
+        {services.map((name) => (
+          <li key={name}>
+            <i style={{ background: getServiceColorByName(services, name) }} />
+            {name}
+          </li>
+        ))}
+      </ul>
+      <span className="dim">{t('figure.running')}</span>
+    </div>
+  )
+}

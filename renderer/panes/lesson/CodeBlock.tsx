@@ -1,0 +1,79 @@
+import { useMemo } from 'react'
+import { useElementSize } from '../../base/controls/use-element-size.ts'
+import { breakCodeLine, type CodeRow } from './break-code-line.ts'
+import { type CodeToken, highlightCode } from './highlight-code.ts'
+import './code-block.css'
+
+/** These match the font size and the padding in the style sheet. */
+const [characterPx, paddingPx, numberedPaddingPx] = [7.2, 18, 40]
+
+interface CodeBlockProps {
+  readonly text: string
+  readonly language?: string
+  /** Numbers the lines, starting with this one. */
+  readonly firstLine?: number | undefined
+  readonly markedLines?: readonly number[] | undefined
+}
+
+/** Highlights code and fits it to the available width. Copying it yields the original lines. */
+export function CodeBlock({ text, language, firstLine, markedLines }: CodeBlockProps) {
+  const { ref, widthPx } = useElementSize<HTMLPreElement>()
+  const roomPx = widthPx - (firstLine === undefined ? paddingPx : numberedPaddingPx)
+  const columns = roomPx > 0 ? Math.floor(roomPx / characterPx) : Number.POSITIVE_INFINITY
+  const lines = useMemo(
+    () =>
+      highlightCode(text, language).map((tokens) => ({
+        tokens,
+        rows: breakCodeLine(tokens, columns),
+      })),
+    [text, language, columns],
+  )
+  return (
+    <pre ref={ref} className="code-block">
+      {lines.map(({ tokens, rows }, index) => {
+        const line = firstLine === undefined ? undefined : firstLine + index
+        const isMarked = line !== undefined && markedLines?.includes(line)
+        return (
+          <code key={index} data-line={line} className={isMarked ? 'marked' : undefined}>
+            {rows.map((row) => (
+              <Row key={row.start} tokens={tokens} row={row} />
+            ))}
+          </code>
+        )
+      })}
+    </pre>
+  )
+}
+
+/** Highlights TypeScript inside an element that has its own layout. */
+export function HighlightedCode({ text }: { text: string }) {
+  return highlightCode(text).map((tokens, line) => (
+    <span key={line}>
+      {line > 0 && '\n'}
+      {tokens.map((token, index) => (
+        <span key={index} data-token={token.kind}>
+          {token.text}
+        </span>
+      ))}
+    </span>
+  ))
+}
+
+function Row({ tokens, row }: { tokens: readonly CodeToken[]; row: CodeRow }) {
+  let offset = 0
+  return (
+    <span className="code-row" style={{ paddingLeft: `${row.indent}ch` }}>
+      {tokens.map(({ kind, text }, index) => {
+        const part = text.substring(row.start - offset, row.end - offset)
+        offset += text.length
+        return (
+          part && (
+            <span key={index} data-token={kind}>
+              {part}
+            </span>
+          )
+        )
+      })}
+    </span>
+  )
+}
