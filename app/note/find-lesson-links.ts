@@ -2,6 +2,7 @@
 import { iterateProseLines } from '../lab/parse-note.ts'
 import type { LiveNumber, MarkdownInline } from './markdown-inline-types.ts'
 import type { MarkdownBlock, ParsedPredictionQuestion } from './parse-markdown-blocks.ts'
+import { isSliderTitle } from './slider-goals.ts'
 
 /** An event link or a live number. */
 export type LessonRunLink = Extract<MarkdownInline, { kind: 'number' | 'instant' }>
@@ -43,11 +44,13 @@ export function* iterateLessonLinks(parts: readonly Part[]): Generator<LessonRun
   }
 }
 
+export function findLiveNumbers(parts: readonly Part[]): readonly LiveNumber[] {
+  return [...iterateLessonLinks(parts)].filter((link) => link.kind === 'number')
+}
+
 /** Returns the live numbers that are sliders. */
 export function findSliders(parts: readonly Part[]): readonly LiveNumber[] {
-  return [...iterateLessonLinks(parts)].flatMap((link) =>
-    link.kind === 'number' && link.title === 'slider' ? link : [],
-  )
+  return findLiveNumbers(parts).filter(({ title }) => isSliderTitle(title))
 }
 
 export function findPredictionQuestions(

@@ -7,6 +7,7 @@ import {
   type RunReference,
 } from './link-syntax.ts'
 import type { EventLink } from './resolve-event-link.ts'
+import { isSliderTitle } from './slider-goals.ts'
 
 /**
  * The run in a paragraph's first link also applies to later paragraphs. A run that is named later
@@ -105,7 +106,7 @@ function findFirstEventAddress(tokens: readonly Token[]): EventLinkAddress | nul
 
 function containsSlider(token: Token): boolean {
   if (token.type !== 'link') return getChildTokens(token).some(containsSlider)
-  return token.title === 'slider' && token.href.startsWith('=')
+  return isSliderTitle(token.title) && token.href.startsWith('=')
 }
 
 function getChildTokens(token: Token): readonly Token[] {

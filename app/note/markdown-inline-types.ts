@@ -15,7 +15,7 @@ export type MarkdownInline =
       readonly text: string
       readonly source: string
       readonly run: RunReference | null
-      /** The link's title. The title `slider` turns a parameter into a slider. */
+      /** The link's title, which can declare a slider or a condition of its goal. */
       readonly title?: string
     }
   /** A link to an event of a run, such as `[killed](@crash:order)`. */

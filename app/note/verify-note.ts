@@ -7,6 +7,7 @@ import type { LabDescription } from '../protocol/lab-description.ts'
 import { formatRecordedTraceRow, formatTraceRow } from '../trace/text/format-trace.ts'
 import {
   findLinksWithSpaces,
+  findLiveNumbers,
   findPredictionQuestions,
   getLineAtOffset,
   iterateLessonLinks,
@@ -31,6 +32,13 @@ import {
   resolveRunReference,
 } from './resolve-run-reference.ts'
 import type { LessonRunner } from './run-cache.ts'
+import {
+  getSliderRange,
+  isSliderTitle,
+  measureGoalResults,
+  parseSliderGoal,
+} from './slider-goals.ts'
+import { verifySliderGoal } from './verify-slider-goal.ts'
 
 /** A live number or event link, and the result of verifying it. */
 export interface NoteAssertion {
@@ -133,6 +141,11 @@ async function verifyLinks(
     const assertion = { ...location, text: inlinesToPlainText([link]), ...outcome }
     if (link.kind === 'instant') eventAssertions.set(link.at, assertion)
     assertions.push(assertion)
+    if (link.kind === 'number' && isSliderTitle(link.title) && outcome.run && outcome.found) {
+      const problem = await findGoalProblem(link, outcome.run, { parts, figures }, lab, runner)
+      // The problem has no `found`, because `--write` cannot correct it.
+      if (problem !== null) assertions.push({ ...assertion, found: null, problem })
+    }
   }
   for (const question of findPredictionQuestions(parts))
     verifyQuestion(question, eventAssertions, assertions, file)
@@ -192,12 +205,32 @@ async function verifyNumber(
   return { run, found, event: null, problem }
 }
 
+async function findGoalProblem(
+  slider: LiveNumber,
+  run: ResolvedRunReference,
+  { parts, figures }: Omit<LessonDocument, 'file'>,
+  lab: LabDescription,
+  runner: LessonRunner,
+): Promise<string | null> {
+  const numbers = findLiveNumbers(parts).filter(
+    (number) => number.run?.sliderParagraph === slider.run?.sliderParagraph,
+  )
+  const goal = parseSliderGoal(slider, numbers)
+  if (goal === null || typeof goal === 'string') return goal
+  const knob = lab.knobs.find(({ id }) => id === slider.source)!
+  const start = Number((await runner(run)).result.knobs[knob.id])
+  return verifySliderGoal(goal, start, getSliderRange(knob, start), async (value) => {
+    const knobs = value === start ? run.knobs : { ...run.knobs, [knob.id]: value }
+    return measureGoalResults(goal, figures, lab, await runner({ ...run, knobs }))
+  })
+}
+
 /** A slider repeats one run, so every number and link in its paragraph must refer to that run. */
 function verifySliderParagraph(
   { title, run }: LiveNumber,
   links: readonly LocatedLessonLink[],
 ): Outcome | null {
-  if (title !== 'slider' || run === null) return null
+  if (!isSliderTitle(title) || run === null) return null
   if (run.sliderParagraph === undefined)
     return createFailure('A slider cannot be in a quotation, a table, a heading, or a card.')
   const hasOtherRun = links
@@ -215,7 +248,7 @@ function findSliderProblem(
   { knobs }: LabDescription,
   figures: LiveNumberSqlQueries,
 ): string | null {
-  if (title !== 'slider')
+  if (!isSliderTitle(title))
     return findClosestName(title, ['slider']) ? `Unknown title "${title}". Write "slider".` : null
   if (Object.hasOwn(figures, source))
     return `A slider needs a parameter, but \`${source}\` is a query under "figures".`

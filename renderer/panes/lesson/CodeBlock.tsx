@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
-import { breakCodeLine, type CodeRow } from './break-code-line.ts'
+import type { CodeRow } from './break-code-line.ts'
+import { fitCode } from './fit-code.ts'
 import { type CodeToken, highlightCode } from './highlight-code.ts'
 import './code-block.css'
 
@@ -15,26 +16,19 @@ interface CodeBlockProps {
   readonly markedLines?: readonly number[] | undefined
 }
 
-/** Highlights code and fits it to the available width. Copying it yields the original lines. */
+/** Highlights code and fits it to the available width. Copying it yields the original code. */
 export function CodeBlock({ text, language, firstLine, markedLines }: CodeBlockProps) {
   const { ref, widthPx } = useElementSize<HTMLPreElement>()
   const roomPx = widthPx - (firstLine === undefined ? paddingPx : numberedPaddingPx)
   const columns = roomPx > 0 ? Math.floor(roomPx / characterPx) : Number.POSITIVE_INFINITY
-  const lines = useMemo(
-    () =>
-      highlightCode(text, language).map((tokens) => ({
-        tokens,
-        rows: breakCodeLine(tokens, columns),
-      })),
-    [text, language, columns],
-  )
+  const lines = useMemo(() => fitCode(text, columns, language), [text, columns, language])
   return (
-    <pre ref={ref} className="code-block">
-      {lines.map(({ tokens, rows }, index) => {
-        const line = firstLine === undefined ? undefined : firstLine + index
+    <pre ref={ref} className="code-block" data-numbered={firstLine !== undefined}>
+      {lines.map(({ index, tokens, rows }, position) => {
+        const line = firstLine === undefined || index === null ? undefined : firstLine + index
         const isMarked = line !== undefined && markedLines?.includes(line)
         return (
-          <code key={index} data-line={line} className={isMarked ? 'marked' : undefined}>
+          <code key={position} data-line={line} className={isMarked ? 'marked' : undefined}>
             {rows.map((row) => (
               <Row key={row.start} tokens={tokens} row={row} />
             ))}

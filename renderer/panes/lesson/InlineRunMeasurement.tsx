@@ -7,6 +7,7 @@ import {
   formatResolvedRunReference,
   type ResolvedRunReference,
 } from '../../../app/note/resolve-run-reference.ts'
+import { isSliderTitle } from '../../../app/note/slider-goals.ts'
 import { WithTooltip } from '../../base/controls/Tooltip.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
@@ -41,7 +42,7 @@ export function InlineRunMeasurement({
   const hasSlider = part.run?.sliderParagraph !== undefined
   if (knob !== null && hasSlider) {
     // A popover would start a run without the values of the paragraph's sliders.
-    const className = part.title === 'slider' ? 'run-number adjustable' : 'run-number'
+    const className = isSliderTitle(part.title) ? 'run-number adjustable' : 'run-number'
     return <span className={className}>{knob.text}</span>
   }
   if (knob !== null) {

@@ -28,7 +28,7 @@ export interface LessonContext {
   /** Renders a number link, such as `[21](=stillOut)`. */
   number(part: LiveNumber): ReactNode
   /** Renders the control of a number link whose title is `slider`. */
-  slider?(part: LiveNumber): ReactNode
+  slider?(part: LiveNumber, paragraph: readonly MarkdownInline[]): ReactNode
   /** Renders a code block that quotes the lab's code. */
   excerpt?(settings: CodeExcerptSettings, text: string): ReactNode
   /** The IDs of the headings that a link such as `[lease](#leases)` can open. */
@@ -110,7 +110,7 @@ function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
         <p data-moment={context.moments.get(block)}>
           <InlineMarkdown inlines={block.children} context={context} />
           {findSliders(block.children).map((part, index) => (
-            <Fragment key={index}>{context.slider?.(part)}</Fragment>
+            <Fragment key={index}>{context.slider?.(part, block.children)}</Fragment>
           ))}
         </p>
       )

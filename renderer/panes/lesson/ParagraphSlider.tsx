@@ -1,18 +1,28 @@
-import { type CSSProperties, useEffect, useRef } from 'react'
+import { type CSSProperties, useEffect, useMemo, useRef } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import type { LiveNumber } from '../../../app/note/markdown-inline-types.ts'
+import { findLiveNumbers } from '../../../app/note/find-lesson-links.ts'
+import type { LiveNumber, MarkdownInline } from '../../../app/note/markdown-inline-types.ts'
+import { formatLiveNumber } from '../../../app/note/number-format.ts'
+import { getSliderRange, parseSliderGoal } from '../../../app/note/slider-goals.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { sliderRestMs } from '../../workspace/run-history/background-runs.ts'
 import { useLessonKnob } from './InlineRunMeasurement.tsx'
 import { setSliderValue } from './lesson-sliders.ts'
 import { showSliderRun } from './reading-position.ts'
+import { SliderGoalProgress } from './SliderGoalProgress.tsx'
 
 /**
  * Renders the control of a link such as `[1 s](=ttlMs "slider")`. It follows the paragraph's text,
  * where numbers that change cannot move it sideways during a drag.
  */
-export function ParagraphSlider({ part, contents }: { part: LiveNumber; contents: LabContents }) {
+export function ParagraphSlider(props: {
+  part: LiveNumber
+  paragraph: readonly MarkdownInline[]
+  contents: LabContents
+}) {
+  const { part, paragraph, contents } = props
+  const goal = useMemo(() => parseSliderGoal(part, findLiveNumbers(paragraph)), [part, paragraph])
   const state = useLessonKnob(part, contents)
   const input = useRef<HTMLInputElement>(null)
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
@@ -27,8 +37,8 @@ export function ParagraphSlider({ part, contents }: { part: LiveNumber; contents
     clearTimeout(timer.current)
     timer.current = setTimeout(() => showSliderRun(run), sliderRestMs)
   }
-  const min = knob.min ?? 0
-  const max = knob.max ?? Math.max(100, Number(lessonValue))
+  const range = getSliderRange(knob, Number(lessonValue))
+  const { min, max, step } = range
   const filled = `${(100 * (Number(value) - min)) / (max - min)}%`
   return (
     <span className="paragraph-slider">
@@ -40,7 +50,7 @@ export function ParagraphSlider({ part, contents }: { part: LiveNumber; contents
         aria-valuetext={text}
         min={min}
         max={max}
-        step={knob.step ?? 1}
+        step={step}
         value={value}
         style={{ '--filled': filled } as CSSProperties}
         onChange={({ target }) => change(target.valueAsNumber)}
@@ -55,6 +65,18 @@ export function ParagraphSlider({ part, contents }: { part: LiveNumber; contents
             change(undefined)
             input.current?.focus()
           }}
+        />
+      )}
+      {typeof goal === 'string' && <span>{goal}</span>}
+      {goal !== null && typeof goal !== 'string' && (
+        <SliderGoalProgress
+          {...{ part, contents, goal, range }}
+          paragraph={sliderParagraph}
+          value={Number(value)}
+          lessonValue={Number(lessonValue)}
+          formatValue={(tried) =>
+            formatLiveNumber(part.text, { value: tried, unit: knob.unit }, 'all')
+          }
         />
       )}
     </span>

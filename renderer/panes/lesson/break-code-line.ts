@@ -18,9 +18,10 @@ const costs = { row: 10, nesting: 14, overflow: 200, anySpace: 45, inString: 16,
 
 /** Each pattern matches the positions at which a row can start, and has the cost of that break. */
 const codeBreaks: readonly (readonly [RegExp, number])[] = [
-  [/(?<=^\s*(?:\} )?(?:else )?(?:if|for|while) .*\) )(?=[a-z])/y, 0],
+  [/(?<=^\s*(?:\} )?(?:else )?(?:if|for|while) .*\) )(?=[a-z])/y, -9],
   [/(?<=[,;] )/y, 1],
-  [/(?<= )(?=[?:] )/y, 2],
+  [/(?<= )(?=\? )/y, -7],
+  [/(?<= )(?=: )/y, 4],
   [/(?<= (?:&&|\|\||\?\?) )/y, 3],
   [/(?<==> )(?!\{)/y, 4],
   [/(?<=\))(?=\??\.\w)/y, 6],
@@ -28,7 +29,7 @@ const codeBreaks: readonly (readonly [RegExp, number])[] = [
   [/(?<=\w: | (?:[-+*/<>]|[<>]=|[!=]==) )/y, 14],
 ]
 const sqlClause =
-  /(?<= )(?:from|where|and|or|set|values|join|on|do|for|limit|returning|order by|group by) /iy
+  /(?<= )(?:from|where|and|or|set|values|join|on|for|limit|returning|order by|group by) /iy
 
 /** The search is cubic, so the browser wraps longer lines. */
 const maxLineLength = 200
@@ -64,7 +65,7 @@ export function breakCodeLine(tokens: readonly CodeToken[], columns: number): re
       const breakCost = breakCosts[at]
       if (breakCost !== undefined) {
         const next = kinds[at - 1] === 'comment' ? hanging + 1 : hanging
-        const extra = hanging === indent && (nesting > 0 || breakCost > 3) ? 2 : 0
+        const extra = hanging === indent && (nesting > 0 || breakCost > 4) ? 2 : 0
         consider(at, breakCost + nesting, layOut(at, end, next + extra, hanging))
       }
       const closer = closers.get(at - 1)
@@ -73,9 +74,15 @@ export function breakCodeLine(tokens: readonly CodeToken[], columns: number): re
       // The only or last argument shares its rows with the call's parentheses, as in `f({ … })`.
       const isLastArgument = text[at - 1] !== '(' && text[closer + 1] === ')'
       const penalty = nesting - costs.nesting * (isLastArgument ? 2 : 1)
+      const isGrouping = /[^\w\s] \($/.test(text.slice(start, at))
       const inside = layOut(first, closer, indent + 2, indent + 2)
       const isShort = closer - first < columns / 3
-      consider(first, penalty + (isShort ? 9 : 0), inside, layOut(closer, end, indent, hanging))
+      consider(
+        first,
+        penalty + (isShort || isGrouping ? costs.nesting : 0),
+        inside,
+        layOut(closer, end, indent, hanging),
+      )
     }
     layouts.set(key, best)
     return best

@@ -68,7 +68,9 @@ export function useLessonContext(contents: LabContents): LessonContext {
           revealSourceLocation(location)
       },
       number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
-      slider: (part) => <ParagraphSlider part={part} contents={contents} />,
+      slider: (part, paragraph) => (
+        <ParagraphSlider paragraph={paragraph} part={part} contents={contents} />
+      ),
       excerpt: (settings, text) => (
         <LessonCodeExcerpt settings={settings} text={text} contents={contents} />
       ),

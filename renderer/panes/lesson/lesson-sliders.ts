@@ -4,6 +4,7 @@ import {
   type ResolvedRunReference,
   resolveRunReference,
 } from '../../../app/note/resolve-run-reference.ts'
+import type { SliderAttempt } from '../../../app/note/slider-goals.ts'
 import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { createStore } from '../../create-store.ts'
@@ -21,12 +22,25 @@ const usedValues = new Set<string>()
 /** The numbers that each run of a slider produced. They stay after the figure moves on. */
 export const sliderMeasurements = new Map<string, string | null>()
 
+/** The values that the learner has tried for each goal, by the number of the paragraph. */
+export const sliderAttemptStore = createStore<{
+  paragraphs: ReadonlyMap<number, readonly SliderAttempt[]>
+}>({ paragraphs: new Map() })
+
+export function recordSliderAttempt(paragraph: number, attempt: SliderAttempt): void {
+  sliderAttemptStore.set(({ paragraphs }) => {
+    const others = paragraphs.get(paragraph)?.filter(({ value }) => value !== attempt.value) ?? []
+    return { paragraphs: new Map(paragraphs).set(paragraph, [...others, attempt]) }
+  })
+}
+
 let lesson = labStore.get().contents?.note.markdown
 labStore.subscribe(() => {
   const markdown = labStore.get().contents?.note.markdown
   if (markdown === lesson) return
   lesson = markdown
   usedValues.clear()
+  sliderAttemptStore.set({ paragraphs: new Map() })
   sliderMeasurements.clear()
   lessonSliderStore.set({ paragraphs: new Map() })
 })
