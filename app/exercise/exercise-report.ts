@@ -11,7 +11,7 @@ import type { LabDescription } from '../protocol/lab-description.ts'
 import type { Story } from '../protocol/story-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
 import { toStandardWording } from '../trace/text/standard-wording.ts'
-import { getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
+import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
 
 export type RequirementState = 'met' | 'failed' | 'untested'
@@ -34,6 +34,15 @@ export interface InjectedFault {
 export interface ReportedFailure {
   /** A sentence that states what did not hold, or null if the code did not run to its end. */
   readonly requirement: string | null
+  readonly standardText?: TaskRequirement['standardText']
+  /** False if `requirement` is a check of the lab that the exercise does not list. */
+  readonly isListed: boolean
+  /** An error that the code threw, which explains the failure better than a requirement does. */
+  readonly exception: {
+    readonly message: string
+    readonly file: string
+    readonly line: number
+  } | null
   /** Null if the code did not run at all. */
   readonly injected: {
     readonly scenarioTitle: string
@@ -57,7 +66,6 @@ export interface ReportedFailure {
 }
 
 export interface ExerciseReport {
-  /** Ends with the failed check if no listed requirement covers it. */
   readonly checklist: readonly ReportedRequirement[]
   readonly constraints: readonly ReportedRequirement[]
   readonly targets: readonly ReportedTarget[]
@@ -79,23 +87,11 @@ export function createExerciseReport(
     if (violated.includes(item)) return { ...item, state: 'failed' }
     return { ...item, state: verdict !== null && isMet(item, all, verdict) ? 'met' : 'untested' }
   }
-  const failedCheck = verdict?.failed?.check ? toSentence(verdict.failed.check) : null
-  const unlisted: ReportedRequirement[] =
-    failedCheck !== null && violated.length === 0
-      ? [{ text: failedCheck, checks: [], state: 'failed' }]
-      : []
-  // If items differ only in their trials, a text such as "This also holds…" depends on the others.
-  const sharesCheck = (item: TaskRequirement) =>
-    all.some((other) => other.trials && other.checks.some((check) => item.checks.includes(check)))
-  const named = violated.find((item) => !item.standardText && (item.told || !sharesCheck(item)))
   return {
-    checklist: [...task.checklist.map(mark), ...unlisted],
+    checklist: task.checklist.map(mark),
     constraints: task.constraints.map(mark),
     targets: reportTargets(exercise, verdict),
-    failure:
-      verdict === null || verdict.solved
-        ? null
-        : reportFailure(lab, verdict, named?.text ?? failedCheck),
+    failure: verdict === null || verdict.solved ? null : reportFailure(lab, verdict, violated[0]),
   }
 }
 
@@ -164,17 +160,21 @@ function reportTargets(
 function reportFailure(
   lab: ReportedLab,
   { failed, error, context }: ExerciseVerdict,
-  requirement: string | null,
+  violated: TaskRequirement | undefined,
 ): ReportedFailure {
   // An uncaught error explains a failure better than the last call does.
-  const { file, line } = error ?? failed?.problem ?? {}
+  const { file, line, code = '', message: problem = '' } = error ?? failed?.problem ?? {}
   const errorLocation = file !== undefined && line ? { file, line, atMs: null } : null
-  const because = failed?.because ?? ''
+  const isThrown = errorLocation !== null && ['uncaught', 'boot', 'database'].includes(code)
+  const because = capitalize(toStandardWording(failed?.because ?? ''))
   const message = error?.message ?? (/^[^\n]*\w$/.test(because) ? `${because}.` : because)
-  const uncaught = error === null ? failed?.problem?.message : undefined
+  const uncaught = error === null && !isThrown ? failed?.problem?.message : undefined
   const cause = uncaught === undefined || message.includes(uncaught.split(' (')[0]!) ? '' : uncaught
   return {
-    requirement,
+    requirement: violated?.text ?? (failed?.check ? toSentence(failed.check) : null),
+    ...(violated?.standardText && { standardText: violated.standardText }),
+    isListed: violated !== undefined,
+    exception: isThrown ? { ...errorLocation, message: toStandardWording(problem) } : null,
     injected: failed && describeInjection(lab, failed, context?.faults ?? failed.faults),
     observed: toStandardWording(cause === '' ? message : `${message}\n\n${cause}`),
     event: context?.event ?? failed?.event ?? 0,

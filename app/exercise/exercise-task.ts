@@ -53,9 +53,13 @@ function splitClosingQuestion(task: string): { goal: string; question: string } 
 
 /** Turns the name of a check into a sentence. A name that starts with an identifier keeps it. */
 export function toSentence(name: string): string {
-  const text = name.replace(/^[a-z](?=[a-z-]*[ ,])/, (letter) => letter.toUpperCase())
+  const text = capitalize(name)
   return /[.?!]$/.test(text) ? text : `${text}.`
 }
+
+/** Leaves an identifier such as `order-17` or `getPrice` as it is. */
+export const capitalize = (text: string): string =>
+  text.replace(/^[a-z](?=[a-z-]*[ ,])/, (letter) => letter.toUpperCase())
 
 function deriveChecklist(
   { check, editable, level }: ExerciseDescription,

@@ -8,6 +8,7 @@ import type {
   Requirement,
   WrongAnswer,
 } from '../sdk/orrery.d.ts'
+import type { PrintedOutput } from '../trace/printed-output.ts'
 import type { RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
@@ -119,6 +120,8 @@ export interface FailureContext {
   /** The line of the learner's code that most directly led to it. */
   readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
   readonly story: Story
+  /** What the learner's files printed in this run. */
+  readonly output?: PrintedOutput
   /** The measurements of this run. */
   readonly measured: readonly ExerciseTargetMeasurement[]
 }

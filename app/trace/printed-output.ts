@@ -16,14 +16,16 @@ export interface PrintedOutput {
 /** Of a longer output, the first lines are kept, and those around the row `event`. */
 export function collectPrintedOutput(
   trace: TraceReader,
-  isLearnerFile: (file: string) => boolean,
+  files: readonly string[],
   { maxLines, event }: { maxLines: number; event: number },
 ): PrintedOutput {
+  // A trace row does not say which version of a service recorded it.
+  const names = new Set(files.map((file) => file.replace(/@[\w-]+/, '')))
   const getFile = (row: number) =>
     trace.module(row) ?? `${trace.lane(trace.instance(row)).service}.ts`
   const rows: number[] = []
   for (let row = 1; row <= trace.count; row++)
-    if (trace.kind(row) === EventKind.log && isLearnerFile(getFile(row))) rows.push(row)
+    if (trace.kind(row) === EventKind.log && names.has(getFile(row))) rows.push(row)
   const quarter = Math.floor(maxLines / 4)
   const end = Math.max(maxLines, rows.findLastIndex((row) => row <= event) + 1 + quarter)
   const kept = [...rows.slice(0, quarter), ...rows.slice(quarter, end).slice(quarter - maxLines)]

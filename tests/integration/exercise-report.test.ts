@@ -40,6 +40,7 @@ test.each([
 test('reports the fault and the line of a failure, but no measurement of a passing run', async () => {
   const { failure, targets, verdict } = await report(chargeLater, checklist)
   expect(failure).toMatchObject({
+    requirement: 'This holds after a crash.',
     observed: 'A confirmed order was not charged.',
     injected: { faults: [{ fault: { kind: 'crash', target: 'shop' }, count: 1 }] },
     location: { file: 'shop.ts' },
@@ -60,13 +61,16 @@ test('groups faults on one link, and omits those that came later or never', asyn
   expect(failure?.injected?.faults).toEqual([{ fault: drop(1), count: 2 }])
 })
 
-test('attributes a failure by its message, to a constraint, or else to a new item', async () => {
+test('attributes a failure by its message, to a constraint, or else to its check', async () => {
   const byMessage = `checklist: [{ text: 'A.' }, { text: 'B.', told: ['not charged'] }]`
   expect((await report('', byMessage)).states).toEqual(['untested', 'failed'])
   const refuse = "throw new Error('busy')"
-  expect((await report(refuse, byMessage)).checklist[2]).toMatchObject({
-    text: 'No more requests fail than with the reference solution.',
-    state: 'failed',
+  expect(await report(refuse, byMessage)).toMatchObject({
+    states: ['untested', 'untested'],
+    failure: {
+      requirement: 'No more requests fail than with the reference solution.',
+      isListed: false,
+    },
   })
   const listed = `${byMessage}, constraints: ['C.', { text: 'D.', checks: ['failed-requests'] }]`
   const { constraints, states } = await report(refuse, listed)

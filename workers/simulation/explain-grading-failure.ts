@@ -8,6 +8,7 @@ import type { LabFiles } from '../../app/protocol/run-types.ts'
 import type { Exercise } from '../../app/sdk/orrery.d.ts'
 import { type StoryRun, toStoryWitness } from '../../app/story/story-input.ts'
 import { tellStory } from '../../app/story/tell-story.ts'
+import { collectPrintedOutput } from '../../app/trace/printed-output.ts'
 import type { GradingRunExecutor } from './grading-run-executor.ts'
 
 /** Returns undefined if the run aborted, because repeating it could take long. */
@@ -42,7 +43,8 @@ export async function explainGradingFailure(
       )
       const triggered = session.faults.filter((fault) => !idleFaults.includes(fault))
       const found = findFailureContext(trace, story, triggered, ownFiles)
-      context = { ...found, measured }
+      const output = collectPrintedOutput(trace, ownFiles, { maxLines: 20, event: failed.event })
+      context = { ...found, measured, ...(output.count > 0 && { output }) }
     },
   })
   return context

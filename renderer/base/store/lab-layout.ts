@@ -1,4 +1,5 @@
 /** Tracks which layout shows the open lab. */
+import type { SuggestedEdit } from '../../../app/note/edit-blocks.ts'
 import { createStore } from '../../create-store.ts'
 
 /** The layouts in tab order. */
@@ -10,6 +11,7 @@ export interface CodeExcerptTarget {
   /** The path relative to the lab, such as `naive/lib/rate-limiter.ts`. */
   readonly file: string
   readonly line: number
+  readonly suggestion?: SuggestedEdit
 }
 
 export const labLayoutStore = createStore<{

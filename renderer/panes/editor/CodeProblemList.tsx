@@ -49,7 +49,9 @@ export function CodeProblemList() {
               <span className="where num">
                 {problem.file} {problem.line}
               </span>
-              <span className={open ? '' : 'cut'}>
+              <span
+                className={open || (problem.source === 'types' && problem.isWarning) ? '' : 'cut'}
+              >
                 <CodeText text={stripLocation(problem)} />
               </span>
             </button>

@@ -5,6 +5,7 @@
 import { useEffect } from 'react'
 import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { preferencesStore } from '../../base/store/preferences.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
@@ -27,6 +28,8 @@ export function useEditorFollowsRun(): void {
       if (rows === reader.count || cover !== null) loadedTrace = reader
       const { comparedVariant, isFilePinned } = labStore.get()
       const isBusy = editorPositionStore.get().focused || comparedVariant !== null
+      // The editor of an excerpt stays at the edit when the user switches between the runs.
+      if (labLayoutStore.get().editedExcerpt !== null) return
       if (isBusy || !preferencesStore.get().follow) return
       revealPlayheadLine(!isFilePinned && (lessonFollowModeStore.get().isLeading || !isNewRun))
     }

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { type CodeExcerptSettings, findCodeExcerpt } from '../../../app/note/code-excerpts.ts'
+import type { SuggestedEdit } from '../../../app/note/edit-blocks.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { editAndRun } from '../../base/store/lab-layout.ts'
@@ -12,6 +13,7 @@ import './code-excerpt.css'
 export function LessonCodeExcerpt(props: {
   settings: CodeExcerptSettings
   text: string
+  suggestion?: SuggestedEdit
   contents: LabContents
 }) {
   const { settings, text, contents } = props
@@ -33,7 +35,11 @@ export function LessonCodeExcerpt(props: {
             weight="quiet"
             icon="pencil"
             onClick={() =>
-              editAndRun({ file: path, line: excerpt.markedLines[0] ?? excerpt.firstLine })
+              editAndRun({
+                file: path,
+                line: excerpt.markedLines[0] ?? excerpt.firstLine,
+                suggestion: props.suggestion,
+              })
             }
           >
             {t('note.editAndRun')}

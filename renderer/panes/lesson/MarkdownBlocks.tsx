@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from 'react'
 import type { CodeExcerptSettings } from '../../../app/note/code-excerpts.ts'
+import type { SuggestedEdit } from '../../../app/note/edit-blocks.ts'
 import { findSliders } from '../../../app/note/find-lesson-links.ts'
 import type { LiveMarkdownBlock } from '../../../app/note/lesson-run-tracker.ts'
 import type { LiveNumber, MarkdownInline } from '../../../app/note/markdown-inline-types.ts'
@@ -30,7 +31,7 @@ export interface LessonContext {
   /** Renders the control of a number link whose title is `slider`. */
   slider?(part: LiveNumber, paragraph: readonly MarkdownInline[]): ReactNode
   /** Renders a code block that quotes the lab's code. */
-  excerpt?(settings: CodeExcerptSettings, text: string): ReactNode
+  excerpt?(settings: CodeExcerptSettings, text: string, suggestion?: SuggestedEdit): ReactNode
   /** The IDs of the headings that a link such as `[lease](#leases)` can open. */
   readonly headings?: ReadonlySet<string>
   /** Renders an event link, such as `[killed](@crash:order)`, around its text. */
@@ -115,7 +116,8 @@ function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
         </p>
       )
     case 'code':
-      if (block.excerpt && context.excerpt) return context.excerpt(block.excerpt, block.text)
+      if (block.excerpt && context.excerpt)
+        return context.excerpt(block.excerpt, block.text, block.suggestion)
       if (canHighlight(block.language))
         return <CodeBlock text={block.text} language={block.language} />
       return block.language === 'mermaid' ? (

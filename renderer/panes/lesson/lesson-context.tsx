@@ -71,8 +71,13 @@ export function useLessonContext(contents: LabContents): LessonContext {
       slider: (part, paragraph) => (
         <ParagraphSlider paragraph={paragraph} part={part} contents={contents} />
       ),
-      excerpt: (settings, text) => (
-        <LessonCodeExcerpt settings={settings} text={text} contents={contents} />
+      excerpt: (settings, text, suggestion) => (
+        <LessonCodeExcerpt
+          settings={settings}
+          text={text}
+          suggestion={suggestion}
+          contents={contents}
+        />
       ),
       renderEventLink: (at, children) => (
         <LessonEventLink at={at} contents={contents}>

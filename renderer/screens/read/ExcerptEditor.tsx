@@ -7,11 +7,13 @@ import { isLabOpen, labStore, type OpenLabState } from '../../base/store/lab.ts'
 import { type CodeExcerptTarget, showLabLayout } from '../../base/store/lab-layout.ts'
 import { isCodeLocked } from '../../base/store/locked-variant.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
-import { userVariant } from '../../base/store/variant-files.ts'
+import { inferBaseVariant, userVariant } from '../../base/store/variant-files.ts'
 import { useStore } from '../../create-store.ts'
 import { CodePane } from '../../panes/editor/CodePane.tsx'
 import { FileTabs } from '../../panes/editor/FileTabs.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
+import { EditOutcome } from './EditOutcome.tsx'
+import { EditSuggestion } from './EditSuggestion.tsx'
 import {
   continueFromVariant,
   listFilesToReplace,
@@ -62,6 +64,7 @@ export function ExcerptEditor({ excerpt }: { excerpt: CodeExcerptTarget }) {
       <div className="rest">
         <CodePane hasFileTabs={false} />
       </div>
+      <EditOutcome state={state} />
     </div>
   )
 }
@@ -95,7 +98,9 @@ function EditingNote({ state, excerpt }: { state: OpenLabState; excerpt: CodeExc
     !(file in contents.definition) &&
     !isCodeLocked(state) &&
     !canEditCurrentFile(state)
-  if (!isBlocked) return <p className="excerpt-note">{t('layouts.editHint')}</p>
+  if (!isBlocked) return <EditSuggestion state={state} excerpt={excerpt} />
+  if (variant === inferBaseVariant(contents, edits))
+    return <p className="excerpt-note">{t('editOutcome.originalIsReadOnly')}</p>
   const files = listFilesToReplace(contents, edits, variant)
   const edit = async () => {
     await continueFromVariant(variant)

@@ -25,10 +25,12 @@ import { runStore } from '../../workspace/current-run/run-store.ts'
 /** Splits a path such as `naive/lib/limiter.ts` into the variant and its file. */
 export function locateExcerpt(
   contents: LabContents,
-  { file: path }: CodeExcerptTarget,
+  { file: path, suggestion }: CodeExcerptTarget,
 ): { variant: string; file: string } {
   const [folder = '', ...rest] = path.split('/')
-  const variant = folder === 'services' ? patternVariantName : folder
+  // Other variants inherit the files in `services`, so a suggestion can name one of them.
+  const variant =
+    folder === 'services' ? (suggestion?.at.run.variant ?? patternVariantName) : folder
   const isInVariant = rest.length > 0 && variant in contents.variants
   return isInVariant
     ? { variant, file: rest.join('/') }

@@ -1,17 +1,40 @@
 /** Runs the displayed code again and keeps the playhead at the same time. */
 
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
+import { figureCueStore } from '../../panes/figure/figure-cue.ts'
 import { dimFigureUntil } from '../../panes/figure/pending-figure.ts'
+import { resolveCue } from '../../panes/figure/resolve-cue.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
-import type { RunState } from '../../workspace/current-run/run-state.ts'
+import { getRowTimeUs, type RunState } from '../../workspace/current-run/run-state.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
-import { getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
+import { findCachedRun, getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { getNextRunRequest, startNextRun } from '../../workspace/run-settings/start-and-stop-run.ts'
 
 /** Returns null if the playhead is at the end of the run, where it should stay. */
 function getTimeToKeepUs({ nowUs, cursorRow, rows, cover }: RunState): number | null {
   return rows === 0 || (cursorRow >= rows && cover === null) ? null : nowUs
+}
+
+function getCuedRow(): number | undefined {
+  const { cue } = figureCueStore.get()
+  return cue === null ? undefined : resolveCue(cue, runStore.state)?.row
+}
+
+/**
+ * Returns a function that moves the playhead of the next run to the current moment. An edit can
+ * shift the event that the lesson stopped at, so the playhead then follows that event.
+ */
+function rememberMoment(): () => void {
+  const nowUs = getTimeToKeepUs(runStore.state)
+  const isEditing = labLayoutStore.get().editedExcerpt !== null
+  const cued = isEditing ? getCuedRow() : undefined
+  const isAtCue = cued !== undefined && getRowTimeUs(runStore.state, cued) === nowUs
+  return () => {
+    const row = isAtCue ? getCuedRow() : undefined
+    seekToTime(row === undefined ? nowUs : getRowTimeUs(runStore.state, row))
+  }
 }
 
 function seekToTime(nowUs: number | null): void {
@@ -24,7 +47,7 @@ function seekToTime(nowUs: number | null): void {
 
 /** Runs in the foreground, so that the user can stop the run and sees its errors. */
 export function runAtSameTime(): void {
-  const nowUs = getTimeToKeepUs(runStore.state)
+  const restoreMoment = rememberMoment()
   const { spec: before } = runStore.state
   startNextRun()
   const { spec } = runStore.state
@@ -33,7 +56,7 @@ export function runAtSameTime(): void {
     const { phase, spec: current } = runStore.state
     if (current === spec && (phase === 'starting' || phase === 'running')) return
     unsubscribe()
-    if (current === spec && phase === 'done') seekToTime(nowUs)
+    if (current === spec && phase === 'done') restoreMoment()
   })
 }
 
@@ -45,12 +68,12 @@ export async function showRunOfControls(): Promise<void> {
   exitLessonFollowMode()
   const request = getNextRunRequest()
   if (request === null) return
-  if (request.code !== undefined) return runAtSameTime()
+  if (request.code !== undefined && findCachedRun(request) === undefined) return runAtSameTime()
   const record = await dimFigureUntil(getOrExecuteRun(request))
   const latest = getNextRunRequest()
   if (record === null || latest === null) return
   if (getRunCacheKey(latest) !== getRunCacheKey(request)) return
-  const nowUs = getTimeToKeepUs(runStore.state)
+  const restoreMoment = rememberMoment()
   finishedRunCache.show(record.id, 0)
-  seekToTime(nowUs)
+  restoreMoment()
 }

@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { formatTime } from '../../../app/trace/text/format-value.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -15,8 +15,10 @@ import { type GradingAttempt, isBeingGraded } from './grading-store.ts'
 import { findLineToChange } from './line-to-change.ts'
 import { ResultPanel } from './ResultPanel.tsx'
 import type { ExerciseState } from './use-exercise-state.ts'
+import { useSolvedFigure } from './use-solved-figure.ts'
 
 const Moment = createLazyComponent(async () => (await import('./FailureMoment.tsx')).FailureMoment)
+const Solved = createLazyComponent(async () => (await import('./SolvedFigure.tsx')).SolvedFigure)
 
 /** The editor and the result, which the figure of the failed run can cover. */
 export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisible: boolean }) {
@@ -28,6 +30,11 @@ export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisib
   const momentButton = useRef<HTMLButtonElement>(null)
   const getMarks = useLineMarks(state)
   useRelevantLine(state, isVisible)
+  const [showsSolved, toggleSolved] = useSolvedFigure(attempt)
+  // The editor becomes inert, so it cannot keep the focus.
+  useLayoutEffect(() => {
+    if (showsSolved && editorPositionStore.get().focused) momentButton.current?.focus()
+  }, [showsSolved])
   if (!isLabOpen(lab)) return null
   const showsFigure = attempt !== null && attempt === attemptInFigure
   const closeFigure = () => {
@@ -42,12 +49,16 @@ export function AnswerPane({ state, isVisible }: { state: ExerciseState; isVisib
           isBusy={attempt !== null && isBeingGraded(attempt)}
           isSolved={verdict?.solved === true}
         />
-        <div className="rest">
-          <AnswerCode state={lab} getMarks={getMarks} />
+        <div className="rest solve-code">
+          <div className="col" inert={showsSolved}>
+            <AnswerCode state={lab} getMarks={getMarks} />
+          </div>
+          {showsSolved && isVisible && <Solved state={state} />}
         </div>
         <ResultPanel
           state={state}
           momentButton={momentButton}
+          solvedFigure={{ isShown: showsSolved, toggle: toggleSolved }}
           onShowMoment={(chosen) => {
             setEvent(chosen)
             setAttemptInFigure(attempt)

@@ -20,6 +20,7 @@ import { EditorStatus } from '../../panes/editor/CodeToolbar.tsx'
 import { toggleCodeComparison } from '../../panes/editor/variant-comparison.ts'
 import { showCodeBackups } from '../../workspace/backups/code-backups.ts'
 import { startNextRun } from '../../workspace/run-settings/start-and-stop-run.ts'
+import { formatHelpUrlHash } from '../help/help-url.ts'
 
 /** The files of an answer, and the actions that apply to it. */
 export function AnswerToolbar(props: { lab: OpenLabState; isBusy: boolean; isSolved: boolean }) {
@@ -132,6 +133,9 @@ function MoreActions({ lab }: { lab: OpenLabState }) {
       </MenuCheckboxItem>
       <MenuItem keys={formatShortcut('sdk-reference')} onSelect={() => runCommand('sdk-reference')}>
         {t('editor.sdkReference')}
+      </MenuItem>
+      <MenuItem onSelect={() => location.assign(formatHelpUrlHash({ page: 'docs/typescript' }))}>
+        {t('exercise.typescriptGuide')}
       </MenuItem>
       <MenuSeparator />
       <MenuItem disabled={isCodeLocked(lab)} onSelect={() => runCommand('new-file')}>

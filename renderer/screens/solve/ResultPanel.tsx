@@ -9,12 +9,13 @@ import { labStore } from '../../base/store/lab.ts'
 import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { useStore } from '../../create-store.ts'
 import { UntestedRaces } from '../../panes/sweep/UntestedRaces.tsx'
+import { AnswerOutput, CodeWarnings, LineLink } from './CodeFeedback.tsx'
 import { formatReproduction } from './describe-injection.ts'
 import { FailureStory } from './FailureStory.tsx'
 import { getGradedEdits, isBeingGraded, submitExercise } from './grading-store.ts'
 import { Markdown, MarkdownLine } from './Markdown.tsx'
 import { ClosingQuestion } from './Solution.tsx'
-import { TryMoreSeedsButton } from './Stars.tsx'
+import { StarProgress } from './Stars.tsx'
 import { findUnsolvedExercise, showExercise } from './selected-exercise.ts'
 import type { ExerciseState } from './use-exercise-state.ts'
 
@@ -22,6 +23,7 @@ interface ResultProps {
   readonly state: ExerciseState
   readonly onShowMoment: (event?: number) => void
   readonly momentButton: Ref<HTMLButtonElement>
+  readonly solvedFigure: { readonly isShown: boolean; readonly toggle: () => void }
 }
 
 /** Shows the progress or the result of the latest submission below the editor. */
@@ -51,13 +53,14 @@ export function announceResult({ attempt, verdict, report: { failure } }: Exerci
   if (attempt === null) return ''
   if (isBeingGraded(attempt)) return t('exercise.checking')
   if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
-  return `${t('exercise.notSolved')} ${failure?.observed ?? attempt.problem}`
+  return `${t('exercise.notSolved')} ${failure?.exception?.message ?? failure?.observed ?? attempt.problem}`
 }
 
 function Panel(props: {
   tone: 'busy' | 'failed' | 'solved'
   heading: ReactNode
   actions?: ReactNode
+  aside?: ReactNode
   children: ReactNode
 }) {
   const { tone } = props
@@ -72,9 +75,12 @@ function Panel(props: {
         <h2>{props.heading}</h2>
         {props.actions}
       </header>
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
-      <div className="solve-result-body" tabIndex={0}>
-        {props.children}
+      <div className="solve-result-columns">
+        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
+        <div className="solve-result-body" tabIndex={0}>
+          {props.children}
+        </div>
+        {props.aside}
       </div>
     </section>
   )
@@ -86,17 +92,30 @@ function OutdatedNote({ state: { exercise, attempt } }: { state: ExerciseState }
   return <span className="solve-outdated">{t('exercise.resultOutdated')}</span>
 }
 
-function Failure(props: ResultProps & { failure: ReportedFailure }) {
-  const { state, failure } = props
-  const { requirement, injected, atMs } = failure
-  const heading =
-    requirement === null ? (
-      t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
-    ) : (
+function FailureHeading({ failure }: { failure: ReportedFailure }) {
+  const { exception, requirement, standardText, isListed, injected } = failure
+  if (exception !== null)
+    return (
       <>
-        {t('exercise.notMet')} <MarkdownLine text={requirement} />
+        <CodeText text={exception.message} /> <LineLink {...exception} />
       </>
     )
+  if (requirement === null) return t(injected ? 'exercise.runAborted' : 'exercise.doesNotRun')
+  return (
+    <>
+      {t(isListed ? 'exercise.notMet' : 'exercise.breaksLabCheck')}{' '}
+      {standardText ? (
+        t(`standardRequirements.${standardText}`)
+      ) : (
+        <MarkdownLine text={requirement} />
+      )}
+    </>
+  )
+}
+
+function Failure(props: ResultProps & { failure: ReportedFailure }) {
+  const { state, failure } = props
+  const { injected, atMs } = failure
   const actions = (
     <>
       <OutdatedNote state={state} />
@@ -110,12 +129,20 @@ function Failure(props: ResultProps & { failure: ReportedFailure }) {
     </>
   )
   return (
-    <Panel tone="failed" heading={heading} actions={actions}>
-      <FailureStory
-        failure={failure}
-        services={state.contents.summary.description?.services ?? []}
-        onShowEvent={props.onShowMoment}
-      />
+    <Panel
+      tone="failed"
+      heading={<FailureHeading failure={failure} />}
+      actions={actions}
+      aside={<AnswerOutput state={state} />}
+    >
+      <CodeWarnings state={state} />
+      {failure.observed !== failure.exception?.message && (
+        <FailureStory
+          failure={failure}
+          services={state.contents.summary.description?.services ?? []}
+          onShowEvent={props.onShowMoment}
+        />
+      )}
     </Panel>
   )
 }
@@ -134,30 +161,33 @@ export function Reproduction({ state: { attempt } }: { state: ExerciseState }) {
   )
 }
 
-function Success({ state }: ResultProps) {
+function Success({ state, solvedFigure, momentButton }: ResultProps) {
   const { contents, exercise, task, verdict, solution, results } = state
   const next = findUnsolvedExercise(contents, exercise)
   const actions = (
     <>
       <OutdatedNote state={state} />
-      {exercise.level !== 'warm-up' && (
-        <TryMoreSeedsButton
-          results={results}
-          onTry={(seeds) => void submitExercise(exercise.id, seeds)}
-        />
-      )}
+      <Button ref={momentButton} onClick={solvedFigure.toggle}>
+        {t(solvedFigure.isShown ? 'exercise.backToCode' : 'exercise.showFigure')}
+      </Button>
       <NextStep next={next} hasCards={contents.cards.length > 0} />
     </>
   )
   const heading = t('exercise.allRunsPassed', { runs: verdict!.runs })
   return (
-    <Panel tone="solved" heading={heading} actions={actions}>
+    <Panel tone="solved" heading={heading} actions={actions} aside={<AnswerOutput state={state} />}>
       <UntestedRaces
         races={verdict!.races}
         retry={{ label: t('exercise.gradeAgain'), run: () => void submitExercise(exercise.id) }}
       />
       {exercise.success && <Markdown text={exercise.success} />}
       {solution && <ClosingQuestion question={task.question} answer={solution.answer} />}
+      {exercise.level !== 'warm-up' && (
+        <StarProgress
+          results={results}
+          onTry={(seeds) => void submitExercise(exercise.id, seeds)}
+        />
+      )}
     </Panel>
   )
 }

@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
 import type { ExerciseResult } from '../../../app/contract/exercises.ts'
-import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRevisionParam } from '../../base/store/lab-revision.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
@@ -48,14 +47,16 @@ export function ExerciseStars({ results }: { results: Results }) {
   )
 }
 
-/** A button that grades a passing solution on enough seeds for the next star. */
-export function TryMoreSeedsButton(props: { results: Results; onTry: (seeds: number) => void }) {
+/** Explains the stars, and grades a passing solution on enough seeds for the next one. */
+export function StarProgress(props: { results: Results; onTry: (seeds: number) => void }) {
   const next = stars[Math.max(1, countStars(props.results))]
   if (next === undefined) return null
-  const tooltip = t('exercise.starsExplained', { second: stars[1], third: stars[2] })
   return (
-    <Button weight="quiet" tooltip={tooltip} onClick={() => props.onTry(next)}>
-      {t('exercise.testMoreSeeds', { seeds: next })}
-    </Button>
+    <p className="solve-section">
+      {t('exercise.starsExplained', { second: stars[1], third: stars[2] })}{' '}
+      <button type="button" className="solve-link" onClick={() => props.onTry(next)}>
+        {t('exercise.testMoreSeeds', { seeds: next })}
+      </button>
+    </p>
   )
 }

@@ -22,12 +22,15 @@ export const backgroundRunStore = new RunStore({
 export function getOrExecuteRun(
   spec: ApiParams<'startRun'>,
 ): RunRecord | Promise<RunRecord | null> {
+  return findCachedRun(spec) ?? executeRun(spec)
+}
+
+export function findCachedRun(spec: ApiParams<'startRun'>): RunRecord | undefined {
   const cacheKey = getRunCacheKey(spec)
-  const cached = finishedRunCache.state.runs.find(
+  return finishedRunCache.state.runs.find(
     (candidate) =>
       candidate.spec.exercise === undefined && getRunCacheKey(candidate.spec) === cacheKey,
   )
-  return cached ?? executeRun(spec)
 }
 
 function executeRun(spec: ApiParams<'startRun'>): Promise<RunRecord | null> {

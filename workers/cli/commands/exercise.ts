@@ -10,6 +10,7 @@ import type { LabFiles } from '../../../app/protocol/run-types.ts'
 import type { SweepProgress } from '../../../app/protocol/sweep-types.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
 import { UsageError } from '../args/usage-error.ts'
+import { findCodeWarnings } from '../find-code-warnings.ts'
 import { loadLab } from '../load-lab.ts'
 import { formatTask, formatVerdict } from '../output/exercise-report.ts'
 import { formatLabArgument, formatProblemLine } from '../output/run-report.ts'
@@ -112,11 +113,19 @@ async function grade(
     context.setActiveJob(work)
     const { verdict } = await work.done
     end()
-    verdicts.push(verdict)
+    // The message of a syntax error already contains the advice.
+    const needsAdvice =
+      !verdict.solved && !['syntax', 'stopped', 'lab'].includes(verdict.error?.code ?? '')
+    const warnings = needsAdvice
+      ? await findCodeWarnings(loadStartingCode(lab, current).files, code)
+      : []
+    verdicts.push({ ...verdict, ...(warnings.length > 0 && { warnings }) })
     if (json) continue
     const { answer } = solutions.find((solution) => solution.exercise === id)!
     const subject = { lab, description, exercise: current }
-    await terminal.print(...formatVerdict(terminal, subject, verdict, { code: from!, answer }))
+    await terminal.print(
+      ...formatVerdict(terminal, subject, verdict, { code: from!, answer, warnings }),
+    )
   }
   if (json) await terminal.print(stringifyLosslessJson(exercise === null ? verdicts : verdicts[0]))
   const broken = verdicts.find(({ error }) => error !== null)?.error

@@ -1,5 +1,6 @@
 /** Formats the task of an exercise and the verdict on an answer. */
 
+import type { CodeWarning } from '../../../app/advice/code-warnings.ts'
 import {
   createExerciseReport,
   type InjectedFault,
@@ -92,7 +93,7 @@ export function formatVerdict(
   terminal: Terminal,
   { lab, description, exercise }: ExerciseSubject,
   verdict: ExerciseVerdict,
-  { code, answer }: { code: string; answer: string },
+  { code, answer, warnings }: { code: string; answer: string; warnings: readonly CodeWarning[] },
 ): string[] {
   const { solved, runs, failed, error, waived, variant } = verdict
   const { id, alias = id, title, success } = exercise
@@ -100,11 +101,19 @@ export function formatVerdict(
   const head = solved
     ? `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
     : `${terminal.style('red', '✗ failed')}   ${name}`
-  if (error !== null) return [head]
+  const advice = formatSection(
+    terminal,
+    'Warnings',
+    warnings.flatMap(({ file, line, message }) =>
+      formatText(terminal, '  ', `${file}:${line}: ${message}`),
+    ),
+  )
+  if (error !== null) return [head, ...advice]
   const report = createExerciseReport(description, exercise, verdict)
   const failedConstraints = report.constraints.filter(({ state }) => state === 'failed')
   const lines = [
     head,
+    ...formatHeadline(terminal, report.failure),
     ...[...report.checklist, ...failedConstraints].flatMap(({ state, text }) =>
       formatMarked(terminal, state, text),
     ),
@@ -117,7 +126,15 @@ export function formatVerdict(
     const { event } = report.failure
     const where = event > 0 ? `See event ${groupDigits(event)} in:` : 'To reproduce:'
     const reproduction = terminal.style('dim', `  ${where} ${command}`)
-    return [...lines, ...formatFailure(terminal, report.failure), '', reproduction, '']
+    return [
+      ...lines,
+      ...advice,
+      ...formatFailure(terminal, report.failure),
+      ...formatOutput(terminal, verdict),
+      '',
+      reproduction,
+      '',
+    ]
   }
   const { question } = getExerciseTask(exercise, description)
   const notes = [
@@ -132,6 +149,28 @@ export function formatVerdict(
     ...notes.flatMap((note) => (note ? ['', ...formatText(terminal, '  ', note)] : [])),
     '',
   ]
+}
+
+/** A listed requirement needs no headline, because the checklist marks it. */
+function formatHeadline(terminal: Terminal, failure: ReportedFailure | null): string[] {
+  const { exception, requirement, isListed } = failure ?? {}
+  const text = exception
+    ? `${exception.file}:${exception.line}: ${exception.message}`
+    : requirement && !isListed && `Another check failed: ${requirement}`
+  return text
+    ? [...formatText(terminal, '  ', text).map((line) => terminal.style('red', line)), '']
+    : []
+}
+
+function formatOutput(terminal: Terminal, { context }: ExerciseVerdict): string[] {
+  const { lines = [], count = 0 } = context?.output ?? {}
+  return formatSection(
+    terminal,
+    lines.length < count ? `Output (${lines.length} of ${groupDigits(count)} lines)` : 'Output',
+    lines.map(
+      ({ atMs, file, line, text }) => `  ${formatTime(atMs * 1000)}  ${file}:${line}  ${text}`,
+    ),
+  )
 }
 
 function formatInjectedFault({ fault, count }: InjectedFault): string {

@@ -1,0 +1,20 @@
+import { useEffect } from 'react'
+import { t } from '../../base/i18n/translate.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
+import { FigurePane } from '../../panes/figure/FigurePane.tsx'
+import { startPresetRun } from '../../workspace/run-settings/start-and-stop-run.ts'
+import { useShowsAttempt } from './CodeFeedback.tsx'
+import type { ExerciseState } from './use-exercise-state.ts'
+
+/** Shows the exercise's scenario with the learner's accepted code. */
+export function SolvedFigure({ state }: { state: ExerciseState }) {
+  const showsAttempt = useShowsAttempt(state)
+  useEffect(() => {
+    if (!showsAttempt) startPresetRun({ ...state.exercise, variant: userVariant })
+  }, [])
+  return (
+    <section className="solve-moment" aria-label={t('exercise.repairedSystem')} data-pane="run">
+      <FigurePane />
+    </section>
+  )
+}

@@ -1,0 +1,68 @@
+/** Tests what the app says after a suggested edit and after a mistake in the language. */
+import { readFileSync } from 'node:fs'
+import path from 'node:path'
+import { findAxeViolations } from './axe.ts'
+import { ExercisePageObject } from './exercise-page.ts'
+import { expect, test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+const viewport = { width: 1440, height: 900 }
+
+test('applies a suggested edit and switches between the two runs', async ({ orrery }) => {
+  const page = await orrery.open('#idempotency', { viewport })
+  const panes = new AppPageObject(page)
+  const outcome = page.getByRole('region', { name: 'What your edit changed' })
+  const caption = panes.bar.locator('figcaption')
+  await expect(caption).toBeVisible({ timeout: 60_000 })
+  await panes.note.getByRole('button', { name: /^Skip/ }).first().click()
+  await panes.note.getByRole('button', { name: 'Edit and run' }).first().click()
+  await page.getByRole('button', { name: /^Apply to line/ }).click()
+  await panes.expectCode('// if (claim.rowCount')
+  await expect(outcome).toContainText('Now fails:', { timeout: 60_000 })
+  await expect(outcome.getByRole('row', { name: /account.credited/ })).toHaveText(/180\s*280/)
+  await outcome.getByRole('button', { name: 'Original' }).click()
+  await expect(caption).not.toContainText(/your code/i)
+  await outcome.getByRole('button', { name: 'Edited' }).click()
+  await expect(caption).toContainText(/your code/i)
+  await outcome.getByRole('button', { name: 'Show why' }).first().click()
+  expect(await findAxeViolations(page, { within: '.edit-outcome' })).toEqual([])
+})
+
+const gateway = readFileSync(
+  path.join(e2eRepositoryRoot, 'patterns/response-time/services/gateway.ts'),
+  'utf8',
+)
+const createGateway = (declaration: string) =>
+  gateway.replace('const arrivedMs', `console.log('received', page)\n  ${declaration}`)
+
+test('explains an exception, shows the output, and draws the repaired system', async ({
+  orrery,
+}) => {
+  const page = await orrery.open('#response-time?layout=solve', { viewport })
+  const panes = new AppPageObject(page)
+  const exercise = new ExercisePageObject(panes, 'time-the-wait')
+  const { result } = exercise
+  await exercise.enter()
+  await exercise.typeAnswer(createGateway('long arrivedMs'))
+  expect(await exercise.grade()).toContain('this looks like Java')
+
+  await exercise.typeAnswer(createGateway('arrivedMs'))
+  expect(await exercise.grade()).toMatch(/^ReferenceError: arrivedMs is not defined.*line \d+/s)
+  await expect(result.getByRole('region', { name: 'Output' })).toContainText('received', {
+    timeout: 60_000,
+  })
+  await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('const arrivedMs', {
+    timeout: 60_000,
+  })
+  expect(await exercise.listMarks()).toHaveLength(1)
+
+  await exercise.typeAnswer(createGateway('const arrivedMs'))
+  await page.keyboard.press('ControlOrMeta+Enter')
+  const repaired = page.getByRole('region', { name: 'Repaired system' })
+  await expect(repaired.locator('figcaption')).toContainText(/your code/i, { timeout: 60_000 })
+  await expect(result.getByRole('region', { name: 'Output' })).toContainText('received')
+  await expect(result.getByRole('button', { name: 'Back to my code' })).toBeFocused()
+  await page.keyboard.press('Enter')
+  await expect(repaired).toHaveCount(0)
+})
