@@ -6,6 +6,7 @@ import {
   formatReviewInterval,
   type ReviewGrade,
   selectDueCards,
+  selectMissedCards,
 } from './spaced-repetition.ts'
 
 const noon = new Date(2026, 4, 4, 12).getTime()
@@ -127,4 +128,14 @@ test.each([
 test('does not count future reviews toward the daily limit', () => {
   const reviews = [createReview('a', 3, noon + 30 * day)]
   expect(listDue([card('a'), card('b')], reviews, noon, 1)).toEqual(['b'])
+})
+
+test('a missed card repeats after the other missed cards until it is recalled', () => {
+  const cards = ['old', 'a', 'b', 'c'].map((question) => card(question))
+  const reviews = [
+    createReview('old', 1, noon - day),
+    ...['a', 'b', 'c', 'a'].map((question) => createReview(question, 1, noon)),
+    createReview('b', 3, noon),
+  ]
+  expect(selectMissedCards(cards, reviews, noon)).toEqual([card('c'), card('a')])
 })

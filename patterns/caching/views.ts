@@ -275,7 +275,7 @@ export default [
     data: describeEviction,
     captions: {
       'zipf/pattern': (run) => [
-        atLookup(run, 1, 'A hit moves its entry to the front, so popular products stay cached.'),
+        { event: 0, text: 'A hit moves its entry to the front, so popular products stay cached.' },
         atLookup(run, 189, 'The full cache evicts its least recently used entry for each new one.'),
       ],
     },

@@ -165,7 +165,7 @@ function describePages(run: ViewRun): SpansData {
 /** Captions the first page, the crash, and the first page that the crash affects. */
 const captionOutage = (result: string) => (run: ViewRun) => {
   const pages = run.requests()
-  const affected = pages.find((page) => page.failed || page.result.reviews === null)!
+  const affected = pages.filter((page) => page.failed || page.result.reviews === null)
   return [
     {
       event: pages[0]!.event,
@@ -173,7 +173,7 @@ const captionOutage = (result: string) => (run: ViewRun) => {
     },
     { event: pages[0]!.endEvent, text: 'The gateway merges three responses into one page.' },
     { event: run.events('crash')[0]!.event, text: 'The reviews service crashes.' },
-    { event: affected.endEvent, text: result },
+    ...affected.map((page) => ({ event: page.endEvent, text: result })),
   ]
 }
 

@@ -221,10 +221,12 @@ function describeTape(run: ViewRun): TapeData {
 
 /** Captions the start of the run and the outcomes of the second to fifth attempts. */
 const captionAttempts = (texts: readonly string[]) => (run: ViewRun) =>
-  texts.map((text, index) => ({
-    event: index === 0 ? 0 : listAttempts(run)[index]!.endEvent,
-    text,
-  }))
+  texts.map((text, index) => {
+    const { event, endEvent } = listAttempts(run)[index]!
+    // The figure shows a lost message at once, long before its timeout.
+    const loss = run.events('drop').find((drop) => drop.event > event && drop.event < endEvent)
+    return { event: index === 0 ? 0 : (loss?.event ?? endEvent), text }
+  })
 
 export default [
   {

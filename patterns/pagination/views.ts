@@ -174,11 +174,9 @@ export default [
     knob: 'payments',
     knobLabel: 'Payments',
     captions: {
-      'deep/naive': (run) => [
-        afterPage(run, 2, 'PostgreSQL reads every row that the offset skips.'),
-      ],
-      'deep/pattern': (run) => [
-        afterPage(run, 2, 'The index finds the cursor, so the earlier rows are not read.'),
+      'deep/naive': () => [{ event: 0, text: 'PostgreSQL reads every row that the offset skips.' }],
+      'deep/pattern': () => [
+        { event: 0, text: 'The index finds the cursor, so the earlier rows are not read.' },
       ],
     },
   },

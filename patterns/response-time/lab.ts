@@ -28,7 +28,7 @@ export default lab({
   links: ({ networkMs }) => [{ from: 'gateway', to: 'server', latencyMs: networkMs / 2 }],
   knobs: {
     rate: {
-      about: 'Rate of valid requests in the busy and invalid-request scenarios',
+      about: 'Request rate under a steady load',
       unit: '1/s',
       min: 5,
       max: 95,

@@ -159,9 +159,9 @@ const captionEnd = (text: string) => (run: ViewRun) => [
   { event: Math.max(...listPages(run).map(({ endEvent }) => endEvent)), text },
 ]
 
-const slowestCall = captionFirstPage(
-  'A page needs every part, so its slowest call sets its latency.',
-)
+const slowestCall = () => [
+  { event: 0, text: 'A page needs every part, so its slowest call sets its latency.' },
+]
 
 export default [
   {

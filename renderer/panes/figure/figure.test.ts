@@ -4,7 +4,7 @@ import type { TraceReader } from '../../../app/trace/reader.ts'
 import { choosePeriod } from './choose-period.ts'
 import { createFrame, FigureRun } from './frame.ts'
 import { projectLevel } from './kinds/gate/gate-state.ts'
-import { getFigureCaption, planFigure } from './plan-figure.ts'
+import { getFigureCaption, getFigurePeriod, planFigure } from './plan-figure.ts'
 
 /** Event n occurs at 10n ms. */
 const reader = {
@@ -72,4 +72,29 @@ test('a bucket is not drawn as refilled if the code did not refill it', () => {
   const empty = { event: 10, value: 0 }
   expect(projectLevel(data, [empty, { event: 90, value: 4 }], 500, run)).toBe(4)
   expect(projectLevel(data, [empty, { event: 90, value: 0 }], 500, run)).toBe(1)
+})
+
+test('a caption does not appear above another workflow or in a later period', () => {
+  // Request 1 has the odd events and request 2 the even ones, so their workflows overlap.
+  const request = (row: number) => (row > 60 ? 3 : 2 - (row % 2))
+  const shared = new FigureRun({ ...reader, request } as unknown as TraceReader, 1_000, [])
+  const workflows = [11, 12, 70].map((event) => ({
+    event,
+    endEvent: event + 20,
+    name: `p-${event}`,
+    steps: [],
+  }))
+  const steps = { driver: 'saga', workflows, attempts: [], facts: [] }
+  const captions = [{ event: 21, text: 'Billing releases the funds.' }]
+  const plan = planFigure({ kind: 'steps', title: 'Saga', data: steps, captions }, shared)
+  const shown = workflows.map(({ endEvent: focusEvent }) => {
+    const own = getFigurePeriod(plan, shared, focusEvent)
+    const frame = createFrame({ ...frameAt(10 * focusEvent), run: shared, period: own, focusEvent })
+    return getFigureCaption(plan, frame)
+  })
+  expect(shown).toEqual([
+    captions[0]!.text,
+    expect.stringContaining('p-12'),
+    expect.stringContaining('p-70'),
+  ])
 })

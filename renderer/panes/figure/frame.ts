@@ -181,6 +181,8 @@ export interface FigureKind<Data> {
   describe(data: Data, frame: Frame): string
   /** If the figure shows one item at a time, returns the item that it shows for an event. */
   chooseSubject?(data: Data, run: FigureRun, event: number): object | undefined
+  /** If items replace each other within a period, returns when the frame's item appeared. */
+  getSceneStartMs?(data: Data, frame: Frame): number
   /** Chooses the period to play, if it depends on the event in focus. */
   choosePeriod?(data: Data, run: FigureRun, focusEvent: number): Period | undefined
 }

@@ -1,6 +1,13 @@
 /** Finds the events and the captions that determine the pace of a figure. */
 
-import { createFrame, drawingSize, type FigureRun, interpolate, type Period } from './frame.ts'
+import {
+  createFrame,
+  drawingSize,
+  type FigureRun,
+  type Frame,
+  interpolate,
+  type Period,
+} from './frame.ts'
 import { createPace, getReadingMs, type Pace, type PacedCaption, type Playhead } from './pace.ts'
 import { type FigurePlan, getFigureCaption } from './plan-figure.ts'
 
@@ -68,7 +75,8 @@ function listCaptions(figure: PlayedFigure, positions: readonly Playhead[]): Pac
   return [0, ...findChanges(0, positions.length - 1)].map((index) => {
     const text = getText(index)
     if (!written.has(text)) {
-      const isKnown = computed.some((earlier) => isSame(text, earlier))
+      const followsWritten = index > 0 && written.has(getText(index - 1))
+      const isKnown = !followsWritten && computed.some((earlier) => isSame(text, earlier))
       if (isKnown || computed.length === maxComputedCaptions)
         return { ...positions[index]!, readingMs: 0 }
       computed.push(text)
@@ -77,9 +85,24 @@ function listCaptions(figure: PlayedFigure, positions: readonly Playhead[]): Pac
   })
 }
 
-export function getCaptionAt(figure: PlayedFigure, { ms, row }: Playhead): string {
-  const { plan, run, period, cue } = figure
+export const getCaptionAt = (figure: PlayedFigure, playhead: Playhead): string =>
+  getFigureCaption(figure.plan, getFrameAt(figure, playhead))
+
+/** Moves the start of a cue past the scenes before its own. The last event stands for all scenes. */
+export function skipEarlierScenes(
+  figure: PlayedFigure,
+  from: Playhead | null,
+  to: Playhead,
+): Playhead | null {
+  const { plan, run, period } = figure
+  const ms = plan.kind.getSceneStartMs?.(plan.data, getFrameAt(figure, to)) ?? 0
+  const isLater = to.row < run.reader.count && ms > (from?.ms ?? period.fromMs)
+  return isLater ? { ms, row: run.getRowAt(ms) } : from
+}
+
+function getFrameAt(figure: PlayedFigure, { ms, row }: Playhead): Frame {
+  const { run, period, cue } = figure
   const size = { width: drawingSize.minWidth, height: drawingSize.minHeight }
   const moment = { nowMs: ms, row, coverRow: null, focusEvent: cue?.row ?? 0, part: null }
-  return getFigureCaption(plan, createFrame({ run, period, ...size, ...moment }))
+  return createFrame({ run, period, ...size, ...moment })
 }

@@ -17,6 +17,8 @@ interface PaceSegment extends Period {
   readonly realMs: number
   /** The last row that may be shown, which keeps the next caption from appearing early. */
   readonly lastRow: number
+  /** The caption for which the figure rests. */
+  readonly caption?: Playhead
 }
 
 export type Pace = readonly PaceSegment[]
@@ -31,6 +33,8 @@ const [eventRealMs, maxEventsRealMs] = [300, 5_000]
 const easingCells = 3
 /** A caption slows the motion by at most this factor. The figure rests for the remaining time. */
 const maxSlowdown = 5
+/** The part after the last caption plays at most this much slower or faster. */
+const endingFactor = 2.5
 /** A short part of a period still takes this long, so that the eye can follow it. */
 const minPartRealMs = 1_500
 
@@ -55,14 +59,29 @@ export function createPace(
   return captions.flatMap(({ ms, row, readingMs }, index) => {
     const next = captions[index + 1]
     const motion = cropMotion(cells, ms, next?.ms ?? period.toMs)
-    // The last caption stays after playback has ended.
-    if (next === undefined) return motion
+    if (next === undefined) return paceEnding(motion, readingMs, index > 1)
     const motionMs = getRealMs(motion)
     const factor = motionMs === 0 ? 1 : clamp(readingMs / motionMs, 1, maxSlowdown)
-    const rest = { fromMs: ms, toMs: ms, realMs: readingMs - motionMs * factor, lastRow: row }
     const lastRow = Math.max(row, next.row - 1)
+    const realMs = readingMs - motionMs * factor
+    const rest = { fromMs: ms, toMs: ms, realMs, lastRow, caption: { ms, row } }
     const slowed = slowDown(motion, factor).map((segment) => ({ ...segment, lastRow }))
     return rest.realMs > 1 ? [rest, ...slowed] : slowed
+  })
+}
+
+/**
+ * The last caption stays after playback, so the figure does not rest for it. If it concludes a
+ * story, whatever follows its reading time adds little and plays faster.
+ */
+function paceEnding(motion: Pace, readingMs: number, concludesStory: boolean): Pace {
+  const motionMs = getRealMs(motion)
+  if (motionMs < readingMs) return slowDown(motion, Math.min(endingFactor, readingMs / motionMs))
+  if (!concludesStory || readingMs === 0) return motion
+  let elapsedMs = 0
+  return motion.map((segment) => {
+    elapsedMs += segment.realMs
+    return elapsedMs > readingMs ? { ...segment, realMs: segment.realMs / endingFactor } : segment
   })
 }
 
@@ -108,9 +127,9 @@ function cropMotion(pace: Pace, startMs: number, endMs: number): Pace {
  */
 export function cropPace(pace: Pace, from: Playhead | null, to: Playhead): Pace {
   const part = pace.flatMap((segment) => {
-    if (segment.toMs > segment.fromMs) return cropMotion([segment], from?.ms ?? 0, to.ms)
-    const rest = { ms: segment.fromMs, row: segment.lastRow }
-    return (from === null || isBefore(from, rest)) && isBefore(rest, to) ? segment : []
+    const { caption } = segment
+    if (caption === undefined) return cropMotion([segment], from?.ms ?? 0, to.ms)
+    return (from === null || isBefore(from, caption)) && isBefore(caption, to) ? segment : []
   })
   return slowDown(part, clamp(minPartRealMs / getRealMs(part), 1, maxSlowdown))
 }

@@ -60,7 +60,11 @@ export function getFigureCaption(plan: FigurePlan, frame: Frame): string {
   const { view, kind, data } = plan
   const { run, period } = frame
   // The declared period can start after the event that its first caption describes.
-  const startMs = period.fromMs === view?.data.period?.fromMs ? 0 : period.fromMs
+  const periodStartMs = period.fromMs === view?.data.period?.fromMs ? 0 : period.fromMs
+  // The last caption sums up the run, so it outlasts its scene.
+  const isConcluded = view?.captions?.every(({ event }) => frame.has(event)) ?? true
+  const sceneStartMs = isConcluded ? 0 : (kind.getSceneStartMs?.(data, frame) ?? 0)
+  const startMs = Math.max(periodStartMs, sceneStartMs)
   const isEarlier = (event: number) => run.getMs(event) < startMs
   const isOwn = (event: number) => !isEarlier(event) && !isAboutOtherSubject(plan, frame, event)
   const findLatest = (captions: readonly ViewAnnotation[] = []) => {

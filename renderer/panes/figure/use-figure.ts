@@ -10,7 +10,7 @@ import { type FigureCue, figureCueStore } from './figure-cue.ts'
 import { playFigure } from './figure-playback.ts'
 import { FigureRun, type Period } from './frame.ts'
 import type { Playhead } from './pace.ts'
-import { paceFigure } from './pace-figure.ts'
+import { paceFigure, skipEarlierScenes } from './pace-figure.ts'
 import { pendingFigureStore } from './pending-figure.ts'
 import { type FigurePlan, getFigurePeriod, planFigure } from './plan-figure.ts'
 import { bindCue, resolveCue } from './resolve-cue.ts'
@@ -79,12 +79,9 @@ function useCuePlayback(
     previous.current = { ...to, run, plan }
     if (!cue.plays || to.ms <= period.fromMs) return
     const isRepeated = earlier?.plan === plan && earlier.ms === to.ms
-    const from = isRepeated
-      ? (cue.resumesAt ?? null)
-      : earlier && earlier.ms < to.ms
-        ? earlier
-        : null
-    const getPace = () => paceFigure({ plan, run, period, cue })
-    playFigure(store, getPace, { from, toMs: to.ms, untilRow: to.row })
+    const reached = earlier !== null && earlier.ms < to.ms ? earlier : null
+    const figure = { plan, run, period, cue }
+    const from = skipEarlierScenes(figure, isRepeated ? (cue.resumesAt ?? null) : reached, to)
+    playFigure(store, () => paceFigure(figure), { from, toMs: to.ms, untilRow: to.row })
   }, [store, cue, run, plan, period])
 }

@@ -196,10 +196,23 @@ export function InlineMarkdown({
   ))
 }
 
+/** A quantity such as "10 ms" does not break across lines. */
+function keepUnitsWithNumbers(text: string): ReactNode {
+  return text.split(/(\d[\d,.]* (?:[µm]?s|min|h|[kMGT]B|RPS|USD)\b)/).map((part, index) =>
+    index % 2 === 0 ? (
+      part
+    ) : (
+      <span key={index} className="quantity">
+        {part}
+      </span>
+    ),
+  )
+}
+
 function renderInline(part: MarkdownInline, context: LessonContext): ReactNode {
   switch (part.kind) {
     case 'text':
-      return part.text
+      return keepUnitsWithNumbers(part.text)
     case 'strong':
       return (
         <strong>

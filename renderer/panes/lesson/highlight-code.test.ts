@@ -15,3 +15,12 @@ test('highlights each line and preserves its text', () => {
     ['string   select if`'],
   ])
 })
+
+test('highlights SQL with its own keywords and comments', () => {
+  const [tokens] = highlightCode('SELECT id from sales -- All rows', 'sql')
+  expect(tokens!.filter(({ kind }) => kind !== 'plain')).toEqual([
+    { kind: 'keyword', text: 'SELECT' },
+    { kind: 'keyword', text: 'from' },
+    { kind: 'comment', text: '-- All rows' },
+  ])
+})

@@ -62,17 +62,32 @@ export function listAccessedPages(statement: PagesStatement, access: Access): Se
 /** A lookup is too quick to see, so it is drawn for this many hops if there is time. */
 const lookupHops = 3
 
-/** Returns how much of a statement has been drawn, from 0 to 1. It reaches 1 at its end. */
-function getProgress({ statements }: PagesData, position: number, frame: Frame): number {
+const getHopMs = ({ period }: Frame): number => (period.toMs - period.fromMs) * hopShare
+
+/** Returns for how long a statement is drawn before its end. */
+function getDrawnMs({ statements }: PagesData, position: number, frame: Frame): number {
   const { startEvent, endEvent } = statements[position]!
   const { run, period } = frame
-  if (endEvent === undefined) return 0
-  const hopMs = (period.toMs - period.fromMs) * hopShare
   const endMs = run.getMs(endEvent)
   const previousMs = position === 0 ? period.fromMs : run.getMs(statements[position - 1]!.endEvent)
-  const stretchedMs = clamp((endMs - previousMs) * 0.6, 0, lookupHops * hopMs)
-  const durationMs = Math.max(endMs - run.getMs(startEvent), stretchedMs, 0.001)
-  return frame.approach(endEvent, durationMs / hopMs)
+  const stretchedMs = clamp((endMs - previousMs) * 0.6, 0, lookupHops * getHopMs(frame))
+  return Math.max(endMs - run.getMs(startEvent), stretchedMs, 0.001)
+}
+
+/** Returns how much of a statement has been drawn, from 0 to 1. It reaches 1 at its end. */
+function getProgress(data: PagesData, position: number, frame: Frame): number {
+  const { endEvent } = data.statements[position]!
+  if (endEvent === undefined) return 0
+  return frame.approach(endEvent, getDrawnMs(data, position, frame) / getHopMs(frame))
+}
+
+/** Returns the time from which the frame's statement is drawn. */
+export function getStatementStartMs(data: PagesData, frame: Frame): number {
+  const statement = chooseStatement(data, frame)?.statement
+  if (statement?.endEvent === undefined) return 0
+  const drawnMs = getDrawnMs(data, data.statements.indexOf(statement), frame)
+  const { run } = frame
+  return Math.min(run.getMs(statement.event), run.getMs(statement.endEvent) - drawnMs)
 }
 
 export interface Shown {

@@ -10,7 +10,12 @@ import { PagesCosts, PagesLatencies } from './PagesHistory.tsx'
 import { PagesIndex, PagesIndexList, PagesScan } from './PagesIndex.tsx'
 import { PagesTable } from './PagesTable.tsx'
 import { createPageGrid, layOut } from './pages-layout.ts'
-import { chooseStatement, classifyAccess, countAccesses } from './pages-state.ts'
+import {
+  chooseStatement,
+  classifyAccess,
+  countAccesses,
+  getStatementStartMs,
+} from './pages-state.ts'
 import { describeStores, StoresLayout } from './StoresLayout.tsx'
 
 export const pages: FigureKind<PagesData> = {
@@ -20,6 +25,7 @@ export const pages: FigureKind<PagesData> = {
     ) : (
       <PagesDrawing {...props} />
     ),
+  getSceneStartMs: (data, frame) => (data.stores ? 0 : getStatementStartMs(data, frame)),
   describe(data, frame) {
     if (data.stores) return describeStores(data.stores, frame)
     const shown = chooseStatement(data, frame)
