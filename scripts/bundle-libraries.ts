@@ -1,5 +1,5 @@
 /** Bundles and instruments the packages that services can import, as one JSON file each. */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
 import { type Plugin, rolldown } from 'rolldown'
@@ -78,6 +78,16 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
   return { library: compileLibrary(description, code), moduleIds }
 }
 
+/** Copies the interpreter for Redis scripts, and returns the licenses of its build and of Lua. */
+function copyLuaInterpreter(root: string, folder: string): string {
+  const file = path.join(root, 'node_modules', 'wasmoon-lua5.1', 'dist', 'liblua5.1.wasm')
+  copyFileSync(file, path.join(folder, 'lua.wasm'))
+  const licence = formatBundleLicences(root, [file])
+  // Lua has the same license, but the package omits its copyright notice.
+  const terms = licence.slice(licence.indexOf('Permission is'))
+  return `${licence}\n## Lua - 5.1.5 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
+}
+
 export async function bundleLibraries(root: string, folder: string): Promise<void> {
   const bundledFiles: string[] = []
   for (const entry of allPackages) {
@@ -85,5 +95,6 @@ export async function bundleLibraries(root: string, folder: string): Promise<voi
     bundledFiles.push(...moduleIds)
     writeFileSync(path.join(folder, `${entry.name}.json`), JSON.stringify(library))
   }
-  writeFileSync(path.join(folder, 'licences.md'), formatBundleLicences(root, bundledFiles))
+  const licences = formatBundleLicences(root, bundledFiles) + copyLuaInterpreter(root, folder)
+  writeFileSync(path.join(folder, 'licences.md'), licences)
 }

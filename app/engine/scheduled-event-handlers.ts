@@ -23,6 +23,7 @@ import { handleReplicaStartStopResponse } from './instances/shutdown.ts'
 import { onCpuWorkFinished, onSleepFinished, onTimerFired } from './instances/timers.ts'
 import { handleLoadGeneratorArrival } from './load/load-generator.ts'
 import { onMessageLost } from './network/message-log.ts'
+import { onSegmentArrived } from './network/ordered-connection.ts'
 import type { CallFailure } from './rpc/call-types.ts'
 import {
   dispatchCallQueuedDuringStartup,
@@ -113,6 +114,7 @@ const handlersByName: Readonly<Record<ActionName, ScheduledEventHandler>> = {
     return true
   },
   silence: handleNetworkPartitionTimeout,
+  segment: onSegmentArrived,
   lapse: onMessageLost,
   giveUp: (sim, event) => {
     sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)

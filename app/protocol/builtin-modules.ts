@@ -14,7 +14,7 @@ export const builtinModules = {
   'assert/strict': { requires: ['assert'] },
   async_hooks: { requires: [] },
   pg: { requires: ['events', 'pg-pool', 'pg-types', 'process'] },
-  redis: { requires: [] },
+  redis: { requires: ['events'] },
   'orrery/storage': { requires: [] },
   cluster: { requires: [], isInternal: true },
   crypto: { requires: ['buffer', 'process'] },

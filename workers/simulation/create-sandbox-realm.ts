@@ -1,6 +1,7 @@
 /**
  * Creates the realm: a separate VM context that contains the engine, the SDK, and the user's code.
  */
+
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import vm from 'node:vm'
@@ -10,6 +11,7 @@ import type * as api from '../../app/runtime/realm-api.ts'
 import type * as servers from '../../app/servers/realm-api.ts'
 import type * as threads from '../../app/threads/realm-api.ts'
 import { nodeHostFunctions } from './host-functions.ts'
+import { createLuaScriptRunner } from './lua/script-runner.ts'
 import { createLibraryFinder, type LibraryFinder } from './read-libraries.ts'
 
 /** Functions are cached by their code, so that a sweep compiles each one once. */
@@ -32,7 +34,9 @@ export function createSimulationRealm(file: string): SimulationRealm {
   const realm = vm.runInContext(script, context, {
     filename: 'orrery.js',
   }) as SimulationRealm['api']
-  realm.installRealm(nodeHostFunctions)
+  const libraries = path.join(path.dirname(file), '..', 'libraries')
+  const runLua = createLuaScriptRunner(path.join(libraries, 'lua.wasm'))
+  realm.installRealm({ ...nodeHostFunctions, runLua })
   const cache = new Map<string, ReturnType<ModuleFunctionFactory>>()
   const makeFunction: ModuleFunctionFactory = (module, names) => {
     const key = `${module.file}\0${names.join()}\0${module.code}`
@@ -46,7 +50,7 @@ export function createSimulationRealm(file: string): SimulationRealm {
     }
     return compiled
   }
-  const findLibrary = createLibraryFinder(path.join(path.dirname(file), '..', 'libraries'))
+  const findLibrary = createLibraryFinder(libraries)
   return { api: realm, makeFunction, findLibrary }
 }
 

@@ -21,7 +21,7 @@ function attempt<T>(operation: () => T): T | null {
   }
 }
 
-export const nodeHostFunctions: HostFunctions = {
+export const nodeHostFunctions: Omit<HostFunctions, 'runLua'> = {
   nextTick: (task) => process.nextTick(task),
   url: (text, base, changed) =>
     attempt(() => {

@@ -186,6 +186,7 @@ export function cleanUpExitedInstance(
   for (const call of listUnsettledCalls(instance))
     notifyCallFailure(sim, call, call.at === null ? reset : { ...reset, isClosedByCallee: true })
   closeConnectionsOfClient(sim, instance)
+  for (const end of instance.connections ?? []) end.close()
   instance.deferredEvents.length = 0
   // Reset the call count and CPU usage that charts show.
   instance.callCount = 0

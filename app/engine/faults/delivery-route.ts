@@ -2,6 +2,7 @@ import type { MessageDelivery } from '../broker/queue-types.ts'
 import type { BrokerSubscriber } from '../broker/subscriber-types.ts'
 import { getInstanceDatabaseName } from '../database-interface.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
+import type { ConnectionEnd } from '../network/connection-types.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 
@@ -13,7 +14,7 @@ export interface DeliveryRoute {
    * The other end of an ordered connection. Null for RPC requests and responses, which are
    * unordered.
    */
-  readonly orderedPeer: ServiceInstance | 'broker' | 'database' | null
+  readonly orderedPeer: ServiceInstance | ConnectionEnd | 'broker' | 'database' | null
   /** The source lane, the destination lane, and the name ID, for the trace. */
   readonly from: number
   readonly at: number
@@ -35,6 +36,12 @@ export function getDeliveryRoute(
       const { to, fromLane, name } = subject as RpcCall
       const from = to?.lane ?? fromLane
       return { to: (owner as ServiceInstance).name, orderedPeer: null, from, at: fromLane, name }
+    }
+    case ScheduledActionCode.segment: {
+      // A control message has no name, and faults do not apply to it.
+      if (value === null) return null
+      const { peer } = subject as ConnectionEnd
+      return createInboundRoute(owner as ServiceInstance, peer, peer.lane, value as number)
     }
     case ScheduledActionCode.deliver: {
       const { nameId } = (subject as MessageDelivery).consumer as BrokerSubscriber
@@ -84,7 +91,7 @@ export function getDeliveryRoute(
 
 function createInboundRoute(
   to: ServiceInstance,
-  orderedPeer: 'broker' | 'database',
+  orderedPeer: ConnectionEnd | 'broker' | 'database',
   from: number,
   name: number,
 ): DeliveryRoute {

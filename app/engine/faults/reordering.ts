@@ -3,7 +3,7 @@
  * broker, or a database, and each destination numbers its own deliveries. An overtaken delivery is
  * held until the next `by` deliveries to its destination have been handled, or until it times out.
  *
- * A connection between an instance and the broker or a database preserves order, so later messages
+ * A connection to the broker, a database, or a cache preserves order, so later messages
  * on it are held behind an overtaken one. RPC calls are independent and can overtake each other.
  */
 import type { Fault } from '../../sdk/orrery.d.ts'

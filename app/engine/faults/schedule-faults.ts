@@ -273,6 +273,9 @@ export function handleNetworkPartitionTimeout(
     for (const call of listUnsettledCalls(instance)) {
       if (isBroken(lane, call.fromLane)) failCallAsLost(sim, call, sim.now)
     }
+    for (const end of instance.connections ?? []) {
+      if (isBroken(lane, end.peer.lane)) end.loseAt(sim.now)
+    }
     messaging.connections.breakIfTimedOut(instance, from, event.span)
   }
   return false

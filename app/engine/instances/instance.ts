@@ -7,6 +7,7 @@ import type { ComponentSpec, MeterSpec } from '../../sdk/orrery.d.ts'
 import { getServiceFileStem } from '../../trace/fault-target-names.ts'
 import type { InstanceMeter } from '../metering/meter-interface.ts'
 import type { MetricDistribution } from '../metrics/metrics.ts'
+import type { ConnectionEnd } from '../network/connection-types.ts'
 import { randomStreamIds, SeededRandom } from '../random.ts'
 import type {
   CallFailure,
@@ -153,6 +154,8 @@ export class ServiceInstance {
   messageCount = 0
   /** Outgoing calls whose request has not reached its destination yet. */
   readonly attempts = new Set<RpcCall>()
+  /** The open ends of ordered connections. Null until the instance has had one. */
+  connections: Set<ConnectionEnd> | null = null
   /** Whether the instance is connected to a database. */
   connected = false
   alive = true
@@ -214,6 +217,8 @@ export class RpcCall implements OperationWithDeadline {
    * Whether a load generator started the call inline, without the network. The reply then ends it.
    */
   isInline = false
+  /** The caller's end of the ordered connection, or null if the call has its own connection. */
+  connection: ConnectionEnd | null = null
   fromLane = 0
   to: Replica | null = null
   at: ServiceInstance | null = null

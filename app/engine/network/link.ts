@@ -2,6 +2,7 @@ import type { SeededRandom } from '../random.ts'
 import type { LinkModel } from './link-model.ts'
 import {
   connectionTimeoutUs,
+  firstRetryUs,
   type NetworkConnectionMode,
   type NetworkPartitionInterval,
   type NetworkSendOutcome,
@@ -76,7 +77,13 @@ export class NetworkLink {
   ): NetworkSendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
-    return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
+    if (connectionMode !== 'ordered' || fault?.kind !== 'drop') {
+      return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
+    }
+    this.#computeOutcome(now, connectionMode, bytes, random, out, undefined)
+    if (out.arrival >= 0) out.arrival += firstRetryUs
+    out.reason ||= 'lost on its way, and sent again'
+    return out
   }
 
   /**
@@ -157,11 +164,12 @@ export class NetworkLink {
     out.arrival = isIndependentRetry ? arrival : this.#enforceOrder(arrival, random)
     return this.#model.simple && fault === undefined
       ? out
-      : this.#applyDisruptions(random, out, fault)
+      : this.#applyDisruptions(connectionMode, random, out, fault)
   }
 
   /** Applies drop, delay, and duplicate faults, as well as random duplication. */
   #applyDisruptions(
+    connectionMode: NetworkConnectionMode,
     random: SeededRandom,
     out: NetworkSendOutcome,
     fault: LinkFault | undefined,
@@ -175,6 +183,7 @@ export class NetworkLink {
       out.arrival += fault.byUs
       out.reason = `fault: delayed by ${fault.byUs / 1000} ms`
     }
+    if (connectionMode === 'ordered') return out
     // Draw only if the link can duplicate, so that a fault does not shift the random stream.
     const isDuplicated = this.#model.duplication > 0 && random.chance(this.#model.duplication)
     if (fault?.kind === 'duplicate' || (isDuplicated && fault?.kind !== 'deliver')) {

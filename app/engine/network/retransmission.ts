@@ -15,9 +15,10 @@ export interface NetworkPartitionInterval {
  * The connection that a message uses.
  * - `own`: a new connection for this message, as with an RPC call.
  * - `open`: an existing connection.
+ * - `ordered`: an existing connection that also repairs `drop` faults and discards duplicates.
  * - `awaited`: a connection that opens as soon as there is no partition.
  */
-export type NetworkConnectionMode = 'own' | 'open' | 'awaited'
+export type NetworkConnectionMode = 'own' | 'open' | 'ordered' | 'awaited'
 
 /** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
 export interface NetworkSendOutcome {
@@ -32,7 +33,7 @@ export interface NetworkSendOutcome {
   reason: string
 }
 
-const firstRetryUs = 200_000
+export const firstRetryUs = 200_000
 /**
  * The time of the fourth and last retransmission. Heartbeats break an idle connection just as fast.
  */
@@ -122,7 +123,7 @@ export class RetransmissionState {
     if (partition !== null) {
       out.reason = 'the network is cut: sent again until it gets through'
       if (connectionMode === 'awaited') return partition.until
-      if (connectionMode === 'open' && breaksConnections(partition)) {
+      if (connectionMode !== 'own' && breaksConnections(partition)) {
         out.brokenAt = Math.max(now, partition.from + connectionTimeoutUs)
         return -1
       }

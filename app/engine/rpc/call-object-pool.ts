@@ -30,6 +30,7 @@ export class RpcCallObjectPool {
     call.from = null
     call.load = null
     call.isInline = false
+    call.connection = null
     call.to = null
     call.line = 0
     call.at = null

@@ -136,5 +136,6 @@ export function listUnsettledCalls(instance: ServiceInstance): RpcCall[] {
   for (const { action, subject } of instance.deferredEvents) {
     if (action === ScheduledActionCode.receive) calls.push(subject as RpcCall)
   }
-  return calls.filter(({ settled }) => !settled)
+  // A call on an ordered connection fails when its caller learns that the connection has ended.
+  return calls.filter(({ settled, connection }) => !settled && connection === null)
 }

@@ -118,7 +118,7 @@ function respond(
   const { handler } = call
   call.hasResponded = true
   detachCallFromInstance(instance, call)
-  if (!call.settled) {
+  if (!call.settled || call.connection !== null) {
     const isInline =
       call.isInline && sim.network.trySendInline(sim.now, instance.lane, call.fromLane)
     if (isInline) {
@@ -157,6 +157,15 @@ function sendBack(
   bytes: number,
 ): void {
   const { fromLane, name, request } = call
+  if (call.connection !== null) {
+    call.pending++
+    call.connection.peer.send(bytes, name, row, request, () => {
+      call.pending--
+      if (call.settled) sim.calls.release(call)
+      else settleCall(sim, call, call.failure, call.result, row)
+    })
+    return
+  }
   const { arrival, brokenAt } = sim.sendMessage(instance.lane, fromLane, bytes, name, row, request)
   if (arrival < 0) {
     if (brokenAt >= 0) failCallAsLost(sim, call, brokenAt)
@@ -177,7 +186,7 @@ export function onResponseReceived(sim: RpcContext, event: ScheduledEvent): bool
   }
   // A failure in the event takes precedence, because the callee's response may have been lost.
   const failure = (event.value as CallFailure | null) ?? call.failure
-  return settle(sim, call, failure, call.result, event.span)
+  return settleCall(sim, call, failure, call.result, event.span)
 }
 
 /** Handles a call's timeout. */
@@ -192,7 +201,7 @@ export function onCallTimeout(sim: RpcContext, event: ScheduledEvent): boolean {
   const waitedMs = (sim.now - call.sentAt) / 1000
   const calleeName = call.to?.name ?? 'anyone'
   const message = `no answer to ${call.method} from ${calleeName} within ${waitedMs} ms`
-  return settle(sim, call, { code: 'timeout', message }, undefined, event.span)
+  return settleCall(sim, call, { code: 'timeout', message }, undefined, event.span)
 }
 
 /** Notifies the caller of a call that `abortCall` has already marked as settled. */
@@ -200,11 +209,11 @@ export function onCallAborted(sim: RpcContext, event: ScheduledEvent): boolean {
   const call = event.subject as RpcCall
   call.pending--
   abandonPendingRequest(sim, call, 'given up before it got through')
-  return settle(sim, call, event.value as CallFailure, undefined, event.span)
+  return settleCall(sim, call, event.value as CallFailure, undefined, event.span)
 }
 
 /** Passes the outcome to the caller. Returns true if the caller is service code. */
-function settle(
+export function settleCall(
   sim: RpcContext,
   call: RpcCall,
   failure: CallFailure | null,

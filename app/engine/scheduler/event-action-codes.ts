@@ -61,4 +61,6 @@ export const ScheduledActionCode = {
   skew: 45,
   /** The function in the event's subject is called. Metering uses this for its own work. */
   callback: 46,
+  /** A message arrives on an ordered connection. */
+  segment: 47,
 } as const

@@ -1,7 +1,9 @@
 /** What the server of a component uses. It is a service whose handlers are generators. */
+
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
 import { scheduleCpuWork } from '../../engine/instances/timers.ts'
 import { readWallClockUs } from '../../engine/instances/wall-clock.ts'
+import { warnAboutLimit } from '../../engine/limit-warnings.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { runEpochMs } from '../../protocol/run-epoch.ts'
 
@@ -16,6 +18,8 @@ export interface ComponentHost {
   /** Runs ahead of the work that is waiting, to finish a request that has started. */
   workFirst(ms: number): unknown
   sleep(ms: number): unknown
+  /** Warns once per run and subject, at the line that sent the current request. */
+  warn(message: string, subject?: string): void
   /** Sends a call. The handler resumes with its result, or with its error as an exception. */
   call(target: string, method: string, payload: unknown, options: { timeoutMs: number }): unknown
 }
@@ -32,6 +36,12 @@ export function createComponentHost(
     ...{ sim, instance, handle: bind('handle') },
     ...{ work: bind('work'), sleep: bind('sleep'), call: bind('call') },
     workFirst: (ms) => scheduleCpuWork(sim, instance, ms, 0, sim.currentCall!, true),
+    warn(message, subject = message) {
+      const { from, line } = sim.currentCall!
+      if (from !== null) return warnAboutLimit({ sim, instance: from, line }, message, subject)
+      const service = instance.service.name
+      sim.warnings.add(`limit ${subject}`, () => ({ message, file: 'lab.ts', line: 1, service }))
+    },
   }
 }
 

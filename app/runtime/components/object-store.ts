@@ -1,4 +1,5 @@
 /** The server of an object store. It answers the typed client and requests to signed URLs. */
+
 import { hashText } from '../../formats/text-hash.ts'
 import {
   type HttpRequestMessage,
@@ -9,7 +10,6 @@ import {
 import { countBytes, decodeMessage } from '../sdk/http-messages.ts'
 import { type ComponentHost, type ComponentSteps, readClockMs } from './component-host.ts'
 import {
-  createObjectResponse,
   createTextResponse,
   defaultContentType,
   maxBodyBytes,
@@ -21,6 +21,12 @@ import {
   simulatedSizeHeader,
   transferBytes,
 } from './objects.ts'
+import {
+  answerRead,
+  findWriteConflict,
+  type WriteConditions,
+  warnAboutIgnoredHeaders,
+} from './request-headers.ts'
 import type { TransferConfig } from './resolve-component.ts'
 
 interface Bucket {
@@ -57,8 +63,15 @@ export function startObjectStore(
     host.sim.metrics.gauge(`${name}.storedKb`, bucket.sizeBytes / 1000)
   }
   /** The object appears only after its last byte, so an interrupted upload changes nothing. */
-  function* put(upload: ObjectUpload): ComponentSteps<ObjectMetadata> {
+  function* put(request: ObjectUpload & WriteConditions) {
+    const { ifMatch, ifNoneMatch, ...upload } = request
     yield* serve(upload.sizeBytes)
+    const conflict = findWriteConflict(
+      { ifMatch, ifNoneMatch },
+      upload.key,
+      objects.get(upload.key),
+    )
+    if (conflict !== null) return conflict
     const etag = `"${hashText(JSON.stringify([upload.sizeBytes, upload.body, upload.bodyBase64]))}"`
     const object = { ...upload, etag, lastModifiedMs: readClockMs(host) }
     replace(upload.key, object)
@@ -84,7 +97,9 @@ export function startObjectStore(
     const bodyBytes = countBytes(content ?? '')
     if (bodyBytes > maxBodyBytes) {
       const advice = `Send a short body, and declare the size in the ${simulatedSizeHeader} header.`
-      return createTextResponse(413, `A body can have at most ${maxBodyBytes} bytes. ${advice}`)
+      const message = `A body can have at most ${maxBodyBytes} bytes. ${advice}`
+      host.warn(message)
+      return createTextResponse(413, message)
     }
     const size = headers.get(simulatedSizeHeader) ?? String(bodyBytes)
     if (!/^\d{1,15}$/.test(size) || Number(size) < bodyBytes) {
@@ -93,17 +108,24 @@ export function startObjectStore(
     }
     const { body = '', bodyBase64 } = request
     const cacheControl = headers.get('cache-control')
-    const { etag } = yield* put({
+    const result = yield* put({
       key,
+      ifMatch: headers.get('if-match') ?? undefined,
+      ifNoneMatch: headers.get('if-none-match') ?? undefined,
       sizeBytes: Number(size),
       contentType: headers.get('content-type') ?? defaultContentType,
       ...(cacheControl !== null && { cacheControl }),
       ...(bodyBase64 === undefined ? { body } : { bodyBase64 }),
     })
-    return { protocol: httpProtocol, status: 200, headers: { etag } }
+    if (result instanceof Error) return createTextResponse(result.status, result.message)
+    return { protocol: httpProtocol, status: 200, headers: { etag: result.etag } }
   }
 
-  host.handle('PutObject', put)
+  host.handle('PutObject', function* (request: ObjectUpload & WriteConditions) {
+    const result = yield* put(request)
+    if (result instanceof Error) throw result
+    return result
+  })
   host.handle('GetObject', (key: string) => read(key, true))
   host.handle('HeadObject', (key: string) => read(key, false))
   host.handle('DeleteObject', function* (key: string) {
@@ -122,11 +144,24 @@ export function startObjectStore(
   host.handle(httpHandlerMethod, function* (request: HttpRequestMessage) {
     const key = parseObjectPath(request.path)
     if (key === null) return createTextResponse(400, 'The path is not a valid key.')
+    if (
+      !['GET', 'HEAD', 'PUT'].includes(request.method) ||
+      /[?&](?!expires=|signature=)/.test(request.path)
+    ) {
+      host.warn(
+        'The simulated object store accepts only GET and PUT requests to an unchanged signed URL. It has no multipart uploads or versions. Use its client for other operations.',
+      )
+    }
     const problem = findSignatureProblem(request, key)
     if (problem !== null) return createTextResponse(403, problem)
+    warnAboutIgnoredHeaders(host, request)
     if (request.method === 'PUT') return yield* upload(request, key)
-    const object = yield* read(key, true)
-    if (object === null) return createTextResponse(404, `The object '${key}' does not exist.`)
-    return createObjectResponse(request.method, object)
+    if (config.requestMs > 0) yield host.work(config.requestMs)
+    const object = objects.get(key)
+    const response = object
+      ? answerRead(request, object)
+      : createTextResponse(404, `The object '${key}' does not exist.`)
+    yield* transferBytes(host, config, response.status === 200 ? object!.sizeBytes : 0)
+    return response
   })
 }

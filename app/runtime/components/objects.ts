@@ -51,11 +51,12 @@ export function createTextResponse(status: number, body: string): HttpResponseMe
 
 export function createObjectResponse(
   method: string,
-  { sizeBytes, etag, contentType, cacheControl, body, bodyBase64 }: StoredObject,
+  { sizeBytes, etag, lastModifiedMs, contentType, cacheControl, body, bodyBase64 }: StoredObject,
 ): HttpResponseMessage {
   const headers = {
     'content-type': contentType,
     etag,
+    'last-modified': new Date(lastModifiedMs).toUTCString(),
     [simulatedSizeHeader]: String(sizeBytes),
     ...(cacheControl !== undefined && { 'cache-control': cacheControl }),
   }

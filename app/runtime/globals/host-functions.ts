@@ -1,3 +1,5 @@
+import type { LuaScriptRunner } from '../../protocol/lua-scripts.ts'
+
 /**
  * Pure host functions that implement large web standards. They return only strings and numbers and
  * are held in closures, so that no host object leaks into the realm.
@@ -17,6 +19,7 @@ export interface HostFunctions {
    * bytes, or 0 for an unknown algorithm.
    */
   digest(name: string, bytes: Uint8Array, into: Uint8Array): number
+  readonly runLua: LuaScriptRunner
   /** Adds a task that never throws to the tick queue, which is drained after each event. */
   nextTick(task: () => void): void
 }

@@ -1,4 +1,5 @@
 /** Implements `orrery/storage`, the clients of the object store and the CDN. */
+
 import { readClockMs } from '../components/component-host.ts'
 import {
   defaultContentType,
@@ -10,18 +11,23 @@ import {
   signRequest,
 } from '../components/objects.ts'
 import { decodeBase64, installedGlobals } from '../globals/installed-globals.ts'
+import { reportRefusal, warnAtRunningCode } from '../report-refusal.ts'
 import { describeValue } from '../sdk/call-site.ts'
 import type { CallError } from '../sdk/errors.ts'
 import { countBytes } from '../sdk/http-messages.ts'
 import { callComponent, findComponent, readOptions } from './component-connection.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
+import { refuseUnknownMethods } from './refuse-unknown-methods.ts'
 
+const optionalTexts = ['cacheControl', 'ifMatch', 'ifNoneMatch']
 const maxListLimit = 1_000
 const maxExpirySeconds = 7 * 24 * 3600
 
 function rejectArgument(caller: string, name: string, expected: string, value: unknown): never {
   const actual = describeValue(value)
-  throw new TypeError(`${caller}(): ${name} must be ${expected}, but received ${actual}.`)
+  throw reportRefusal(
+    new TypeError(`${caller}(): ${name} must be ${expected}, but received ${actual}.`),
+  )
 }
 
 const checkString = (caller: string, name: string, value: unknown): string =>
@@ -62,18 +68,19 @@ function createObjectStoreClient(context: BuiltinModuleContext, store: unknown, 
       const body = checkString('put', 'body', content)
       const bodyBytes = countBytes(body)
       if (bodyBytes > maxBodyBytes) {
-        const problem = `the body has ${bodyBytes} bytes, but the limit is ${maxBodyBytes}`
-        throw new TypeError(`put(): ${problem}. Pass a short body, and set the option sizeBytes.`)
+        const problem = `the body exceeds the limit of ${maxBodyBytes} bytes`
+        throw reportRefusal(
+          new TypeError(`put(): ${problem}. Pass a short body, and set the option sizeBytes.`),
+        )
       }
-      const given = readOptions('put', options, ['sizeBytes', 'contentType', 'cacheControl'])
-      const { sizeBytes = bodyBytes, contentType = defaultContentType, cacheControl } = given
+      const given = readOptions('put', options, ['sizeBytes', 'contentType', ...optionalTexts])
+      const { sizeBytes = bodyBytes, contentType = defaultContentType } = given
+      const texts = optionalTexts.filter((option) => given[option] !== undefined)
       return send('PutObject', {
         key: checkKey('put', key),
         sizeBytes: Math.ceil(checkNumber('put', 'sizeBytes', sizeBytes, bodyBytes, 1e12)),
         contentType: checkString('put', 'contentType', contentType),
-        ...(cacheControl !== undefined && {
-          cacheControl: checkString('put', 'cacheControl', cacheControl),
-        }),
+        ...Object.fromEntries(texts.map((it) => [it, checkString('put', it, given[it])])),
         body,
       })
     },
@@ -125,10 +132,28 @@ function createCdnClient(context: BuiltinModuleContext, cdn: unknown, settings: 
   }
 }
 
+/** Reports the methods and the options that a client does not have. */
+function guardClient(methods: Record<string, (...args: unknown[]) => unknown>): object {
+  const guarded = Object.entries(methods).map(([name, method]) => [
+    name,
+    (...args: unknown[]) => {
+      // As the callback of `map`, a method receives an index, which is not an option.
+      if (typeof args[method.length] === 'object') {
+        warnAtRunningCode(`${name}(): argument ${method.length + 1} is ignored. Remove it.`)
+      }
+      return method(...args)
+    },
+  ])
+  const advice = `Available methods: ${Object.keys(methods).join(', ')}.`
+  const explain = (name: string) => `${name}() is not available in the simulation. ${advice}`
+  return refuseUnknownMethods(Object.fromEntries(guarded), explain)
+}
+
 export function createStorageModule(context: BuiltinModuleContext): object {
   return {
     createObjectStoreClient: (name: unknown, options?: unknown) =>
-      createObjectStoreClient(context, name, options),
-    createCdnClient: (name: unknown, options?: unknown) => createCdnClient(context, name, options),
+      guardClient(createObjectStoreClient(context, name, options)),
+    createCdnClient: (name: unknown, options?: unknown) =>
+      guardClient(createCdnClient(context, name, options)),
   }
 }

@@ -1,5 +1,6 @@
 /** The commands for hashes, sets, and lists. */
 import {
+  type Args,
   addDoubles,
   addIntegers,
   type Command,
@@ -47,13 +48,19 @@ const pop = (side: 'left' | 'right'): Command => [
   },
 ]
 
+function setFields(db: Keyspace, [key, ...rest]: Args): number {
+  const pairs = toPairs(rest, 'hset')
+  const hash = db.write(key, 'hash')
+  return countTrue(pairs, ([field, value]) => hash.set(field, value))
+}
+
 export const collectionCommands: CommandTable = {
-  HSET: [
+  HSET: [3, setFields],
+  HMSET: [
     3,
-    (db, [key, ...rest]) => {
-      const pairs = toPairs(rest, 'hset')
-      const hash = db.write(key, 'hash')
-      return countTrue(pairs, ([field, value]) => hash.set(field, value))
+    (db, args) => {
+      setFields(db, args)
+      return 'OK'
     },
   ],
   HSETNX: [
@@ -102,7 +109,7 @@ export const collectionCommands: CommandTable = {
     2,
     (db, [key, ...members]) => {
       const set = db.write(key, 'set')
-      return countTrue(members, (member) => set.set(member, ''))
+      return countTrue(members, (member) => !set.fields.has(member) && set.set(member, ''))
     },
   ],
   SREM: deleteFields('set'),
@@ -120,6 +127,11 @@ export const collectionCommands: CommandTable = {
     1,
     (db, [key]) => {
       const set = db.write(key, 'set')
+      if (set.fields.size > 1) {
+        db.warn(
+          'SPOP removed the oldest member, but Redis removes a random one. If the order matters, use a list or a sorted set.',
+        )
+      }
       const [member = null] = set.fields.keys()
       if (member !== null) set.delete(member)
       return member
@@ -146,6 +158,19 @@ export const collectionCommands: CommandTable = {
   LPOP: pop('left'),
   RPOP: pop('right'),
   LLEN: [1, (db, [key]) => db.read(key, 'list').elements.length],
+  LINDEX: [2, (db, [key, index]) => db.read(key, 'list').elements.at(parseInteger(index)) ?? null],
+  LREM: [
+    3,
+    (db, [key, countText, element]) => {
+      const count = parseInteger(countText)
+      const list = db.write(key, 'list')
+      db.stats.examined += list.elements.length
+      const matches = list.elements.flatMap((it, index) => (it === element ? index : []))
+      const removed = count > 0 ? matches.slice(0, count) : matches.slice(count)
+      for (const index of removed.reverse()) list.splice(index, 1)
+      return removed.length
+    },
+  ],
   LRANGE: [
     3,
     (db, [key, start, stop]) => {
@@ -159,6 +184,7 @@ export const collectionCommands: CommandTable = {
     (db, [key, start, stop]) => {
       const bounds = [parseInteger(start), parseInteger(stop)] as const
       const list = db.write(key, 'list')
+      list.isModified = list.elements.length > 0
       const [from, to] = toSlice(...bounds, list.elements.length)
       db.stats.examined += list.splice(to, Infinity).length + list.splice(0, from).length
       return 'OK'

@@ -1,4 +1,4 @@
-/** The values that a key can hold in addition to a string. Each one tracks its size. */
+/** The values that a key can hold in addition to a string. Each tracks its size and changes. */
 
 /** The memory of a field, member, or element in addition to its characters. */
 const elementOverheadBytes = 16
@@ -7,18 +7,21 @@ const elementOverheadBytes = 16
 export class FieldMap {
   readonly fields = new Map<string, string>()
   bytes = 0
+  isModified = false
 
   /** Returns whether the field is new. */
   set(field: string, value: string): boolean {
     const old = this.fields.get(field)
     this.bytes += value.length - (old?.length ?? -field.length - elementOverheadBytes)
     this.fields.set(field, value)
+    this.isModified = true
     return old === undefined
   }
 
   delete(field: string): boolean {
     const old = this.fields.get(field)
     if (old !== undefined) this.bytes -= elementOverheadBytes + field.length + old.length
+    this.isModified ||= old !== undefined
     return this.fields.delete(field)
   }
 }
@@ -26,9 +29,11 @@ export class FieldMap {
 export class ElementList {
   readonly elements: string[] = []
   bytes = 0
+  isModified = false
 
   splice(start: number, count: number, added?: string): string[] {
     const removed = this.elements.splice(start, count, ...(added === undefined ? [] : [added]))
+    this.isModified ||= added !== undefined || removed.length > 0
     if (added !== undefined) this.bytes += elementOverheadBytes + added.length
     for (const element of removed) this.bytes -= elementOverheadBytes + element.length
     return removed
@@ -45,6 +50,7 @@ export class SortedSet {
   /** Ordered by score, and then by value. */
   readonly members: ScoredMember[] = []
   bytes = 0
+  isModified = false
 
   /** Counts the members at the start for which `isBefore` is true. */
   countWhile(isBefore: (member: ScoredMember) => boolean): number {
@@ -64,6 +70,8 @@ export class SortedSet {
   }
 
   set(value: string, score: number): void {
+    if (this.scores.get(value) === score) return
+    this.isModified = true
     this.delete(value)
     this.scores.set(value, score)
     this.members.splice(this.getRank(value)!, 0, { value, score })
@@ -79,6 +87,7 @@ export class SortedSet {
   deleteRange(start: number, end: number): ScoredMember[] {
     const removed = this.members.splice(start, Math.max(0, end - start))
     for (const { value } of removed) {
+      this.isModified = true
       this.scores.delete(value)
       this.bytes -= elementOverheadBytes + value.length
     }

@@ -14,6 +14,23 @@ export function refuse(problem: string): never {
   throw createRefusal(`ERR ${problem}`)
 }
 
+/** Refuses something that Redis may support, and warns in case the code catches the error. */
+export function refuseUnavailable(db: Keyspace, feature: string): never {
+  const message = `${feature} is not available in the simulation. The manual page Components lists what the cache supports.`
+  db.warn(message)
+  refuse(message)
+}
+
+/** An error within the reply of a transaction or a script. */
+export interface FailedCommand {
+  readonly error: string
+}
+export const isFailedCommand = (reply: unknown): reply is FailedCommand =>
+  typeof reply === 'object' && reply !== null && 'error' in reply
+
+/** The names of options are case-insensitive. */
+export const toUpperCase = (text: string): string => text.toUpperCase()
+
 export function parseInt64(
   text: string,
   problem = 'value is not an integer or out of range',
@@ -59,8 +76,8 @@ export function toPairs(args: readonly string[], command: string): [string, stri
 
 /** Removes the leading arguments that are among `flags`, and returns them. */
 export function takeFlags(args: string[], flags: readonly string[]): string[] {
-  const end = args.findIndex((argument) => !flags.includes(argument))
-  return args.splice(0, end < 0 ? args.length : end)
+  const end = args.findIndex((argument) => !flags.includes(toUpperCase(argument)))
+  return args.splice(0, end < 0 ? args.length : end).map(toUpperCase)
 }
 
 export const countTrue = <Item>(items: readonly Item[], test: (item: Item) => boolean): number =>

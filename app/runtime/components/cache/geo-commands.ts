@@ -7,6 +7,7 @@ import {
   parseInteger,
   refuse,
   takeFlags,
+  toUpperCase,
 } from './command-arguments.ts'
 import {
   type Coordinates,
@@ -39,9 +40,10 @@ function findPosition({ scores }: SortedSet, member: string): Coordinates | null
 
 const roundDistance = (distance: number): number => Number(distance.toFixed(4))
 
-function search(db: Keyspace, [key, origin, ...rest]: Args): unknown[] {
+function search(db: Keyspace, [key, origin, ...args]: Args): unknown[] {
   const set = db.read(key, 'zset')
-  const from = origin === 'FROMMEMBER' ? rest.shift()! : parseCoordinates(rest.splice(0, 2))
+  const from = /^FROMMEMBER$/i.test(origin) ? args.shift()! : parseCoordinates(args.splice(0, 2))
+  const rest = args.map(toUpperCase)
   const isBox = rest.shift() === 'BYBOX'
   const sizes = rest.splice(0, isBox ? 2 : 1).map((size) => parseDouble(size))
   if (sizes.some((size) => size < 0)) {

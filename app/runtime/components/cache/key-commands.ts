@@ -10,6 +10,7 @@ import {
   parseInt64,
   parseInteger,
   refuse,
+  refuseUnavailable,
   toPairs,
 } from './command-arguments.ts'
 import type { Keyspace } from './keyspace.ts'
@@ -31,7 +32,12 @@ function set(db: Keyspace, [key, value, ...options]: Args): string | null {
   let expiresAtMs: number | undefined = Infinity
   let isAllowed = (): boolean => true
   let returnsOld = false
-  for (let option = options.shift(); option !== undefined; option = options.shift()) {
+  const chosen = new Map<string, string>()
+  while (options.length > 0) {
+    const option = options.shift()!.toUpperCase()
+    const group = option === 'GET' ? option : /^(NX|XX|IF)/.test(option) ? 'condition' : 'expiry'
+    if ((chosen.get(group) ?? option) !== option) refuse('syntax error')
+    chosen.set(group, option)
     const mustExist = option === 'XX'
     if (option === 'GET') returnsOld = true
     else if (option === 'KEEPTTL') expiresAtMs = undefined
@@ -41,7 +47,7 @@ function set(db: Keyspace, [key, value, ...options]: Args): string | null {
       if (/^[EP]X(AT)?$/.test(option)) expiresAtMs = parseDeadlineMs(db, option, operand, 'set')
       else if (option === 'IFEQ') isAllowed = () => peekString(db, key) === operand
       else if (option === 'IFNE') isAllowed = () => peekString(db, key) !== operand
-      else refuse('syntax error')
+      else refuseUnavailable(db, `The option ${option} of SET`)
     }
   }
   const old = returnsOld ? db.readString(key) : null
@@ -58,7 +64,8 @@ function increment(db: Keyspace, key: string, amount: bigint): number {
 
 const expire = (unit: string): Command => [
   2,
-  (db, [key, amount, mode]) => {
+  (db, [key, amount, option]) => {
+    const mode = option?.toUpperCase()
     const deadlineMs = toDeadlineMs(db, unit, parseInteger(amount))
     if (mode !== undefined && !/^(NX|XX|GT|LT)$/.test(mode)) refuse(`Unsupported option ${mode}`)
     const entry = db.use(key)
@@ -66,6 +73,7 @@ const expire = (unit: string): Command => [
     const old = entry.expiresAtMs
     if (mode === (old === Infinity ? 'XX' : 'NX')) return 0
     if ((mode === 'GT' && deadlineMs <= old) || (mode === 'LT' && deadlineMs >= old)) return 0
+    db.markModified(key)
     if (deadlineMs <= db.nowMs) db.delete(key)
     else entry.expiresAtMs = deadlineMs
     return 1
@@ -79,7 +87,7 @@ function getTtl(db: Keyspace, key: string, unitMs: number): number {
 }
 
 /** Converts a pattern with `*`, `?`, `[…]`, and backslash escapes. */
-function compileGlob(pattern: string): RegExp {
+export function compileGlob(pattern: string): RegExp {
   const quote = (text: string) => text.replace(/[^\w-]/g, (it) => (it > '~' ? it : `\\${it}`))
   const source = pattern.replace(/\\(.)|\[(\^?)([^\]]*)\]|\*+|./gs, (token, escaped, not, set) => {
     if (set !== undefined) return `[${not}${quote(set)}]`
@@ -94,7 +102,10 @@ function compileGlob(pattern: string): RegExp {
 
 function scan(db: Keyspace, [cursor, ...rest]: Args): [string, string[]] {
   if (!/^\d+$/.test(cursor)) refuse('invalid cursor')
-  const options = new Map(toPairs(rest, 'scan'))
+  const options = new Map(toPairs(rest, 'scan').map(([name, value]) => [name.toUpperCase(), value]))
+  for (const name of options.keys()) {
+    if (name !== 'COUNT' && name !== 'MATCH') refuseUnavailable(db, `The option ${name} of SCAN`)
+  }
   const count = parseInteger(options.get('COUNT') ?? '10')
   if (count < 1) refuse('syntax error')
   const pattern = compileGlob(options.get('MATCH') ?? '*')
@@ -116,13 +127,17 @@ const deleteKeys: Command = [1, (db, keys) => countTrue(keys, (key) => db.delete
 
 export const keyCommands: CommandTable = {
   PING: [0, () => 'PONG'],
+  TIME: [0, ({ nowMs }) => [String(Math.floor(nowMs / 1000)), String((nowMs % 1000) * 1000)]],
   DEL: deleteKeys,
   UNLINK: deleteKeys,
   DELEX: [
     1,
-    (db, [key, condition, expected]) => {
+    (db, [key, option, expected]) => {
+      const condition = option?.toUpperCase()
       if (condition === undefined || !db.peek(key)) return Number(db.delete(key))
-      if (condition !== 'IFEQ' && condition !== 'IFNE') refuse('syntax error')
+      if (condition !== 'IFEQ' && condition !== 'IFNE') {
+        refuseUnavailable(db, `The option ${condition} of DELEX`)
+      }
       if (db.peek(key)!.type !== 'string') {
         refuse('Key should be of string type if conditions are specified')
       }
@@ -153,6 +168,7 @@ export const keyCommands: CommandTable = {
       const entry = db.use(key)
       if (entry === undefined || entry.expiresAtMs === Infinity) return 0
       entry.expiresAtMs = Infinity
+      db.markModified(key)
       return 1
     },
   ],
@@ -162,6 +178,19 @@ export const keyCommands: CommandTable = {
     (db, [key]) => {
       const value = db.readString(key)
       db.delete(key)
+      return value
+    },
+  ],
+  GETSET: [2, (db, [key, value]) => set(db, [key, value, 'GET'] as never)],
+  GETEX: [
+    1,
+    (db, [key, option, amount]) => {
+      const unit = option?.toUpperCase()
+      const value = db.readString(key)
+      if (value === null || unit === undefined) return value
+      if (!/^([EP]X(AT)?|PERSIST)$/.test(unit)) refuse('syntax error')
+      const deadlineMs = unit === 'PERSIST' ? Infinity : parseDeadlineMs(db, unit, amount, 'getex')
+      if (deadlineMs !== db.peek(key)!.expiresAtMs) db.writeString(key, value, deadlineMs)
       return value
     },
   ],

@@ -32,21 +32,28 @@ export class Keyspace {
   nowMs = 0
   usedBytes = 0
   /** These counters cover the commands since the last call of {@link begin}. */
-  stats = { examined: 0, hits: 0, misses: 0, evictions: 0 }
+  stats = { commands: 0, examined: 0, hits: 0, misses: 0, evictions: 0 }
+  /** Reports that the running command depends on a difference from Redis. */
+  readonly warn: (message: string, subject?: string) => void
   /** The least recently used key comes first. */
   readonly #entries = new Map<string, Entry>()
   readonly #changed = new Set<Entry>()
+  /** Counts the changes of each key that has ever been watched. */
+  readonly #versions = new Map<string, number>()
+  /** The time at which each evicted key would have expired. */
+  readonly #evicted = new Map<string, number>()
   readonly #maxBytes: number
   #lastId = 0
   #nextExpiryCycleMs = 0
 
-  constructor(maxBytes: number) {
+  constructor(maxBytes: number, warn: Keyspace['warn']) {
+    this.warn = warn
     this.#maxBytes = maxBytes
   }
 
   begin(nowMs: number): void {
     this.nowMs = nowMs
-    this.stats = { examined: 0, hits: 0, misses: 0, evictions: 0 }
+    this.stats = { commands: 0, examined: 0, hits: 0, misses: 0, evictions: 0 }
     if (nowMs < this.#nextExpiryCycleMs) return
     this.#nextExpiryCycleMs = nowMs + expiryCycleMs
     for (const entry of this.#entries.values()) if (nowMs > entry.expiresAtMs) this.#remove(entry)
@@ -55,6 +62,12 @@ export class Keyspace {
   /** Returns a key's entry without counting as a use. */
   peek(key: string): Entry | undefined {
     const entry = this.#entries.get(key)
+    if (entry === undefined && this.nowMs <= (this.#evicted.get(key) ?? -1)) {
+      this.warn(
+        `The key '${key}' is missing because the full cache evicted the least recently used keys. Redis does so only with a policy such as allkeys-lru, and it may choose other keys. By default, it rejects writes instead. If the key must not be lost, use a larger cache or a database.`,
+        'eviction',
+      )
+    }
     if (entry === undefined || this.nowMs <= entry.expiresAtMs) return entry
     this.#remove(entry)
     return undefined
@@ -96,6 +109,8 @@ export class Keyspace {
 
   /** Replaces a value of any type. Without `expiresAtMs`, the key keeps its TTL. */
   writeString(key: string, value: string, expiresAtMs?: number): void {
+    this.#evicted.delete(key)
+    this.markModified(key)
     const entry = this.use(key) ?? this.#create(key, 'string', value)
     entry.type = 'string'
     entry.value = value
@@ -103,7 +118,20 @@ export class Keyspace {
     this.#changed.add(entry)
   }
 
+  /** Returns a number that changes whenever the key is modified, expires, or is evicted. */
+  getVersion(key: string): number {
+    this.peek(key)
+    if (!this.#versions.has(key)) this.#versions.set(key, 0)
+    return this.#versions.get(key)!
+  }
+
+  markModified(key: string): void {
+    const version = this.#versions.get(key)
+    if (version !== undefined) this.#versions.set(key, version + 1)
+  }
+
   delete(key: string): boolean {
+    this.#evicted.delete(key)
     const entry = this.peek(key)
     if (entry !== undefined) this.#remove(entry)
     return entry !== undefined
@@ -118,10 +146,17 @@ export class Keyspace {
     for (const entry of this.#changed) {
       const { key, value } = entry
       const isString = typeof value === 'string'
+      if (!isString) {
+        if (value.isModified) this.markModified(key)
+        value.isModified = false
+        if (value.bytes === 0) {
+          this.#remove(entry)
+          continue
+        }
+      }
       const bytes = keyOverheadBytes + key.length + (isString ? value.length : value.bytes)
       this.usedBytes += bytes - entry.bytes
       entry.bytes = bytes
-      if (!isString && value.bytes === 0) this.#remove(entry)
     }
     this.#changed.clear()
   }
@@ -130,6 +165,7 @@ export class Keyspace {
     if (this.usedBytes <= this.#maxBytes) return
     for (const entry of this.#entries.values()) {
       this.#remove(entry)
+      this.#evicted.set(entry.key, entry.expiresAtMs)
       this.stats.evictions++
       if (this.usedBytes <= this.#maxBytes) return
     }
@@ -142,6 +178,8 @@ export class Keyspace {
   }
 
   #remove(entry: Entry): void {
+    // An entry without a size was created by the running command and stayed empty.
+    if (entry.bytes > 0) this.markModified(entry.key)
     this.#entries.delete(entry.key)
     this.#changed.delete(entry)
     this.usedBytes -= entry.bytes

@@ -9,9 +9,11 @@ import {
   parseDouble,
   parseInteger,
   refuse,
+  refuseUnavailable,
   takeFlags,
   toPairs,
   toSlice,
+  toUpperCase,
 } from './command-arguments.ts'
 import type { Keyspace } from './keyspace.ts'
 
@@ -47,13 +49,17 @@ export function addMembers(set: SortedSet, members: ScoredMember[], flags: strin
   })
 }
 
-function readRange(db: Keyspace, [key, from, to, ...options]: Args): unknown[] {
+function readRange(db: Keyspace, [key, from, to, ...rest]: Args): unknown[] {
+  const options = rest.map(toUpperCase)
   const isReversed = options.includes('REV')
   const isByScore = options.includes('BYSCORE')
   const limitAt = options.indexOf('LIMIT')
   const [offset = 0, count = -1] =
     limitAt < 0 ? [] : options.slice(limitAt + 1, limitAt + 3).map(parseInteger)
-  if (options.includes('BYLEX')) refuse('BYLEX is not available in the simulation')
+  if (options.includes('BYLEX')) refuseUnavailable(db, 'The option BYLEX')
+  if (!/^( (REV|BYSCORE|WITHSCORES|LIMIT \S+ \S+))*$/.test(['', ...options].join(' '))) {
+    refuse('syntax error')
+  }
   if (count !== -1 && !isByScore) {
     refuse('syntax error, LIMIT is only supported in combination with either BYSCORE or BYLEX')
   }
@@ -98,7 +104,8 @@ export const sortedSetCommands: CommandTable = {
   ZADD: [
     3,
     (db, [key, ...rest]) => {
-      const flags = takeFlags(rest, ['NX', 'XX', 'GT', 'LT', 'CH'])
+      const flags = takeFlags(rest, ['NX', 'XX', 'GT', 'LT', 'CH', 'INCR'])
+      if (flags.includes('INCR')) refuseUnavailable(db, 'The option INCR of ZADD')
       if (rest.length === 0 || rest.length % 2 === 1) refuse('syntax error')
       if (countTrue(flags, (flag) => /NX|GT|LT/.test(flag)) > 1) {
         refuse('GT, LT, and/or NX options at the same time are not compatible')
@@ -146,6 +153,8 @@ export const sortedSetCommands: CommandTable = {
   ],
   ZRANGE: [3, readRange],
   ZRANGEBYSCORE: [3, (db, args) => readRange(db, [...args, 'BYSCORE'])],
+  ZREVRANGE: [3, (db, args) => readRange(db, [...args, 'REV'])],
+  ZREVRANGEBYSCORE: [3, (db, args) => readRange(db, [...args, 'BYSCORE', 'REV'])],
   ZREMRANGEBYSCORE: removeRange(parseScoreRange),
   ZREMRANGEBYRANK: removeRange(parseRankRange),
   ZPOPMIN: pop('min'),

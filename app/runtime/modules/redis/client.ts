@@ -1,154 +1,172 @@
 /** The client of the `redis` package. Each instance has its own classes, so none are shared. */
-import { findClosestName } from '../../../lab/name-suggestions.ts'
-import { type FailedCommand, transactionMethod } from '../../components/cache/execute-command.ts'
-import { describeValue } from '../../sdk/call-site.ts'
-import { redisMethods } from './methods.ts'
+import type { ClientConnection, ClientEvents } from './client-connection.ts'
+import {
+  type ClientSettings,
+  type CommandOptions,
+  parseClientOptions,
+  parseCommandOptions,
+} from './client-options.ts'
+import { defineCommandMethods } from './command-methods.ts'
+import {
+  decodeReply,
+  type EncodedCommand,
+  encodeMethodCall,
+  encodeRawCommand,
+  encodeScriptCall,
+  type ScriptDefinition,
+} from './encode-command.ts'
+import type { RedisErrors } from './errors.ts'
+import type { Subscriptions } from './subscriptions.ts'
+import { createTransactionClass } from './transaction.ts'
 
-/** Sends a command, and resolves with its reply. */
-export type SendCommand = (command: string, args: unknown[]) => Promise<unknown>
+export function createRedisClientClass(
+  EventEmitter: new () => ClientEvents,
+  errors: RedisErrors,
+  createConnection: (settings: ClientSettings, events: ClientEvents) => ClientConnection,
+) {
+  const Transaction = createTransactionClass(errors)
 
-/** Properties that the language and libraries read to find out what an object is. */
-const probedProperties = /^(then|toJSON|inspect|asymmetricMatch|[_$].*)$/
+  /** `withCommandOptions` derives objects from a client, and they cannot read private fields. */
+  class RedisClient extends EventEmitter {
+    readonly options: object
+    readonly _commandOptions: CommandOptions
+    readonly _scripts: [name: string, script: ScriptDefinition][]
+    readonly _connection: ClientConnection
 
-function explainUnavailableMethod(name: string): string {
-  if (/^(eval|script|fCall|watch|unwatch)/.test(name)) {
-    return 'Use multi(), or a conditional command such as set() with a condition or delEx().'
-  }
-  if (/subscribe|publish|^x[A-Z]/i.test(name)) return "Use publish and subscribe from 'orrery'."
-  const names = [...redisMethods.keys()]
-  const closest =
-    names.find((known) => known.toLowerCase() === name.toLowerCase()) ??
-    findClosestName(name, names)
-  return closest ? `Did you mean ${closest}()?` : 'The manual page Components lists the methods.'
-}
-
-/** Makes every unknown method of a class throw an error that explains it. */
-function explainUnknownMethods({ prototype }: { prototype: object }): void {
-  const get = (target: object, name: string | symbol, receiver: unknown): unknown => {
-    if (typeof name === 'symbol' || name in target || probedProperties.test(name)) {
-      return Reflect.get(target, name, receiver)
-    }
-    return () => {
-      const problem = `The Redis method ${name}() is not available in the simulation.`
-      throw new TypeError(`${problem} ${explainUnavailableMethod(name)}`)
-    }
-  }
-  Object.setPrototypeOf(prototype, new Proxy({}, { get }))
-}
-
-function encodeArguments(name: string, args: unknown[]): unknown[] {
-  const { command, encode } = redisMethods.get(name)!
-  if (args.length > encode.length) {
-    const problem = `expected at most ${encode.length} arguments, but received ${args.length}`
-    throw new TypeError(`${name}(): ${problem}. Pass values in an array, and options in an object.`)
-  }
-  const encoded = encode(...args)
-  const index = encoded.findIndex((argument) => typeof argument !== 'string')
-  if (index < 0) return encoded
-  const problem = `argument ${index + 1} of ${command} must be a string`
-  const advice = 'Check for a missing value, or convert it with String() or JSON.stringify().'
-  throw new TypeError(`${name}(): ${problem}, but is ${describeValue(encoded[index])}. ${advice}`)
-}
-
-function decodeReply(name: string, reply: unknown): unknown {
-  const { decode } = redisMethods.get(name)!
-  return decode === undefined ? reply : decode(reply as never)
-}
-
-export function createRedisClasses() {
-  class ErrorReply extends Error {}
-  class ClientClosedError extends Error {}
-  class MultiErrorReply extends ErrorReply {
-    readonly replies: unknown[]
-    readonly errorIndexes: number[]
-
-    constructor(replies: unknown[], errorIndexes: number[]) {
-      const advice = 'see .replies and .errorIndexes for more information'
-      super(`${errorIndexes.length} commands failed, ${advice}`)
-      this.replies = replies
-      this.errorIndexes = errorIndexes
-    }
-  }
-
-  class Transaction {
-    /** These are ordinary properties, so that a meter counts their memory. */
-    readonly _methods: string[] = []
-    readonly _commands: unknown[][] = []
-    readonly #send: SendCommand
-
-    constructor(send: SendCommand) {
-      this.#send = send
-    }
-    exec(): Promise<unknown[]> {
-      return this.#send(transactionMethod, this._commands).then((results) => {
-        const errorIndexes: number[] = []
-        const replies = (results as unknown[]).map((reply, index) => {
-          const error = (reply as Partial<FailedCommand> | null)?.error
-          if (error === undefined) return decodeReply(this._methods[index]!, reply)
-          errorIndexes.push(index)
-          return new ErrorReply(error)
+    constructor(options: unknown) {
+      super()
+      const settings = parseClientOptions(options)
+      this.options = options as object
+      this._commandOptions = settings.commandOptions
+      this._connection = createConnection(settings, this)
+      this._scripts = Object.entries(settings.scripts)
+      for (const [name, script] of this._scripts) {
+        Reflect.set(this, name, function (this: RedisClient, ...args: unknown[]) {
+          return this._runScript(script, args)
         })
-        if (errorIndexes.length > 0) throw new MultiErrorReply(replies, errorIndexes)
-        return replies
-      })
+      }
     }
-    execAsPipeline(): Promise<unknown[]> {
-      return this.exec()
-    }
-  }
-
-  class RedisClient {
-    isOpen = false
-    readonly _send: SendCommand
-
-    constructor(send: SendCommand) {
-      this._send = (command, args) =>
-        this.isOpen
-          ? send(command, args)
-          : Promise.reject(new ClientClosedError('The client is closed. Call connect() first.'))
+    get isOpen(): boolean {
+      return this._connection.isOpen
     }
     get isReady(): boolean {
-      return this.isOpen
+      return this._connection.isReady
     }
-    /** Each command has its own connection, so the client emits no events. */
-    on(): this {
-      return this
+    get isWatching(): boolean {
+      return this._connection.watch !== 'none'
     }
+    get isDirtyWatch(): boolean {
+      return this._connection.watch === 'lost'
+    }
+    get isPubSubActive(): boolean {
+      return this._subscriptions.listCommands().length > 0
+    }
+    get _subscriptions(): Subscriptions {
+      return this._connection.subscriptions
+    }
+
     connect(): Promise<this> {
-      if (this.isOpen) return Promise.reject(new Error('Socket already opened'))
-      this.isOpen = true
-      return Promise.resolve(this)
-    }
-    destroy(): void {
-      this.isOpen = false
+      return this._connection.connect().then(() => this)
     }
     close(): Promise<void> {
-      return Promise.resolve(this.destroy())
+      return this._connection.close()
     }
     quit(): Promise<string> {
       return this.close().then(() => 'OK')
     }
-    multi(): Transaction {
-      return new Transaction(this._send)
+    destroy(): void {
+      this._connection.destroy()
     }
-  }
+    disconnect(): Promise<void> {
+      return Promise.resolve(this.destroy())
+    }
+    duplicate(overrides?: object): RedisClient {
+      const { commandOptions } = this.options as { commandOptions?: object }
+      const isDerived = !Object.hasOwn(this, 'options')
+      const inherited = { commandOptions: isDerived ? this._commandOptions : commandOptions }
+      return new RedisClient({ ...this.options, ...inherited, ...overrides })
+    }
+    withCommandOptions(given: unknown): this {
+      const value = { ...this._commandOptions, ...parseCommandOptions('withCommandOptions', given) }
+      return Object.create(this, { _commandOptions: { value } })
+    }
+    withAbortSignal(abortSignal: unknown): this {
+      return this.withCommandOptions({ abortSignal })
+    }
 
-  for (const [name, { command, decode }] of redisMethods) {
-    Reflect.set(RedisClient.prototype, name, function (this: RedisClient, ...args: unknown[]) {
+    _run(encode: () => EncodedCommand): Promise<unknown> {
       try {
-        const reply = this._send(command, encodeArguments(name, args))
-        return decode === undefined ? reply : reply.then((value) => decodeReply(name, value))
+        const encoded = encode()
+        const sent = this._connection.send(encoded.command, encoded.args, this._commandOptions)
+        return sent.then((reply) => decodeReply(errors, encoded, reply))
       } catch (error) {
         return Promise.reject(error)
       }
-    })
-    Reflect.set(Transaction.prototype, name, function (this: Transaction, ...args: unknown[]) {
-      this._commands.push([command, ...encodeArguments(name, args)])
-      this._methods.push(name)
-      return this
-    })
+    }
+    /** Sends the source only if the server does not know the hash. */
+    _runScript(script: ScriptDefinition, args: unknown[]): Promise<unknown> {
+      let full: EncodedCommand
+      return this._run(() => {
+        full = encodeScriptCall(script, args)
+        return { ...full, command: 'EVALSHA', args: full.args.with(0, script.SHA1) }
+      }).catch((error: Error) => {
+        if (!error.message.startsWith('NOSCRIPT')) throw error
+        return this._run(() => full)
+      })
+    }
+    sendCommand(args: unknown, options?: unknown): Promise<unknown> {
+      return this.withCommandOptions(options)._run(() => encodeRawCommand(args))
+    }
+    scanIterator(options?: unknown): AsyncIterableIterator<string[]> {
+      let cursor: string | undefined
+      const iterator: AsyncIterableIterator<string[]> = {
+        [Symbol.asyncIterator]: () => iterator,
+        next: () => {
+          if (cursor === '0') return Promise.resolve({ done: true, value: undefined })
+          const sent = this._run(() => encodeMethodCall('scan', [cursor ?? '0', options]))
+          return (sent as Promise<{ cursor: string; keys: string[] }>).then((page) => {
+            cursor = page.cursor
+            return { done: false, value: page.keys }
+          })
+        },
+      }
+      return iterator
+    }
+
+    multi(): object {
+      const transaction = new Transaction(this._connection, this._commandOptions)
+      for (const [name, script] of this._scripts) {
+        const add = (...args: unknown[]) => transaction._add(encodeScriptCall(script, args))
+        Reflect.set(transaction, name, add)
+      }
+      return transaction
+    }
+    watch(keys: unknown): Promise<unknown> {
+      return this.sendCommand(['WATCH', keys].flat()).then((reply) => {
+        if (!this.isWatching) this._connection.watch = 'active'
+        return reply
+      })
+    }
+    unwatch(): Promise<unknown> {
+      return this.sendCommand(['UNWATCH']).then((reply) => {
+        this._connection.watch = 'none'
+        return reply
+      })
+    }
+
+    subscribe(channels: unknown, listener: unknown, usesBuffers?: unknown): Promise<void> {
+      return this._subscriptions.add('', channels, listener, usesBuffers)
+    }
+    pSubscribe(patterns: unknown, listener: unknown, usesBuffers?: unknown): Promise<void> {
+      return this._subscriptions.add('P', patterns, listener, usesBuffers)
+    }
+    unsubscribe(channels?: unknown, listener?: unknown): Promise<void> {
+      return this._subscriptions.remove('', channels, listener)
+    }
+    pUnsubscribe(patterns?: unknown, listener?: unknown): Promise<void> {
+      return this._subscriptions.remove('P', patterns, listener)
+    }
   }
-  explainUnknownMethods(RedisClient)
-  explainUnknownMethods(Transaction)
-  return { RedisClient, ErrorReply, MultiErrorReply, ClientClosedError }
+  defineCommandMethods(RedisClient.prototype, (client, encode) => client._run(encode))
+  return RedisClient
 }

@@ -74,23 +74,26 @@ const methods = new Map<string, RedisMethod>()
 /** A method's command is its name without a suffix that only selects the form of the reply. */
 function define(names: string, encode: RedisMethod['encode'], decode?: RedisMethod['decode']) {
   for (const name of names.split(' ')) {
-    const command = name.replace(/(?<=Pop.*)Count$|With(Scores)?$/, '').toUpperCase()
+    const command = name.replace(/(?<=Pop.*)Count$|With(Scores)?$|(?<=^script).*/, '').toUpperCase()
     methods.set(name, { command, encode, ...(decode && { decode }) })
   }
 }
 
-define('ping dbSize flushAll', () => [])
+define('ping time dbSize flushAll', () => [])
 define('type keys ttl pTTL persist get getDel incr decr hKeys hVals hLen', (key) => [key])
 define('sCard sMembers sPop lPop rPop lLen zCard', (key) => [key])
 define('del unlink exists mGet sInter sUnion', toList)
-define('setNX hGet hExists sIsMember zScore zRank zRevRank', (key, member) => [key, member])
+define('publish getSet setNX hGet hExists sIsMember zScore zRank zRevRank', (key, member) => [
+  key,
+  member,
+])
 define('hmGet hDel sAdd sRem smIsMember lPush rPush zRem geoPos', (key, members) => [
   key,
   ...toList(members),
 ])
-define('incrBy decrBy incrByFloat', (key, amount) => [key, stringify(amount)])
+define('lIndex incrBy decrBy incrByFloat', (key, amount) => [key, stringify(amount)])
 define('lPopCount rPopCount zPopMinCount zPopMaxCount', (key, count) => [key, stringify(count)])
-define('setEx pSetEx zIncrBy', (key, amount, value) => [key, stringify(amount), value])
+define('lRem setEx pSetEx zIncrBy', (key, amount, value) => [key, stringify(amount), value])
 define('hIncrBy hIncrByFloat', (key, field, amount) => [key, field, stringify(amount)])
 define('hSetNX', (key, field, value) => [key, field, value])
 define('lRange lTrim zCount zRemRangeByScore zRemRangeByRank', (key, from, to) => [
@@ -117,6 +120,18 @@ define('set', (key, value, given) => {
     ...listFlags(options, 'GET'),
   ]
 })
+define('getEx', (key, given) => {
+  const options = readOptions('getEx', given, ['type', 'value', 'PERSIST', ...expiryUnits])
+  if (options.PERSIST || options.type === 'PERSIST') return [key, 'PERSIST']
+  return [key, ...encodeExpiration(options.type ? { expiration: options } : options)]
+})
+define('eval evalSha', (script, given) => {
+  const { keys = [], arguments: args = [] } = readOptions('eval', given, ['keys', 'arguments'])
+  return [script, String(toList(keys).length), ...toList(keys), ...toList(args)]
+})
+define('scriptLoad', (script) => ['LOAD', script])
+define('scriptExists', (hashes) => ['EXISTS', ...toList(hashes)])
+define('scriptFlush', () => ['FLUSH'])
 define('mSet', flattenPairs)
 define('delEx', (key, given) => {
   const { condition, matchValue } = readOptions('delEx', given, ['condition', 'matchValue'])

@@ -1,0 +1,25 @@
+/** The interface of an ordered connection, which does not depend on instances. */
+
+/** `closed` means that the peer closed its end or exited, and `lost` that nothing got through. */
+export type ConnectionCloseReason = 'closed' | 'lost'
+
+/** One end of a connection that delivers its messages in order and at most once, as TCP does. */
+export interface ConnectionEnd {
+  readonly lane: number
+  readonly peer: ConnectionEnd
+  readonly isOpen: boolean
+  /** Called when the connection ends for any reason other than {@link close}. */
+  onClose: ((reason: ConnectionCloseReason) => void) | null
+  /** Called before each delivery to this end. */
+  onData: (() => void) | null
+  /** Receives the peer's one-way messages. */
+  onMessage: ((payload: unknown) => void) | null
+  /** Sends the message of a trace row. `deliver` runs in the peer's instance. */
+  send(bytes: number, name: number, row: number, request: number, deliver: () => void): void
+  /** Sends a control message, which has no trace row and to which link faults do not apply. */
+  signal(deliver: () => void): void
+  /** The peer still receives the messages that were sent earlier. */
+  close(): void
+  /** Abandons this end at the given time, without telling the peer. */
+  loseAt(timeUs: number): void
+}

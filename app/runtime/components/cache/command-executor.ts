@@ -1,0 +1,108 @@
+/** Executes the commands of a cache. A reply has the form in which the client returns it. */
+import { collectionCommands } from './collection-commands.ts'
+import {
+  type Args,
+  type Command,
+  type FailedCommand,
+  refuse,
+  refuseUnavailable,
+} from './command-arguments.ts'
+import { geoCommands } from './geo-commands.ts'
+import { keyCommands } from './key-commands.ts'
+import type { Keyspace } from './keyspace.ts'
+import { createScriptCommands, type ScriptHost } from './script-cache.ts'
+import { type CacheSession, createSessionCommands } from './session-commands.ts'
+import { sortedSetCommands } from './sorted-set-commands.ts'
+
+/** The call that carries a transaction. Its payload lists each command with its arguments. */
+export const transactionMethod = 'MULTI'
+
+/** Commands that take any number of arguments, or that validate their own options. */
+const variadicCommands = new Set(
+  `DEL UNLINK EXISTS SCAN MGET MSET SET HSET HMSET HMGET HDEL SADD SREM SMISMEMBER SINTER SUNION
+  LPUSH RPUSH ZADD ZREM ZRANGE ZREVRANGE ZRANGEBYSCORE ZREVRANGEBYSCORE GEOADD GEOPOS GEOSEARCH
+  EVAL EVALSHA SCRIPT WATCH SUBSCRIBE UNSUBSCRIBE PSUBSCRIBE PUNSUBSCRIBE`.split(/\s+/),
+)
+
+function countOptionalArguments(name: string): number {
+  if (variadicCommands.has(name)) return Infinity
+  if (name === 'DELEX' || name === 'GETEX') return 2
+  return Number(/^(P?EXPIRE(AT)?|[LR]POP|ZPOPM..|GEODIST|FLUSHALL)$/.test(name))
+}
+
+export class CommandExecutor {
+  readonly #db: Keyspace
+  readonly #commands: ReadonlyMap<string, Command>
+  readonly #subscribers = new Set<CacheSession>()
+  #session: CacheSession | null = null
+
+  constructor(db: Keyspace, scriptHost: ScriptHost) {
+    this.#db = db
+    this.#commands = new Map(
+      Object.entries({
+        ...{ ...keyCommands, ...collectionCommands, ...sortedSetCommands, ...geoCommands },
+        ...createSessionCommands(this.#subscribers, () => this.#session!),
+        ...createScriptCommands(scriptHost, (name, args) => this.#prepare(name, args)()),
+      }),
+    )
+  }
+
+  execute(session: CacheSession, nowMs: number, name: string, args: unknown): unknown {
+    this.#session = session
+    this.#db.begin(nowMs)
+    try {
+      if (name === transactionMethod) return this.#executeTransaction(session, args)
+      return this.#prepare(name, args)()
+    } finally {
+      this.#db.evict()
+    }
+  }
+
+  endSession(session: CacheSession): void {
+    this.#subscribers.delete(session)
+  }
+
+  #prepare(name: string, args: unknown): () => unknown {
+    const db = this.#db
+    const [minArguments, run] =
+      this.#commands.get(name) ?? refuseUnavailable(db, `The command ${name}`)
+    if (!Array.isArray(args) || args.some((argument) => typeof argument !== 'string')) {
+      refuse("the arguments must be an array of strings. Use createClient() from 'redis'")
+    }
+    if (args.length < minArguments) {
+      refuse(`wrong number of arguments for '${name.toLowerCase()}' command`)
+    }
+    if (args.length > minArguments && args.length > minArguments + countOptionalArguments(name)) {
+      refuseUnavailable(db, `The command ${name} with ${args.length} arguments`)
+    }
+    return () => {
+      try {
+        db.stats.commands++
+        const reply = run(db, args as Args)
+        db.stats.examined += args.length + (Array.isArray(reply) ? reply.length : 0)
+        return reply
+      } finally {
+        db.finishCommand()
+      }
+    }
+  }
+
+  /**
+   * Returns null if a watched key has changed. As in Redis, a command that fails does not stop or
+   * roll back the others.
+   */
+  #executeTransaction({ watchedKeys }: CacheSession, queued: unknown): unknown[] | null {
+    const isAborted = [...watchedKeys].some(([key, seen]) => this.#db.getVersion(key) !== seen)
+    watchedKeys.clear()
+    if (!Array.isArray(queued) || !queued.every(Array.isArray)) refuse('syntax error')
+    const prepared = queued.map(([name, ...args]) => this.#prepare(String(name), args))
+    if (isAborted) return null
+    return prepared.map((run) => {
+      try {
+        return run()
+      } catch (error) {
+        return { error: (error as Error).message } satisfies FailedCommand
+      }
+    })
+  }
+}

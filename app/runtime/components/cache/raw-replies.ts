@@ -1,0 +1,60 @@
+/** Converts replies from the form in which the client returns them to that of the protocol. */
+import type { ScoredMember } from './collections.ts'
+import type { Coordinates } from './geohash.ts'
+
+interface GeoMatch {
+  readonly member: string
+  readonly distance?: number
+  readonly hash?: number
+  readonly coordinates?: Coordinates
+}
+
+const statusCommands = /^(PING|TYPE|FLUSHALL|P?SETEX|H?MSET|LTRIM)$/
+
+/** Formats a score or a script's numeric argument as Redis does. */
+export function formatDouble(value: number): string {
+  if (Number.isNaN(value)) return 'nan'
+  if (!Number.isFinite(value)) return value > 0 ? 'inf' : '-inf'
+  if (Number.isInteger(value) && Math.abs(value) <= 2 ** 62) return String(BigInt(value))
+  const [mantissa, exponentText] = value.toExponential().split('e') as [string, string]
+  const digits = mantissa.replace(/\D/g, '').length
+  const exponent = Number(exponentText)
+  const zeros = exponent - digits + 1
+  if (zeros >= 0 && zeros < 8) return mantissa.replace('.', '') + '0'.repeat(zeros)
+  return zeros < 0 && (zeros > -7 || Math.abs(exponent) < 4) ? String(value) : value.toExponential()
+}
+
+/**
+ * `sendCommand` uses version 3 of the protocol. Scripts use version 2, which has no maps and no
+ * floating-point numbers, and they receive a status as a table.
+ */
+export function toRawReply(
+  name: string,
+  args: readonly string[],
+  reply: unknown,
+  version: 2 | 3,
+): unknown {
+  if (reply === null) return null
+  const isFlat = version === 2
+  const double = (value: number) => (isFlat ? formatDouble(value) : value)
+  const point = ({ longitude, latitude }: Coordinates) => [double(longitude), double(latitude)]
+  if (name === 'ZSCORE' || name === 'ZINCRBY') return double(reply as number)
+  if (name === 'GEODIST') return (reply as number).toFixed(4)
+  if (!Array.isArray(reply)) {
+    const isPlainSet = name === 'SET' && !args.slice(2).some((option) => /^get$/i.test(option))
+    return isFlat && (isPlainSet || statusCommands.test(name)) ? { ok: reply } : reply
+  }
+  if (name === 'HGETALL') return isFlat ? reply.flat() : Object.fromEntries(reply)
+  if (name === 'GEOPOS') return reply.map((position) => position && point(position))
+  if (typeof reply[0] !== 'object') return reply
+  if (name === 'GEOSEARCH') {
+    return reply.map(({ member, distance, hash, coordinates }: GeoMatch) =>
+      [member, distance?.toFixed(4), hash, coordinates && point(coordinates)].filter(
+        (field) => field !== undefined,
+      ),
+    )
+  }
+  if (name[0] !== 'Z') return reply
+  const pairs = reply.map(({ value, score }: ScoredMember) => [value, double(score)])
+  return isFlat || args.length === 1 ? pairs.flat() : pairs
+}

@@ -1,0 +1,283 @@
+/** Connects and reconnects a client, with the states, events, and timeouts of node-redis 6. */
+import { asyncContext } from '../../../engine/async-context.ts'
+import type { Replica } from '../../../engine/instances/instance.ts'
+import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
+import { measurePayloadBytes } from '../../../engine/metering/payload-size.ts'
+import type { ConnectionEnd } from '../../../engine/network/connection-types.ts'
+import { openConnection } from '../../../engine/network/ordered-connection.ts'
+import type { PublishedMessage } from '../../components/cache/session-commands.ts'
+import { findComponent } from '../component-connection.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
+import type { ClientSettings, CommandOptions } from './client-options.ts'
+import { noTimer, startClientTimer } from './client-timer.ts'
+import { CommandQueue } from './command-queue.ts'
+import type { RedisErrors } from './errors.ts'
+import { decideReconnection } from './reconnect-strategy.ts'
+import { Subscriptions } from './subscriptions.ts'
+import { redisWarnings } from './warnings.ts'
+
+export interface ClientEvents {
+  emit(event: string, ...args: unknown[]): unknown
+  listenerCount(event: string): number
+}
+
+export class ClientConnection {
+  /** Whether the client is connected or is trying to connect. */
+  isOpen = false
+  isReady = false
+  /** A watch is `lost` if its connection has failed. */
+  watch: 'none' | 'active' | 'lost' = 'none'
+  /** As in node-redis, these commands have no timeout, and they can always wait in the queue. */
+  readonly subscriptions = new Subscriptions((command, names) => this.#enqueue(command, names, {}))
+  readonly #context: BuiltinModuleContext
+  readonly #errors: RedisErrors
+  readonly #settings: ClientSettings
+  readonly #events: ClientEvents
+  readonly #server: Replica
+  readonly #queue: CommandQueue
+  /** The line that created the client. */
+  readonly #line = asyncContext.line
+  #end: ConnectionEnd | null = null
+  #connecting: { line: number; resolve(): void; reject(error: Error): void } | null = null
+  #retries = 0
+  #cancelAttempt = noTimer
+  /** The timer of the current state: the backoff, the connect timeout, or the socket timeout. */
+  #cancelTimer = noTimer
+  #cancelPing = noTimer
+
+  constructor(
+    context: BuiltinModuleContext,
+    errors: RedisErrors,
+    settings: ClientSettings,
+    events: ClientEvents,
+  ) {
+    this.#context = context
+    this.#errors = errors
+    this.#settings = settings
+    this.#events = events
+    this.#server = findComponent(context, 'createClient', 'cache', settings.host).allReplicas[0]!
+    this.#queue = new CommandQueue(context, errors)
+  }
+
+  connect(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      if (this.isOpen) throw new Error('Socket already opened')
+      this.isOpen = true
+      this.#retries = 0
+      this.#connecting = { line: asyncContext.line, resolve, reject }
+      this.#attempt()
+    })
+  }
+
+  /** Returns the error with which a command would be rejected immediately, or null. */
+  findObstacle(): Error | null {
+    const { disableOfflineQueue, maxQueueLength } = this.#settings
+    if (!this.isOpen) return new this.#errors.ClientClosedError()
+    if (!this.isReady && disableOfflineQueue) return new this.#errors.ClientOfflineError()
+    const isFull = maxQueueLength > 0 && this.#queue.length >= maxQueueLength
+    return isFull ? new Error('The queue is full') : null
+  }
+
+  send(command: string, args: unknown[], options: CommandOptions): Promise<unknown> {
+    const obstacle = this.findObstacle()
+    if (obstacle !== null) return Promise.reject(obstacle)
+    if (options.abortSignal?.aborted) return Promise.reject(new this.#errors.AbortError())
+    return this.#enqueue(command, args, options)
+  }
+
+  /** Refuses new commands, and disconnects after the last reply. */
+  close(): Promise<void> {
+    return new Promise((resolve) => {
+      if (!this.isOpen) throw new this.#errors.ClientClosedError()
+      this.isOpen = false
+      this.#cancelPing()
+      this.#queue.onEmpty = () => {
+        this.#queue.onEmpty = null
+        this.#finish()
+        resolve()
+      }
+      if (this.#queue.length === 0) this.#queue.onEmpty()
+    })
+  }
+
+  destroy(): void {
+    this.#queue.rejectAll(new this.#errors.DisconnectsClientError())
+    if (this.isOpen) this.#finish()
+  }
+
+  #finish(): void {
+    this.isOpen = false
+    this.#disconnect()
+    this.#connecting?.reject(new this.#errors.ClientClosedError())
+    this.#emit('end')
+  }
+
+  #disconnect(): void {
+    this.isReady = false
+    this.#cancelAttempt()
+    this.#cancelTimer()
+    this.#cancelPing()
+    this.#end?.close()
+    this.#end = null
+    if (this.watch === 'active') this.watch = 'lost'
+  }
+
+  #enqueue(name: string, args: unknown[], options: CommandOptions): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.#queue.add(name, args, options, resolve, reject)
+      this.#flush()
+    })
+  }
+
+  #flush(): void {
+    if (!this.isReady) return
+    for (const command of this.#queue.unsent) this.#queue.write(command, this.#end!)
+    this.#restartSocketTimeout()
+  }
+
+  #setTimer(ms: number, task: () => void): void {
+    this.#cancelTimer()
+    this.#cancelTimer = startClientTimer(this.#context, ms, task)
+  }
+
+  /** As in Node.js, both reading and writing count as activity. */
+  #restartSocketTimeout(): void {
+    const ms = this.#settings.socketTimeoutMs
+    this.#setTimer(ms, () => {
+      const message = `Socket timeout timeout. Expecting data, but didn't receive any in ${ms}ms.`
+      this.#onSocketError(new this.#errors.SocketTimeoutError(message))
+    })
+  }
+
+  #attempt(): void {
+    const { sim, instance } = this.#context
+    const { host, connectTimeoutMs } = this.#settings
+    this.#disconnect()
+    this.#setTimer(connectTimeoutMs, () =>
+      this.#onSocketError(new this.#errors.ConnectionTimeoutError()),
+    )
+    this.#cancelAttempt = openConnection(sim, instance, this.#server, (end) => {
+      if (end !== null) return this.#onConnected(end)
+      const error = new Error(`connect ECONNREFUSED ${host}:6379`)
+      this.#onSocketError(Object.assign(error, { code: 'ECONNREFUSED', syscall: 'connect' }))
+    })
+  }
+
+  #onConnected(end: ConnectionEnd): void {
+    this.#end = end
+    end.onData = () => this.#restartSocketTimeout()
+    end.onMessage = (message) => this.#onMessage(message as PublishedMessage)
+    end.onClose = (reason) => {
+      const [waiting] = this.#queue.inFlight
+      if (reason === 'lost' && waiting) this.#warn(redisWarnings.connectionLost, waiting.line)
+      this.#onSocketError(new this.#errors.SocketClosedUnexpectedlyError())
+    }
+    this.#restartSocketTimeout()
+    this.#emit('connect')
+    if (!end.isOpen) return
+    // The client is ready when the server has answered the handshake and every subscription.
+    const commands = this.subscriptions.listCommands()
+    let remaining = commands.length + 1
+    const onReply = (): void => {
+      if (--remaining === 0) this.#onReady()
+    }
+    end.signal(() => end.peer.signal(onReply))
+    for (const [name, args] of commands) {
+      this.#queue.write(
+        this.#queue.add(name, args, {}, onReply, () => {}),
+        end,
+      )
+    }
+  }
+
+  #onReady(): void {
+    this.isReady = true
+    this.#retries = 0
+    this.#connecting?.resolve()
+    this.#connecting = null
+    this.#emit('ready')
+    this.#schedulePing()
+    this.#flush()
+  }
+
+  #schedulePing(): void {
+    const { pingIntervalMs, commandOptions } = this.#settings
+    this.#cancelPing()
+    if (!this.isReady || !this.isOpen) return
+    this.#cancelPing = startClientTimer(this.#context, pingIntervalMs, () => {
+      asyncContext.line = this.#line
+      const report = (event: string) => (outcome: unknown) => {
+        this.#emit(event, outcome)
+        this.#schedulePing()
+      }
+      this.send('PING', [], commandOptions).then(report('ping-interval'), report('error'))
+    })
+  }
+
+  #onMessage(message: PublishedMessage): void {
+    this.#context.instance.meter?.chargeSend(measurePayloadBytes(message), this.#line)
+    try {
+      this.subscriptions.dispatch(message)
+    } catch (error) {
+      this.#emit('error', error)
+    }
+  }
+
+  #onSocketError(cause: Error): void {
+    const { reconnectStrategy, disableOfflineQueue } = this.#settings
+    const { random } = this.#context.instance
+    const wasReady = this.isReady
+    this.#disconnect()
+    const { retryIn, strategyError } = this.isOpen
+      ? decideReconnection(reconnectStrategy, this.#retries++, cause, this.#errors, random)
+      : { retryIn: cause, strategyError: undefined }
+    if (typeof retryIn !== 'number' && this.isOpen) {
+      this.isOpen = false
+      this.#connecting?.reject(retryIn)
+      this.#emit('terminated', retryIn)
+    }
+    this.#emit('error', cause)
+    if (strategyError) this.#emit('error', strategyError)
+    if (this.isOpen && !disableOfflineQueue) this.#queue.rejectInFlight(cause)
+    else this.#queue.rejectAll(cause)
+    if (typeof retryIn !== 'number' || !this.isOpen) return
+    this.#reportBlockedStartup()
+    // After a working connection has failed, node-redis makes the first attempt without a delay.
+    if (wasReady) this.#reconnect()
+    else this.#setTimer(retryIn, () => this.#reconnect())
+  }
+
+  #reconnect(): void {
+    if (this.isOpen) this.#emit('reconnecting')
+    if (this.isOpen) this.#attempt()
+  }
+
+  /**
+   * Stored designs rely on starting without their cache, and none of them has `rejectInFlight`. Such
+   * a design continues after the warning.
+   */
+  #reportBlockedStartup(): void {
+    const { ready, meter, line } = this.#context.instance
+    if (ready || this.#connecting === null) return
+    // An instance knows the line of its last `await`, and a chain of calls can span several lines.
+    if (line < this.#line || line > this.#connecting.line) return
+    this.#warn(redisWarnings.startupWaits, line)
+    const { rejectInFlight } = this.#settings.commandOptions
+    if (meter !== null && rejectInFlight === undefined) this.#connecting.resolve()
+  }
+
+  #warn(message: string, line: number): void {
+    warnAboutLimit({ ...this.#context, line }, message)
+  }
+
+  #emit(event: string, ...args: unknown[]): void {
+    const { sim, instance } = this.#context
+    if (!instance.alive) return
+    try {
+      if (this.#events.listenerCount(event) > 0) this.#events.emit(event, ...args)
+      else if (event === 'error') this.#warn(redisWarnings.missingListener, this.#line)
+    } catch (error) {
+      sim.uncaught(error, instance, true)
+    }
+  }
+}

@@ -1,0 +1,90 @@
+/** Validates the options of a `redis` client. */
+import type { AbortSignal } from '../../globals/abort.ts'
+import { reportRefusal, warnAtRunningCode } from '../../report-refusal.ts'
+import { describeValue } from '../../sdk/call-site.ts'
+import { readOptions } from '../component-connection.ts'
+import { redisWarnings } from './warnings.ts'
+
+export interface CommandOptions {
+  readonly timeout?: number
+  readonly rejectInFlight?: boolean
+  readonly abortSignal?: AbortSignal
+}
+
+/** A duration or a length of 0 means that there is no limit. */
+export interface ClientSettings {
+  readonly host: string
+  readonly commandOptions: CommandOptions
+  readonly disableOfflineQueue: boolean
+  readonly maxQueueLength: number
+  readonly pingIntervalMs: number
+  readonly connectTimeoutMs: number
+  readonly socketTimeoutMs: number
+  readonly reconnectStrategy: unknown
+  readonly scripts: object
+}
+
+const defaultTimeoutMs = 5_000
+const ignoredOptions = ['username', 'password', 'name', 'disableClientInfo']
+const clientOptions = [
+  ...['url', 'socket', 'commandOptions', 'disableOfflineQueue', 'commandsQueueMaxLength'],
+  ...['pingInterval', 'scripts', ...ignoredOptions],
+]
+const socketOptions = ['host', 'port', 'connectTimeout', 'socketTimeout', 'reconnectStrategy']
+
+function checkAmount(caller: string, name: string, value: unknown = 0): number {
+  if (typeof value === 'number' && value >= 0 && value < Infinity) return value
+  const problem = `${name} must be a finite number that is not negative`
+  throw new TypeError(`${caller}(): ${problem}, but received ${describeValue(value)}.`)
+}
+
+export function parseCommandOptions(caller: string, given: unknown): CommandOptions {
+  const options = readOptions(caller, given, ['timeout', 'rejectInFlight', 'abortSignal'])
+  checkAmount(caller, 'timeout', options.timeout)
+  return options
+}
+
+export function parseClientOptions(given: unknown): ClientSettings {
+  const caller = 'createClient'
+  const options = readOptions(caller, given, clientOptions)
+  const socket: Record<string, unknown> = Object(options.socket)
+  const { url = socket.host && `redis://${socket.host}` } = options
+  const [, tls, credentials, host] =
+    /^redis(s)?:\/\/(.*@)?([^:/]+)(?::\d+)?\/?0?$/.exec(String(url)) ?? []
+  if (host === undefined) {
+    const problem = "url must name a cache and no database, as in { url: 'redis://cache' }"
+    const message = `${caller}(): ${problem}, but received ${describeValue(url)}.`
+    throw reportRefusal(new TypeError(message))
+  }
+  const ignored = [
+    ...ignoredOptions.filter((name) => options[name] !== undefined),
+    ...Object.keys(socket).flatMap((name) =>
+      socketOptions.includes(name) ? [] : `socket.${name}`,
+    ),
+    ...(tls ? ['TLS'] : []),
+    ...(credentials ? ['the credentials in the URL'] : []),
+  ]
+  if (ignored.length > 0) {
+    const problem = `the simulation ignores ${ignored.join(', ')}`
+    warnAtRunningCode(`${caller}(): ${problem}. Test these settings with a real server.`)
+  }
+  const commandOptions = parseCommandOptions(caller, options.commandOptions)
+  const disableOfflineQueue = Boolean(options.disableOfflineQueue)
+  // Without the offline queue, a command never waits to be sent, so this timeout never applies.
+  if (
+    disableOfflineQueue &&
+    commandOptions.timeout &&
+    commandOptions.rejectInFlight === undefined
+  ) {
+    warnAtRunningCode(redisWarnings.timeoutEndsAtSend)
+  }
+  const { connectTimeout = defaultTimeoutMs, socketTimeout, reconnectStrategy } = socket
+  return {
+    ...{ host, disableOfflineQueue, reconnectStrategy, scripts: Object(options.scripts) },
+    commandOptions: { timeout: defaultTimeoutMs, ...commandOptions },
+    maxQueueLength: checkAmount(caller, 'commandsQueueMaxLength', options.commandsQueueMaxLength),
+    pingIntervalMs: checkAmount(caller, 'pingInterval', options.pingInterval),
+    connectTimeoutMs: checkAmount(caller, 'socket.connectTimeout', connectTimeout),
+    socketTimeoutMs: checkAmount(caller, 'socket.socketTimeout', socketTimeout),
+  }
+}

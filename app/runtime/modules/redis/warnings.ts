@@ -1,0 +1,12 @@
+/** Warnings about code that would fail in production. */
+
+export const redisWarnings = {
+  missingListener:
+    "The Redis client has no 'error' listener. In production, Node.js exits when the connection fails, although the simulated instance keeps running. Add cache.on('error', (error) => console.error(error.message)) before connect().",
+  timeoutEndsAtSend:
+    'The timeout of a Redis command ends when the command is sent. Here and in production, the command then waits for as long as the server is silent. To limit the wait for the reply, use commandOptions: { timeout: 100, rejectInFlight: true }.',
+  startupWaits:
+    'The service awaits connect() while the cache is unreachable. In production, it does not start until the cache is back. If it can work without the cache, call cache.connect().catch(console.error) without await.',
+  connectionLost:
+    'A Redis command failed because the simulation breaks a connection after 3 s without contact. In production, the command can wait for many minutes. To limit the wait, use commandOptions: { timeout: 100, rejectInFlight: true }.',
+} as const
