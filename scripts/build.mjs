@@ -102,7 +102,7 @@ function hashLibraryInputs() {
   const shared = ['sdk/libraries', 'sdk/manifest', 'protocol/builtin-modules'].map(
     (name) => `app/${name}.ts`,
   )
-  shared.push('scripts/patch-buffer.ts', 'scripts/apache-2.0.txt')
+  shared.push('scripts/patch-buffer.ts', 'scripts/patch-events.ts', 'scripts/apache-2.0.txt')
   return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 

@@ -1,4 +1,5 @@
 /** Bundles and instruments the packages that services can import, as one JSON file each. */
+
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import path from 'node:path'
@@ -14,6 +15,7 @@ import {
 import { compileLibrary } from '../workers/compile/compile-library.ts'
 import { formatBundleLicences } from './licences.mjs'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
+import { addIgnoredOptionWarnings } from './patch-events.ts'
 
 const allPackages = [...bundledPackages, ...supportPackages]
 const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
@@ -49,8 +51,10 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
       const loaders = specifiers.map((specifier) => `'${specifier}': () => require('${specifier}')`)
       return `module.exports = { ${loaders.join(', ')} }`
     },
-    transform: (code, id) =>
-      /node_modules[\\/]buffer[\\/]index\.js$/.test(id) ? addBase64UrlEncoding(code) : null,
+    transform(code, id) {
+      if (/node_modules[\\/]events[\\/]events\.js$/.test(id)) return addIgnoredOptionWarnings(code)
+      return /node_modules[\\/]buffer[\\/]index\.js$/.test(id) ? addBase64UrlEncoding(code) : null
+    },
   }
   const bundle = await rolldown({
     input: entryId,
@@ -85,7 +89,7 @@ function copyLuaInterpreter(root: string, folder: string): string {
   const licence = formatBundleLicences(root, [file])
   // Lua has the same license, but the package omits its copyright notice.
   const terms = licence.slice(licence.indexOf('Permission is'))
-  return `${licence}\n## Lua - 5.1.5 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
+  return `${licence}\n## Lua - 5.1 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
 }
 
 export async function bundleLibraries(root: string, folder: string): Promise<void> {

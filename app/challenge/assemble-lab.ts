@@ -152,7 +152,10 @@ export function createDesignRunSpec(
 }
 
 /** Replaces the generated file of a shard, such as `sales-0.ts`, with the design's own file. */
-export function toDesignProblem(problem: RunProblem, { system }: PreparedDesign): RunProblem {
+export function toDesignProblem<Problem extends Pick<RunProblem, 'file' | 'message'>>(
+  problem: Problem,
+  { system }: PreparedDesign,
+): Problem {
   const { file = '', message } = problem
   const source = system.files[file.replace(/\.ts$/, '')] ?? file
   if (source === file) return problem

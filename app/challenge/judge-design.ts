@@ -98,6 +98,7 @@ class Judging {
   readonly #request: JudgingRequest
   readonly #requirements: RequirementResult[] = []
   readonly #usage: TrialUsage[] = []
+  readonly #warnings = new Map<string, NonNullable<DesignVerdict['warnings']>[number]>()
   #bottleneck: string | null = null
   #overload: Overload | undefined
   #hasFailed = false
@@ -130,6 +131,12 @@ class Judging {
         return this.#skip(trial, reason, result.error.remedy)
       }
       this.#runs++
+      for (const warning of result.remarks) {
+        const { message, file, line } = toDesignProblem(warning, design)
+        // Messages that differ only in a key or a number describe the same problem.
+        const kind = message.replace(/'[^']*'|[\d.]+/g, '')
+        if (!this.#warnings.has(kind)) this.#warnings.set(kind, { message, file, line })
+      }
       this.#hasFailed = result.checks.some(({ held }) => !held)
       // An instance that restarts behind an overloaded database may never become ready.
       const isOverloaded =
@@ -184,6 +191,7 @@ class Judging {
       bottleneck: this.#bottleneck,
       ...(this.#overload && { overload: this.#overload }),
       usage: this.#usage,
+      ...(this.#warnings.size > 0 && { warnings: [...this.#warnings.values()] }),
       runs: this.#runs,
       platformVersion: challengePlatform.version,
       ...(error && { error }),

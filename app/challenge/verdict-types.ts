@@ -1,5 +1,5 @@
 /** The result of judging a design, as plain data. */
-import type { RunProblem } from '../protocol/run-types.ts'
+import type { RunProblem, RunWarning } from '../protocol/run-types.ts'
 
 /** Identifies an event in a run of a design. The parameter `schedule` equals the seed. */
 export interface RunMoment {
@@ -82,6 +82,8 @@ export interface DesignVerdict {
   readonly overload?: Overload
   /** The usage in the last run of each trial. */
   readonly usage: readonly TrialUsage[]
+  /** The distinct warnings of the runs, if there were any. They never decide a verdict. */
+  readonly warnings?: readonly Omit<RunWarning, 'service'>[]
   readonly runs: number
   readonly platformVersion: number
   /** Present if the design could not run, or with the code `stopped` if judging was canceled. */

@@ -115,6 +115,10 @@ const result = createTitledObjectSchema('DesignResult', {
       }),
     )
     .readonly(),
+  warnings: z
+    .array(z.object({ message: z.string(), file: z.string(), line: z.number() }))
+    .readonly()
+    .optional(),
   /** Present if the design could not run. */
   error: z
     .object({ message: z.string(), file: z.string().optional(), line: z.number().optional() })

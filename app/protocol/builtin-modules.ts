@@ -23,6 +23,7 @@ export const builtinModules = {
   process: { requires: [] },
   'orrery:global': { requires: ['process'], isInternal: true },
   'orrery:intl': { requires: ['process'], isInternal: true },
+  'orrery:warnings': { requires: [], isInternal: true },
 } as const satisfies Record<string, BuiltinModuleInfo>
 
 export type BuiltinModuleName = keyof typeof builtinModules

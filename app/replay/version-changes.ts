@@ -83,6 +83,13 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the restart of an instance that starts while its database is down',
     ].join('; '),
   ],
+  [
+    5,
+    [
+      'the Redis client, which now has an ordered connection with the handshake, offline queue, and timeouts of node-redis',
+      'the conditional requests and Last-Modified header of the object store and the CDN',
+    ].join('; '),
+  ],
 ])
 
 /**

@@ -32,6 +32,12 @@ declare module 'redis' {
     NX?: boolean
     XX?: boolean
   }
+  interface EvalOptions {
+    /** The script reads these as `KEYS[1]` and so on. */
+    keys?: readonly string[]
+    /** The script reads these as `ARGV[1]` and so on. */
+    arguments?: readonly string[]
+  }
   interface AddOptions {
     /** `NX` only adds members, and `XX` only updates them. */
     condition?: 'NX' | 'XX'
@@ -78,6 +84,17 @@ declare module 'redis' {
   /** The arguments and the reply of each command. */
   interface Commands {
     ping(): string
+    /** Returns the server's Unix time as seconds and microseconds. */
+    time(): [string, string]
+    /** Returns the number of subscriptions that receive the message. It is not stored. */
+    publish(channel: string, message: string): number
+    /** Runs a Lua script without interruption. A returned number loses its fraction. */
+    eval(script: string, options?: EvalOptions): unknown
+    /** Rejects with `NOSCRIPT` if the script is not loaded, as after a restart of the cache. */
+    evalSha(sha1: string, options?: EvalOptions): unknown
+    scriptLoad(script: string): string
+    scriptExists(sha1: OneOrMany<string>): number[]
+    scriptFlush(): string
     dbSize(): number
     flushAll(): string
     del(keys: OneOrMany<string>): number
@@ -104,6 +121,14 @@ declare module 'redis' {
 
     get(key: string): string | null
     getDel(key: string): string | null
+    getEx(
+      key: string,
+      options:
+        | { type: 'EX' | 'PX' | 'EXAT' | 'PXAT'; value: number }
+        | { type: 'PERSIST' }
+        | Pick<SetOptions, 'EX' | 'PX' | 'EXAT' | 'PXAT'>,
+    ): string | null
+    getSet(key: string, value: string): string | null
     mGet(keys: readonly string[]): (string | null)[]
     /** Returns `OK`, or null if the condition is not met. */
     set(key: string, value: string | number, options?: SetOptions): string | null
@@ -153,6 +178,8 @@ declare module 'redis' {
     lPopCount(key: string, count: number): string[] | null
     rPopCount(key: string, count: number): string[] | null
     lLen(key: string): number
+    lIndex(key: string, index: number): string | null
+    lRem(key: string, count: number, element: string): number
     lRange(key: string, start: number, stop: number): string[]
     lTrim(key: string, start: number, stop: number): string
 
@@ -220,33 +247,105 @@ declare module 'redis' {
   interface Transaction extends TransactionCommands {
     /** Executes the commands without interruption. A failed command does not undo the others. */
     exec(): Promise<unknown[]>
+    /** Sends the commands together, but those of other clients can run in between. */
     execAsPipeline(): Promise<unknown[]>
   }
   interface RedisClientType extends ClientCommands {
     readonly isOpen: boolean
     readonly isReady: boolean
-    /** Call this before the first command. It succeeds even if the cache is down. */
+    readonly isWatching: boolean
+    /** Resolves when the cache has answered. While the cache is down, the client keeps trying. */
     connect(): Promise<this>
+    /** Disconnects after the replies to the pending commands. */
     close(): Promise<void>
     quit(): Promise<string>
+    /** Disconnects immediately, and rejects the pending commands. */
     destroy(): void
-    /** Production code needs an `error` listener. The simulation never calls it. */
-    on(event: string, listener: (error: Error) => void): this
+    /** Creates a client with the same options. Call `connect` to open its connection. */
+    duplicate(overrides?: Partial<RedisClientOptions>): this
+    /** Without an `error` listener, Node.js exits when the connection fails. */
+    on(event: ClientEvent, listener: (error: Error) => void): this
+    once(event: ClientEvent, listener: (error: Error) => void): this
+    off(event: ClientEvent, listener: (error: Error) => void): this
+    withCommandOptions(options: CommandOptions): this
+    withAbortSignal(signal: AbortSignal): this
+    sendCommand<Reply = unknown>(args: readonly string[], options?: CommandOptions): Promise<Reply>
+    scanIterator(options?: { MATCH?: string; COUNT?: number }): AsyncIterableIterator<string[]>
     multi(): Transaction
+    /** Makes the next transaction on this connection fail if one of the keys changes first. */
+    watch(keys: OneOrMany<string>): Promise<string>
+    unwatch(): Promise<string>
+    /** The listener misses the messages that are published while the client is disconnected. */
+    subscribe(channels: OneOrMany<string>, listener: MessageListener): Promise<void>
+    pSubscribe(patterns: OneOrMany<string>, listener: MessageListener): Promise<void>
+    unsubscribe(channels?: OneOrMany<string>, listener?: MessageListener): Promise<void>
+    pUnsubscribe(patterns?: OneOrMany<string>, listener?: MessageListener): Promise<void>
+  }
+  type ClientEvent =
+    | 'connect'
+    | 'ready'
+    | 'error'
+    | 'reconnecting'
+    | 'terminated'
+    | 'end'
+    | (string & {})
+  type MessageListener = (message: string, channel: string) => unknown
+  interface CommandOptions {
+    /**
+     * The milliseconds for which a command can wait to be sent. Defaults to 5,000. It covers the
+     * reply only with `rejectInFlight`.
+     */
+    timeout?: number
+    /** Extends `timeout` and `abortSignal` to the wait for the reply. */
+    rejectInFlight?: boolean
+    abortSignal?: AbortSignal
+  }
+  interface SocketOptions {
+    host?: string
+    /** The milliseconds for each attempt to connect. Defaults to 5,000. */
+    connectTimeout?: number
+    /** Closes a connection after this many milliseconds without activity, even if it is idle. */
+    socketTimeout?: number
+    /** The milliseconds before the next attempt. `false` or an error closes the client. */
+    reconnectStrategy?: false | number | ((retries: number, cause: Error) => false | number | Error)
+    [ignoredOption: string]: unknown
   }
   interface RedisClientOptions {
     /** The host is the name of the cache, as in `redis://cache`. */
-    url: string
-    /** `timeout` is the time in milliseconds after which a command rejects. Defaults to 5,000. */
-    commandOptions?: { timeout?: number }
-    /** The simulated client always behaves as if this were true. */
+    url?: string
+    commandOptions?: CommandOptions
+    /** Rejects commands while the client is disconnected, instead of queuing them. */
     disableOfflineQueue?: boolean
-    socket?: object
+    commandsQueueMaxLength?: number
+    pingInterval?: number
+    socket?: SocketOptions
     username?: string
     password?: string
     name?: string
   }
-  function createClient(options: RedisClientOptions): RedisClientType
+  interface CommandParser {
+    push(...args: string[]): void
+    pushKey(key: string): void
+    pushKeys(keys: OneOrMany<string>): void
+  }
+  interface Script<Args extends unknown[], Reply> {
+    SCRIPT: string
+    NUMBER_OF_KEYS?: number
+    parseCommand(parser: CommandParser, ...args: Args): void
+    transformReply?(reply: unknown): Reply
+  }
+  type ScriptMethods<Scripts> = {
+    [Name in keyof Scripts]: Scripts[Name] extends Script<infer Args, infer Reply>
+      ? (...args: Args) => Promise<Reply>
+      : never
+  }
+  /** Describes a script for the option `scripts`, which makes it a method of the client. */
+  function defineScript<Args extends unknown[], Reply>(
+    script: Script<Args, Reply>,
+  ): Script<Args, Reply>
+  function createClient<Scripts = unknown>(
+    options: RedisClientOptions & { scripts?: Scripts },
+  ): RedisClientType & ScriptMethods<Scripts>
 
   const GEO_REPLY_WITH: { DISTANCE: 'WITHDIST'; HASH: 'WITHHASH'; COORDINATES: 'WITHCOORD' }
   /** The cache refused the command. */
@@ -258,12 +357,23 @@ declare module 'redis' {
   }
   /** The client is not connected, so the command was not sent. */
   class ClientClosedError extends Error {}
-  /** The cache is down, so the command was not executed. */
+  /** The client is disconnected and has no offline queue, so the command was not executed. */
   class ClientOfflineError extends Error {}
   /** The connection broke. The command may have been executed. */
   class SocketClosedUnexpectedlyError extends Error {}
   /** No reply arrived in time. The command may have been executed, or may be executed later. */
+  class TimeoutReadError extends Error {}
+  /** The command timed out in the offline queue, so it was not executed. */
   class TimeoutError extends Error {}
+  /** A watched key has changed, so the transaction was not executed. */
+  class WatchError extends Error {}
+  class SimpleError extends ErrorReply {}
+  class AbortError extends Error {}
+  class AbortReadError extends Error {}
+  class ConnectionTimeoutError extends Error {}
+  class DisconnectsClientError extends Error {}
+  class ReconnectStrategyError extends Error {}
+  class SocketTimeoutError extends Error {}
 }
 
 /** The clients of an object store and a CDN. A failed request rejects with a `CallError`. */
@@ -283,6 +393,10 @@ declare module 'orrery/storage' {
     contentType?: string
     /** Controls how long a CDN keeps the object, as in `max-age=60` or `no-store`. */
     cacheControl?: string
+    /** Writes only if the object does not exist. Otherwise, the cause is `PreconditionFailed`. */
+    ifNoneMatch?: '*'
+    /** Writes only if the object still has this `etag`. */
+    ifMatch?: string
   }
   interface ObjectStoreClient {
     /** Creates or replaces an object. The body can have at most 65,536 bytes. */

@@ -63,6 +63,7 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases): void {
         expect(verdict.complete).toBe(false)
         if (fails !== undefined) context.skip('This design fails only on a PostgreSQL server.')
       } else expect(listOutcomes(verdict)).toContain(fails ?? 'passed')
+      if (name === `stage-${stage}`) expect(verdict.warnings).toBeUndefined()
       const { overload } = verdict
       if (overload !== undefined) {
         expect(verdict.bottleneck).toContain(overload.machine)

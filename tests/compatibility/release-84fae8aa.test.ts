@@ -2,7 +2,9 @@
  * Everything that release 84fae8aa stores still opens: a data folder with backups, an export, and
  * replay files. That release wrote the samples, so they must never be regenerated or reformatted.
  */
+
 import { expect, test } from 'vitest'
+import { explainReplayVersionDivergence } from '../../app/replay/version-changes.ts'
 import { listViewProblems } from '../../app/verify/content/figure-findings.ts'
 import { expectFolderToContain, openDataFolder, ReleaseSamples } from './release-samples.ts'
 
@@ -70,13 +72,26 @@ test('84fae8aa: restores a backup and shows a wrong prediction', async () => {
 
 test('imports every file of an export from release 84fae8aa', () => samples.expectCompleteImport())
 
-test('84fae8aa: every replay is identical, and each lab has its figure', async () => {
+test('84fae8aa: every replay of a lab is identical and has its figure', async () => {
   const { repeatReplay } = openDataFolder(stored)
   const labs = ['without-code', 'with-code', 'exercise-answer', 'database', 'custom-lab']
-  for (const name of [...labs, 'design']) {
+  for (const name of labs) {
     const { replay, result, views = [] } = await repeatReplay(samples.read(`${name}.orrery`))
     expect(result, name).toMatchObject({ error: null, fingerprint: replay.fingerprint })
-    expect(views.length > 0, name).toBe(labs.includes(name))
+    expect(views.length, name).toBeGreaterThan(0)
     expect(views.flatMap(listViewProblems), name).toEqual([])
   }
+})
+
+test('84fae8aa: a design with a cache runs, and its replay explains the difference', async () => {
+  const { replay, result } = await openDataFolder(stored).repeatReplay(
+    samples.read('design.orrery'),
+  )
+  expect(result).toMatchObject({ error: null, uncaught: [] })
+  expect(new Set(result.checks.map(({ held }) => held))).toEqual(new Set([true]))
+  expect(result.remarks).toMatchObject([
+    { file: 'lib/redirects.ts', message: expect.stringContaining('rejectInFlight') },
+  ])
+  const verdict = { kind: 'diverged', event: 1, until: 1, fields: [] } as const
+  expect(explainReplayVersionDivergence(replay, null, verdict)).toMatch(/Version 5.*Redis client/)
 })

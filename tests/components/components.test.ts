@@ -34,14 +34,12 @@ interface Lab {
 
 /** The service `api` runs `code` at 100 ms. */
 function createSpec(services: string, code: string, { api = '', faults = '', files }: Lab = {}) {
-  const spec = createMeteredSpec({
+  return createMeteredSpec({
     services: `api: { ${api} }, ${services}`,
     files: { 'api.ts': `${header}handle('go', async () => {\n${code}\n})`, ...files },
     client: "await call('api', 'go').catch((error) => log(error.message))",
     faults,
   })
-  const definition = spec.lab.files['lab.ts']!.replace('partition,', 'partition, pause,')
-  return { ...spec, lab: { ...spec.lab, files: { ...spec.lab.files, 'lab.ts': definition } } }
 }
 
 async function run(services: string, code: string, lab?: Lab) {
@@ -91,23 +89,10 @@ for (const radius of [1, 5000]) {
     expect((await runCache(code, 'commandMs: 2, elementMs: 0.1')).texts).toEqual(['6', '2', '21.3'])
   })
 
-  test('rejects while it is down, and restarts empty', async () => {
-    const code = `await cache.set('a', '1'); await sleep(150)
-await attempt(() => cache.get('a')); await sleep(100); show(await cache.get('a'))`
+  test('restarts empty', async () => {
+    const code = "await cache.set('a', '1'); await sleep(150); show(await cache.get('a'))"
     const faults = "crash('cache').at(200, { restartAfterMs: 100 })"
-    expect((await runCache(code, '', { faults })).texts).toEqual([
-      'ClientOfflineError: The client is offline: cache is down: connection refused',
-      'null',
-    ])
-  })
-
-  test.each([
-    ["partition('api', 'cache').from(0).until(4_900)", 4_000, 'SocketClosed', '3000'],
-    ["pause('cache').from(50).until(4_000)", 200, 'TimeoutError', '200'],
-  ])('rejects in bounded time after %s', async (faults, timeout, name, ms) => {
-    const code = `const other = createClient({ url: 'redis://cache', commandOptions: { timeout: ${timeout} } })
-await other.connect(); await time(() => attempt(() => other.get('a')))`
-    expect((await runCache(code, '', { faults })).texts).toEqual([expect.stringMatching(name), ms])
+    expect((await runCache(code, '', { faults })).texts).toEqual(['null'])
   })
 
   test('charges a metered service for each command, but not for the client', async () => {
@@ -129,7 +114,7 @@ handle('go', async () => {
 for (const task of [
   () => cache.incr('a'),
   () => cache.hgetall('a'),
-  () => cache.eval('return 1'),
+  () => cache.fCall('add'),
   () => cache.set('a', { id: 1 }),
   () => cache.set('a', '1', 'EX', 10),
   () => cache.set('a', '1', { ex: 10 }),
@@ -140,14 +125,14 @@ for (const task of [
     expect(error).toBeUndefined()
     expect(texts).toMatchInlineSnapshot(`
       [
-        "ErrorReply: ERR value is not an integer or out of range",
+        "SimpleError: ERR value is not an integer or out of range",
         "TypeError: The Redis method hgetall() is not available in the simulation. Did you mean hGetAll()?",
-        "TypeError: The Redis method eval() is not available in the simulation. Use multi(), or a conditional command such as set() with a condition or delEx().",
+        "TypeError: The Redis method fCall() is not available in the simulation. Use eval() or evalSha().",
         "TypeError: set(): argument 2 of SET must be a string, but is an object. Check for a missing value, or convert it with String() or JSON.stringify().",
         "TypeError: set(): expected at most 3 arguments, but received 4. Pass values in an array, and options in an object.",
         "TypeError: set(): the option 'ex' is not available. Available options: expiration, condition, matchValue, GET, NX, XX, KEEPTTL, EX, PX, EXAT, PXAT.",
         "TypeError: createClient(): there is no cache named 'localhost'. Use one of these names: cache.",
-        "ClientClosedError: The client is closed. Call connect() first.",
+        "ClientClosedError: The client is closed",
         "TypeError: createCdnClient(): there is no cdn named 'cdn'. Declare one in lab.ts with component: { kind: 'cdn' }, or in a design's system.ts.",
       ]
     `)

@@ -50,7 +50,15 @@ export function createArgumentGenerators(random: SeededRandom): Map<string, () =
       ...[{ expiration: { type: 'EX', value: seconds() } }, { EXAT: deadline() }],
     )
   const table: Record<string, () => unknown[]> = {
-    'ping dbSize flushAll': () => [],
+    'ping time dbSize flushAll scriptFlush': () => [],
+    'eval scriptLoad': () => ['return 1'],
+    'evalSha scriptExists': () => ['e0e1f9fabfc9d4800c877a703b823ac0578ff8db'],
+    getEx: () => [
+      key('string'),
+      pick<object>({ type: 'PERSIST' }, { EX: integer(1, 1e6) * ttlUnitSeconds }),
+    ],
+    lIndex: () => [key('list'), index()],
+    lRem: () => [key('list'), index(), member()],
     'del unlink exists': () => [oneOrSome(anyKey)],
     'type ttl pTTL persist': () => [anyKey()],
     delEx: () => [key('string'), pick(undefined, comparison())],
@@ -67,7 +75,7 @@ export function createArgumentGenerators(random: SeededRandom): Map<string, () =
       pick<unknown>(value(), index()),
       { ...expiration(), ...pick<object>(condition(), comparison()), GET: random.chance(0.3) },
     ],
-    setNX: () => [key('string'), value()],
+    'setNX getSet publish': () => [key('string'), value()],
     setEx: () => [key('string'), seconds(), value()],
     pSetEx: () => [key('string'), seconds() * 1000, value()],
     mSet: () => [

@@ -1,24 +1,53 @@
 /** Compares the simulated client and cache with the real client and a private Redis server. */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
-import { existsSync, mkdtempSync, rmSync } from 'node:fs'
-import os from 'node:os'
+import { EventEmitter } from 'node:events'
 import path from 'node:path'
 import { createClient } from '@redis/client'
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { SeededRandom } from '../../app/engine/random.ts'
-import { executeCommand } from '../../app/runtime/components/cache/execute-command.ts'
+import { CommandExecutor } from '../../app/runtime/components/cache/command-executor.ts'
 import { Keyspace } from '../../app/runtime/components/cache/keyspace.ts'
-import { createRedisClasses } from '../../app/runtime/modules/redis/client.ts'
+import { CacheSession } from '../../app/runtime/components/cache/session-commands.ts'
+import { createRedisClientClass } from '../../app/runtime/modules/redis/client.ts'
+import type { ClientConnection } from '../../app/runtime/modules/redis/client-connection.ts'
+import { encodeMethodCall } from '../../app/runtime/modules/redis/encode-command.ts'
+import { createRedisErrors } from '../../app/runtime/modules/redis/errors.ts'
 import { redisMethods } from '../../app/runtime/modules/redis/methods.ts'
-import { readRepositoryFile } from '../support/source-files.ts'
+import { nodeHostFunctions } from '../../workers/simulation/host-functions.ts'
+import { createLuaScriptRunner } from '../../workers/simulation/lua/script-runner.ts'
+import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
+import { luaScripts } from './lua-scripts.ts'
 import { type ClientCall, createArgumentGenerators, ttlUnitSeconds } from './random-commands.ts'
+import { RedisServer, redisInstallation } from './redis-server.ts'
 
-const installation = process.env.ORRERY_REDIS
-if (!installation) {
-  process.stderr.write(
-    'The comparison with Redis is skipped. Set ORRERY_REDIS to an installation of Redis 8.4 or later.\n',
+const runLua = createLuaScriptRunner(path.join(repositoryRoot, 'out/libraries/lua.wasm'))
+
+/** Creates a simulated client whose commands reach the cache without a network. */
+function createSimulatedClient(db = new Keyspace(Infinity, () => {})): object {
+  const executor = new CommandExecutor(db, { ...nodeHostFunctions, runLua, drawSeed: () => 1 })
+  const session = new CacheSession(() => {})
+  const connection: Partial<ClientConnection> = {
+    findObstacle: () => null,
+    send: async (name, args) => executor.execute(session, Date.now(), name, args),
+  }
+  const Client = createRedisClientClass(
+    EventEmitter,
+    createRedisErrors(),
+    () => connection as ClientConnection,
   )
+  return new Client({ url: 'redis://cache' })
+}
+
+/** Returns a call that sends the same command through a script or `sendCommand`, in lowercase. */
+function sendIndirectly(call: ClientCall, usesScript: boolean): ClientCall {
+  const [method, ...given] = call
+  if (unorderedMethods.test(method) || /scan|ttl|time|script|eval/i.test(method)) return call
+  const { command, args } = encodeMethodCall(method, given)
+  const words = [command, ...args].map((word) => word.toLowerCase())
+  if (!usesScript) return ['sendCommand', words]
+  // Redis has other messages for a wrong number of arguments in a script.
+  const script =
+    "local r = redis.pcall(unpack(ARGV)) return type(r) == 'table' and r.err and 'error' or { type(r), r }"
+  return ['eval', script, { arguments: words }]
 }
 
 const unorderedMethods = /^(keys|hKeys|hVals|sMembers|sInter|sUnion)$/
@@ -27,13 +56,16 @@ const unorderedMethods = /^(keys|hKeys|hVals|sMembers|sInter|sUnion)$/
 function normalize(method: string, reply: unknown): unknown {
   if (reply instanceof Error) return { error: reply.message }
   if (unorderedMethods.test(method)) return (reply as string[]).toSorted()
+  if (method === 'time') return (reply as string[]).map((part) => typeof part)
   if (method === 'scan') return (reply as { keys: string[] }).keys.toSorted()
   if (/^p?ttl$/i.test(method) && Number(reply) >= 0) {
     return Math.round(Number(reply) / ttlUnitSeconds / (method === 'ttl' ? 1 : 1000))
   }
-  const round = (key: string, value: unknown) => {
-    if (typeof value !== 'number') return value
-    return `number ${key.endsWith('itude') ? value.toFixed(9) : value}`
+  // The last digits of a coordinate differ, and a script receives it as a string.
+  const round = (_key: string, value: unknown) => {
+    const isCoordinate = typeof value !== 'object' && /^-?\d+\.\d{10,}(e-\d+)?$/.test(`${value}`)
+    if (isCoordinate) return `${typeof value} ${Number(value).toFixed(9)}`
+    return typeof value === 'number' ? `number ${value}` : value
   }
   return JSON.parse(JSON.stringify(reply, round))
 }
@@ -65,35 +97,33 @@ test('declares, documents, and compares exactly the methods that exist', () => {
   expect(methods.filter((method) => !manual.includes(`\`${method}\``))).toEqual([])
 })
 
-describe.skipIf(!installation)('a real Redis server', () => {
-  let folder: string
-  let server: ChildProcess
-  let real: { connect(): Promise<unknown>; flushAll(): Promise<unknown>; destroy(): void }
+describe.skipIf(!redisInstallation)('a real Redis server', () => {
+  let server: RedisServer
+  let real: { flushAll(): Promise<unknown>; scriptFlush(): Promise<unknown>; destroy(): void }
 
   beforeAll(async () => {
-    folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-redis-'))
-    const socket = path.join(folder, 'socket')
-    const options = ['--port', '0', '--unixsocket', socket, '--save', '', '--dir', folder]
-    server = spawn(path.join(installation!, 'bin', 'redis-server'), options, { stdio: 'ignore' })
-    await once(server, 'spawn')
-    await vi.waitUntil(() => existsSync(socket), { timeout: 60_000 })
-    real = createClient({ socket: { path: socket, tls: false } })
-    await real.connect()
+    server = new RedisServer()
+    await server.start()
+    real = await createClient({ socket: { path: server.socket, tls: false } }).connect()
   })
-  afterAll(async () => {
+  afterAll(() => {
     real?.destroy()
-    if (server.kill()) await once(server, 'exit')
-    rmSync(folder, { recursive: true })
+    return server.remove()
+  })
+
+  test('gives the same results for Lua scripts, including their numbers and errors', async () => {
+    const simulated = createSimulatedClient()
+    for (const script of luaScripts) {
+      const call: ClientCall = ['eval', script, { keys: ['k'], arguments: ['1767225600123'] }]
+      expect.soft(await execute(simulated, [call]), script).toEqual(await execute(real, [call]))
+    }
   })
 
   test.each([1, 2, 3])('gives the same replies to random commands with seed %i', async (seed) => {
     await real.flushAll()
-    const db = new Keyspace(Infinity)
-    const { RedisClient } = createRedisClasses()
-    const simulated = new RedisClient(async (name, args) =>
-      executeCommand(db, Date.now(), name, args),
-    )
-    await simulated.connect()
+    await real.scriptFlush()
+    const db = new Keyspace(Infinity, () => {})
+    const simulated = createSimulatedClient(db)
     const random = new SeededRandom(seed, 0)
     const generators = createArgumentGenerators(random)
     // Additions are more frequent than other commands, so that the collections are not empty.
@@ -105,7 +135,16 @@ describe.skipIf(!installation)('a real Redis server', () => {
     }
     for (let step = 0; step < 2_000; step++) {
       const calls = Array.from({ length: random.chance(0.1) ? 3 : 1 }, drawCall)
-      const [actual, expected] = [await execute(simulated, calls), await execute(real, calls)]
+      if (calls.length === 1 && random.chance(0.4))
+        calls[0] = sendIndirectly(calls[0]!, random.chance(0.5))
+      // An empty transaction reveals whether the call counts as a change of its key.
+      const isWatched = typeof calls[0]![1] === 'string' && random.chance(0.5)
+      const observe = async (client: object) => [
+        isWatched && (await execute(client, [['watch', calls[0]![1]]])),
+        await execute(client, calls),
+        isWatched && (await execute(client, [])),
+      ]
+      const [actual, expected] = [await observe(simulated), await observe(real)]
       expect(actual, `step ${step}: ${JSON.stringify(calls)}`).toEqual(expected)
     }
     await execute(simulated, [['flushAll']])

@@ -1,4 +1,5 @@
 /** Implements the standard `Request` class. */
+import { warnAtRunningCode } from '../report-refusal.ts'
 import { AbortController, type AbortSignal, isAbortSignal } from './abort.ts'
 import { Headers, httpTokenPattern } from './headers.ts'
 import { BodyStream, cloneBody, consumeBody, createBody, HttpBodyOwner } from './http-body.ts'
@@ -27,6 +28,7 @@ export interface RequestOptions extends Partial<Record<BrowserOption, unknown>> 
   readonly redirect?: RedirectMode
   readonly signal?: AbortSignal | null
   readonly duplex?: unknown
+  readonly dispatcher?: unknown
 }
 
 /** Parses a URL, and throws the error of Node.js if it is invalid. */
@@ -85,6 +87,12 @@ export class Request extends HttpBodyOwner {
     }
     if (signal !== null && !isAbortSignal(signal)) {
       throw new TypeError('Request constructor: Expected signal to be an instance of AbortSignal.')
+    }
+    for (const name of ['cache', 'integrity', 'dispatcher'] as const) {
+      if (!init[name] || init[name] === 'default') continue
+      warnAtRunningCode(
+        `The request option '${name}' is ignored in the simulation, but Node.js applies it. Remove it, or test it on Node.js.`,
+      )
     }
     const headers = new Headers(init.headers === undefined ? base?.headers : init.headers)
     const body = createBody(init.body, headers)

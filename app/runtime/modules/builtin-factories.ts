@@ -1,4 +1,5 @@
 import type { BuiltinModuleName } from '../../protocol/builtin-modules.ts'
+import { warnAtRunningCode } from '../report-refusal.ts'
 import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
@@ -28,4 +29,5 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   process: createProcessModule,
   'orrery:global': createGlobalObject,
   'orrery:intl': createLibraryIntl,
+  'orrery:warnings': () => ({ warn: warnAtRunningCode }),
 }

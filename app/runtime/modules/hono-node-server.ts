@@ -1,5 +1,5 @@
 /** Implements `@hono/node-server` with the SDK's `serve`. The port is only reported back. */
-import { reportRefusal } from '../report-refusal.ts'
+import { reportRefusal, warnAtRunningCode } from '../report-refusal.ts'
 import type { BuiltinModuleContext } from './module-context.ts'
 
 interface ServerOptions {
@@ -17,7 +17,14 @@ export function createHonoNodeServerModule({ getBinding }: BuiltinModuleContext)
     const server = {
       address: () => address,
       /** The server emits no events, because listening cannot fail. */
-      on: () => server,
+      on: (event: unknown): object => {
+        if (event !== 'error') {
+          warnAtRunningCode(
+            `The simulated server does not emit '${String(event)}'. Use a middleware or the callback of serve().`,
+          )
+        }
+        return server
+      },
       close: () => {
         throw reportRefusal(
           new TypeError(

@@ -1,5 +1,6 @@
 import { asyncContext } from '../../engine/async-context.ts'
 import type { ServiceInstance } from '../../engine/instances/instance.ts'
+import { warnAboutLimit } from '../../engine/limit-warnings.ts'
 import type { Simulation } from '../../engine/simulation.ts'
 import { withSourceLocation } from '../../engine/source-locations.ts'
 import type { StatementRequest } from '../../postgres/pending-statement.ts'
@@ -10,6 +11,7 @@ import { findNonDurableSqlProblem } from '../../postgres/sql/non-durable-sql.ts'
 import { encodeSqlParams } from '../../postgres/wire/encode-params.ts'
 import type { DatabaseErrorFields, QueryResult } from '../../postgres/wire/response-parser.ts'
 import type { SdkGroupBindings } from '../../sdk/manifest.ts'
+import { reportRefusal } from '../report-refusal.ts'
 import { describeValue, warnAtCallSite } from './call-site.ts'
 import { DatabaseError } from './errors.ts'
 import { createNeverSettlingPromise, omitSourceLineArgument } from './source-line-tracking.ts'
@@ -55,7 +57,7 @@ export function createDatabaseBindings(
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : queryName, line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
     const refusal = instance.meter && findNonDurableSqlProblem(sql)
-    if (refusal) throw new TypeError(refusal)
+    if (refusal) throw reportRefusal(new TypeError(refusal))
     const encoded = encodeSqlParams(argument)
     if (!encoded.ok) throw new TypeError(`${queryName}: ${encoded.message}`)
     const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
@@ -71,8 +73,13 @@ export function createDatabaseBindings(
       ...(readsReplica && { replica: databases.chooseReplica(instance) }),
     }
     const promise = new Promise<QueryResult>((resolve, reject) => {
-      const onError = (fields: DatabaseErrorFields) =>
+      const onError = (fields: DatabaseErrorFields) => {
+        // The SQLSTATE 0A000 means that a feature is not supported.
+        if (fields.code === '0A000') {
+          warnAboutLimit(site, `The database refused a statement: ${fields.message}.`)
+        }
         reject(createDatabaseError(fields, instance.program, line))
+      }
       databases.sendStatement(instance, statement, resolve, onError)
     })
     if (side === 2) sim.crashPoints.crashAfterCall(instance)

@@ -46,7 +46,9 @@ export function createMeteredBrokerClient(
 ): BrokerClient {
   if (!meter.spec.broker) {
     const refuse = (): never => {
-      throw new TypeError('This design has no broker. To use messaging, add a broker to system.ts.')
+      throw reportRefusal(
+        new TypeError('This design has no broker. To use messaging, add a broker to system.ts.'),
+      )
     }
     return { send: refuse, take: refuse, declare: refuse }
   }

@@ -161,6 +161,16 @@ function Summary(props: { lab: string; result: DesignResult; files: FileTextsByN
           <b>{t('challenge.bottleneck')}</b> <span lang="en">{bottleneck}</span>
         </p>
       )}
+      {result.warnings?.map(({ message, ...place }) => (
+        <p key={message} className="caveat">
+          <b>{t('challenge.warning')}</b> <span lang="en">{message}</span>{' '}
+          {Object.hasOwn(files, place.file) && (
+            <Button onClick={() => revealSourceLocation({ variant: userVariant, ...place }, true)}>
+              {t('challenge.openLine', place)}
+            </Button>
+          )}
+        </p>
+      ))}
       {overload && (
         <OverloadTable
           lab={props.lab}

@@ -75,8 +75,13 @@ const sql = 'select * from users where id = $1'
 const { rows } = await db.query(sql, [7])`
     case 'cache':
       return `import { createClient } from 'redis'
-const cache = await createClient({ url: 'redis://${name}' }).connect()
-await cache.set('user:7', 'Ada', { PX: 2000 })
+const cache = createClient({
+  url: 'redis://${name}',
+  commandOptions: { timeout: 100, rejectInFlight: true },
+})
+cache.on('error', (error) => console.error(error.message))
+cache.connect().catch(console.error)
+await cache.set('user:7', 'Ada', { PX: 2000 }).catch(() => null)
 const cached = await cache.get('user:7').catch(() => null)`
     case 'broker':
       return `import { consume, enqueue } from 'orrery'

@@ -27,7 +27,7 @@ const maxListedMachines = 3
 export function formatDesignVerdict(
   terminal: Terminal,
   { id, spec }: Challenge,
-  { requirements, usage, bottleneck, overload }: DesignVerdict,
+  { requirements, usage, bottleneck, overload, warnings = [] }: DesignVerdict,
   folder: string,
 ): string[] {
   const indent = (text: string) => wrapText(text, terminal.width - 6).map((line) => `      ${line}`)
@@ -53,6 +53,10 @@ export function formatDesignVerdict(
   const command = `${cliCommandPrefix} challenge run ${id} ${quoteShellArg(folder)}`
   return [
     ...lines.filter((line, i) => line !== '' || lines[i - 1] !== ''),
+    ...warnings.flatMap(({ file, line, message }) => [
+      terminal.style('yellow', `Warning at ${file}:${line}`),
+      ...indent(message),
+    ]),
     ...(first === undefined ? [] : [`First requirement that failed: ${first}`]),
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
     ...(overload === undefined ? [] : formatOverload(overload)),

@@ -259,11 +259,11 @@ export class ClientConnection {
   #reportBlockedStartup(): void {
     const { ready, meter, line } = this.#context.instance
     if (ready || this.#connecting === null) return
+    const continues = meter !== null && this.#settings.commandOptions.rejectInFlight === undefined
     // An instance knows the line of its last `await`, and a chain of calls can span several lines.
-    if (line < this.#line || line > this.#connecting.line) return
-    this.#warn(redisWarnings.startupWaits, line)
-    const { rejectInFlight } = this.#settings.commandOptions
-    if (meter !== null && rejectInFlight === undefined) this.#connecting.resolve()
+    const isAwaited = line >= this.#line && line <= this.#connecting.line
+    if (isAwaited || continues) this.#warn(redisWarnings.startupWaits, this.#connecting.line)
+    if (continues) this.#connecting.resolve()
   }
 
   #warn(message: string, line: number): void {

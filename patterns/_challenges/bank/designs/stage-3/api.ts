@@ -24,8 +24,15 @@ handle('status', async (request: { key: string }) => {
 })
 
 const maxAgeMs = 2500
-const cache = createClient({ url: 'redis://cache', commandOptions: { timeout: 100 } })
-await cache.connect()
+const cache = createClient({
+  url: 'redis://cache',
+  disableOfflineQueue: true,
+  // Without rejectInFlight, the timeout does not cover the reply.
+  commandOptions: { timeout: 100, rejectInFlight: true },
+})
+cache.on('error', (error) => console.error('The cache is unavailable:', error.message))
+// Without await, the service also starts while the cache is down.
+cache.connect().catch(console.error)
 
 // The cache only saves work, so its errors count as misses.
 handle('summary', async ({ customer }: { customer: number }) => {

@@ -1,16 +1,16 @@
 /** A hand-written geographic index, with one hash for each cell of a grid. */
-import { log } from 'orrery'
 import { createClient } from 'redis'
 import { type Point, type Report, radiusMiles } from './model.ts'
 import { getCurrentKey, listKeysToWrite } from './windows.ts'
 
 const cache = createClient({
   url: 'redis://cache',
-  disableOfflineQueue: true,
-  commandOptions: { timeout: 500 },
+  // Without rejectInFlight, the timeout does not cover the reply.
+  commandOptions: { timeout: 500, rejectInFlight: true },
 })
-cache.on('error', (error) => log('The cache is unavailable:', error.message))
-await cache.connect()
+cache.on('error', (error) => console.error('The cache is unavailable:', error.message))
+// Without await, the service also starts while the cache is down.
+cache.connect().catch(console.error)
 
 const cellMiles = 20
 

@@ -5,10 +5,14 @@ import { findTicket, type Order } from './shows.ts'
 
 type SeatRequest = Order & { seat: number }
 
-const cache = await createClient({
+const cache = createClient({
   url: 'redis://cache',
-  commandOptions: { timeout: 500 },
-}).connect()
+  // Without rejectInFlight, the timeout does not cover the reply.
+  commandOptions: { timeout: 500, rejectInFlight: true },
+})
+cache.on('error', (error) => console.error('The cache is unavailable:', error.message))
+// Without await, the service also starts while the cache is down.
+cache.connect().catch(console.error)
 
 await db.migrate('create unique index on tickets (show, seat)')
 

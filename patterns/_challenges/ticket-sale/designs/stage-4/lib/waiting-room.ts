@@ -10,10 +10,14 @@ interface Buyer {
   show: number
 }
 
-const cache = await createClient({
+const cache = createClient({
   url: 'redis://cache',
-  commandOptions: { timeout: 500 },
-}).connect()
+  // Without rejectInFlight, the timeout does not cover the reply.
+  commandOptions: { timeout: 500, rejectInFlight: true },
+})
+cache.on('error', (error) => console.error('The cache is unavailable:', error.message))
+// Without await, the service also starts while the cache is down.
+cache.connect().catch(console.error)
 
 /** With NX, a repeated request keeps its place. */
 export async function join({ key, show }: Buyer) {

@@ -1,5 +1,5 @@
 /** Looks for a link in the cache, then on a read replica, and then on the primary. */
-import { db, log } from 'orrery'
+import { db } from 'orrery'
 import { createClient } from 'redis'
 import { findUrl } from './links.ts'
 
@@ -11,10 +11,12 @@ const maxLagMs = 500
 const cache = createClient({
   url: 'redis://cache',
   disableOfflineQueue: true,
-  commandOptions: { timeout: 50 },
+  // Without rejectInFlight, the timeout does not cover the reply.
+  commandOptions: { timeout: 50, rejectInFlight: true },
 })
-cache.on('error', (error) => log('The cache is unavailable:', error.message))
-await cache.connect()
+cache.on('error', (error) => console.error('The cache is unavailable:', error.message))
+// Without await, the service also starts while the cache is down.
+cache.connect().catch(console.error)
 
 /** A replica may not have a new link yet, so only the primary can say that a code is unknown. */
 async function loadUrl(code: string): Promise<string | null> {

@@ -1,0 +1,69 @@
+/** No limit of the simulation stays silent, even if the code catches its error. */
+import { expect, test } from 'vitest'
+import { connect, createComponentRunner, createService } from './component-lab.ts'
+
+const { run } = createComponentRunner()
+const setup = `import { createHash } from 'node:crypto'
+import { EventEmitter, once } from 'node:events'
+const objects = createObjectStoreClient('objects'), cdn = createCdnClient('cdn')
+${connect()}`
+
+test.each([
+  ["cache.xAdd('a')", /xAdd\(\) is not available/],
+  ["cache.multi().blPop('a')", /blPop\(\) is not available/],
+  ["cache.sendCommand(['pfadd', 'a'])", /PFADD is not available/],
+  ["cache.sendCommand(['SPOP', 'a', '2'])", /SPOP with 2 arguments/],
+  ["cache.set('a', '1', { ttl: 1 })", /'ttl' is not available/],
+  ["cache.set('a', Buffer.from('1'))", /Buffer values/],
+  ["cache.zRange('a', '-', '+', { BY: 'LEX' })", /BYLEX/],
+  ['cache.duplicate({ socket: { keepAlive: true } })', /ignores socket\.keepAlive/],
+  ["cache.multi().sAdd('a', ['1', '2']).sPop('a').exec()", /random/],
+  ["cache.set('a', 'x'.repeat(9000)); await cache.get('a')", /allkeys-lru/],
+  [`cache.eval("redis.pcall('XLEN', 'a')")`, /XLEN is not available/],
+  ["cache.eval('pcall(function() cmsgpack.pack(1) end)')", /cmsgpack\.pack/],
+  [
+    "cache.eval('while true do pcall(coroutine.wrap(function() while true do end end)) end')",
+    /million instructions/,
+  ],
+  [`cache.eval("local s = 'x' while true do s = s .. s end")`, /out of memory/],
+  ["cache.eval('local t = {} t[1] = t return t')", /levels of tables/],
+  ["objects.copy('a', 'b')", /copy\(\) is not available/],
+  ["objects.get('a', { range: '0-1' })", /argument 2 is ignored/],
+  ["fetch(objects.getSignedUrl('GET', 'a'), { headers: { range: 'bytes=0-1' } })", /header range/],
+  ["fetch(objects.getSignedUrl('PUT', 'a') + '&uploads', { method: 'POST' })", /multipart/],
+  ["fetch(cdn.getUrl('a') + '?v=2')", /query string/],
+  ["fetch(cdn.getUrl('a'), { method: 'PURGE' })", /refuses PURGE/],
+  [
+    "objects.put('a', '', { cacheControl: 'stale-if-error=5' }); await fetch(cdn.getUrl('a'))",
+    /stale-if-error/,
+  ],
+  ["fetch(cdn.getUrl('a'), { dispatcher: {} })", /'dispatcher' is ignored/],
+  ["new Response('').blob()", /blob\(\)/],
+  ["createHash('sha3-256')", /sha3-256/],
+  ['new EventEmitter({ captureRejections: true })', /captureRejections/],
+  ["void once(cache, 'end', { signal: AbortSignal.abort() })", /ignores its signal/],
+  ["db.query('copy a from stdin')", /COPY/],
+])('warns once at the line of %s', async (statement, message) => {
+  const body = `for (const _ of [1, 2]) try { await ${statement} } catch {}
+    return cache.eval('return 7')`
+  const code = createService(setup, body)
+  const line = code.split('\n').findIndex((text) => text.includes(statement)) + 1
+  const { value, result } = await run({ code, api: `database: ${statement.startsWith('db')}` })
+  expect(result.remarks).toMatchObject([
+    { file: 'api.ts', line, message: expect.stringMatching(message) },
+  ])
+  expect(value).toBe(7)
+})
+
+test('gives a script the same results in every run', async () => {
+  const script =
+    'string.calls = (string.calls or 0) + 1 return { string.calls, tostring({}), math.random(1e6) }'
+  const code = createService(
+    connect(),
+    `return [await cache.eval('${script}'), await cache.eval('${script}')]`,
+  )
+  const [first, second] = (await run({ code })).value as unknown[][]
+  expect(second).toEqual([1, first![1], expect.any(Number)])
+  expect(second![2]).not.toBe(first![2])
+  expect((await run({ code })).value).toEqual([first, second])
+})
