@@ -131,7 +131,8 @@ class Judging {
         return this.#skip(trial, reason, result.error.remedy)
       }
       this.#runs++
-      for (const warning of result.remarks) {
+      // Other warnings mostly concern settings of the lab, which a design cannot change.
+      for (const warning of result.remarks.filter(({ isLimit }) => isLimit)) {
         const { message, file, line } = toDesignProblem(warning, design)
         // Messages that differ only in a key or a number describe the same problem.
         const kind = message.replace(/'[^']*'|[\d.]+/g, '')

@@ -82,8 +82,8 @@ export interface DesignVerdict {
   readonly overload?: Overload
   /** The usage in the last run of each trial. */
   readonly usage: readonly TrialUsage[]
-  /** The distinct warnings of the runs, if there were any. They never decide a verdict. */
-  readonly warnings?: readonly Omit<RunWarning, 'service'>[]
+  /** Where the code would behave differently in production. A warning never decides a verdict. */
+  readonly warnings?: readonly Pick<RunWarning, 'message' | 'file' | 'line'>[]
   readonly runs: number
   readonly platformVersion: number
   /** Present if the design could not run, or with the code `stopped` if judging was canceled. */

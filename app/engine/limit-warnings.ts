@@ -20,5 +20,6 @@ export function warnAboutLimit(site: WarningSite, message: string, subject = mes
     message,
     ...locateLine(instance.program, line),
     service: instance.service.name,
+    isLimit: true,
   }))
 }

@@ -1,4 +1,4 @@
-/** The messages between a cache and the Lua interpreter. They cross the realm's boundary as JSON. */
+/** The messages between a cache and the Lua interpreter. They leave the realm as JSON. */
 
 export interface LuaScriptRequest {
   readonly source: string

@@ -114,6 +114,8 @@ export interface RunWarning {
   readonly file: string
   readonly line: number
   readonly service: string
+  /** Set if the code uses a missing feature, or depends on a difference from production. */
+  readonly isLimit?: true
 }
 
 /** The result of evaluating a check on a finished run. */

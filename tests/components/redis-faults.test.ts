@@ -1,4 +1,4 @@
-/** Runs the same code in the simulation and with node-redis, while its server pauses or restarts. */
+/** Runs the same code in the simulation and with node-redis, while Redis pauses or restarts. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createClient, defineScript } from '@redis/client'
 import { RateLimiterRedis } from 'rate-limiter-flexible'

@@ -1,4 +1,4 @@
-/** Sends requests and one-way messages over an ordered connection. The trace shows both as calls. */
+/** Sends requests and one-way messages over an ordered connection. Both are traced as calls. */
 import { EventKind } from '../../trace/format.ts'
 import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { ConnectionEnd } from '../network/connection-types.ts'

@@ -40,7 +40,13 @@ export function createComponentHost(
       const { from, line } = sim.currentCall!
       if (from !== null) return warnAboutLimit({ sim, instance: from, line }, message, subject)
       const service = instance.service.name
-      sim.warnings.add(`limit ${subject}`, () => ({ message, file: 'lab.ts', line: 1, service }))
+      sim.warnings.add(`limit ${subject}`, () => ({
+        message,
+        file: 'lab.ts',
+        line: 1,
+        service,
+        isLimit: true,
+      }))
     },
   }
 }

@@ -1,6 +1,6 @@
 /**
  * Runs the reference implementation of Lua 5.1, compiled to WebAssembly. The module's system calls
- * are not implemented, so it can reach only the functions that {@link LuaMachine.push} gives it.
+ * throw an error, so it can reach only the functions that {@link LuaMachine.push} gives it.
  */
 
 type ExportName =

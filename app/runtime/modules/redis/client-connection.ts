@@ -253,8 +253,8 @@ export class ClientConnection {
   }
 
   /**
-   * Stored designs rely on starting without their cache, and none of them has `rejectInFlight`. Such
-   * a design continues after the warning.
+   * Stored designs rely on starting without their cache, and none of them has `rejectInFlight`.
+   * Such a design continues after the warning.
    */
   #reportBlockedStartup(): void {
     const { ready, meter, line } = this.#context.instance
