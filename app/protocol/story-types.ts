@@ -97,7 +97,11 @@ export interface Story {
   readonly machines: readonly string[]
   /** With a curve, the rows follow one of the measured requests. */
   readonly rows: readonly StoryRow[]
+  /** The number of further calls, messages, and commits in the requests that the rows show. */
+  readonly omittedCount: number
   readonly curve: StoryCurve | null
   /** The keys and instances that the message names and that occur in the run. */
   readonly names: readonly string[]
+  /** The other values of the message that occur in the run. */
+  readonly values: readonly string[]
 }

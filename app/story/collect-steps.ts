@@ -319,9 +319,14 @@ function addBrokerEvent(trace: TraceReader, step: Step, row: number): boolean {
   const kind = trace.kind(row)
   if (kind === EventKind.accept) {
     const { id, key } = (trace.payload(row) ?? {}) as { id?: string; key?: string }
-    step.output = formatData({ ...(key !== undefined && { key }), messageId: id })
+    const isGenerated = /^m-\d+$/.test(id ?? '')
+    if (key !== undefined || !isGenerated)
+      step.output = formatData({
+        ...(key !== undefined && { key }),
+        ...(!isGenerated && { messageId: id }),
+      })
     step.notes.push({ kind: 'undelivered', value: '' })
-  } else if (kind === EventKind.route) step.output += ` → ${trace.name(row)}`
+  } else if (kind === EventKind.route) step.output += `${step.output && ' → '}${trace.name(row)}`
   else if (kind === EventKind.ack || kind === EventKind.nack) {
     step.endEvent = row
     step.replyEvent = row

@@ -10,7 +10,7 @@ import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
 import { formatReason } from './step-text.ts'
 
-export interface MachineFault {
+interface MachineFault {
   readonly kind: StoryFaultKind
   readonly lane: number
   /** The events at which it starts and ends. `to` is Infinity if it does not end. */
@@ -18,7 +18,7 @@ export interface MachineFault {
   readonly to: number
 }
 
-export function listMachineFaults(trace: TraceReader): MachineFault[] {
+function listMachineFaults(trace: TraceReader): MachineFault[] {
   const outages = new OutageIndex(trace)
   outages.extend(trace.count)
   const faults = outages.all.flatMap(({ kind, ...span }): MachineFault[] =>
@@ -74,14 +74,10 @@ function touches(focus: Focus, fault: MachineFault, steps: readonly Step[]): boo
 
 const maxFaultRows = 3
 
-export function listFaultRows(
-  focus: Focus,
-  faults: readonly MachineFault[],
-  steps: readonly Step[],
-): StoryRow[] {
+export function listFaultRows(focus: Focus, steps: readonly Step[]): StoryRow[] {
   const { trace, anchor } = focus
   const getDistance = ({ from }: MachineFault) => Math.abs(from - getLastEvent(anchor))
-  const sorted = faults.toSorted((a, b) => getDistance(a) - getDistance(b))
+  const sorted = listMachineFaults(trace).sort((a, b) => getDistance(a) - getDistance(b))
   const touching = sorted.filter((fault) => touches(focus, fault, steps))
   const rows = touching.slice(0, maxFaultRows).map(({ kind, lane, from, to }) => {
     const reason = formatReason(trace, from)

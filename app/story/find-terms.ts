@@ -76,8 +76,12 @@ export function findTerms(
   const isLane = (token: string) =>
     trace.lanes.some(({ service }) => token.split('#')[0] === service)
   const words = tokens.filter((token) => !isLane(token) && !functionWords.has(token.toLowerCase()))
+  const isMethod = (token: string) =>
+    isLane(token.split('.')[0]!) && trace.names.includes(token.split('.')[1]!)
   const isIdentifier = (token: string) =>
-    /\d.*[a-z-]|[a-z].*\d|[a-z][/:.][a-z]/i.test(token) && !/^([pv][\d.]+|\dxx)$/i.test(token)
+    !isMethod(token) &&
+    /\d.*[a-z-]|[a-z].*\d|[a-z][/:.][a-z]/i.test(token) &&
+    !/^([pv][\d.]+|\dxx)$/i.test(token)
   const numbered = listMatches(message, /\b[a-z]{3,} \d+(?![\w%-]|[.,]\d| m?s\b)/gi).filter(
     (label) => !functionWords.has(label.split(' ')[0]!.toLowerCase()) && !/(ed|[^s]s) /.test(label),
   )
@@ -108,7 +112,10 @@ export function findTerms(
         ...listMatches(message, /["`](?:[\w.]+\.)?(\w[\w -]{2,40})["`]/g),
         ...words.filter((word) => /^[a-z]+[A-Z]\w+$/.test(word)),
         ...numbered.filter((label) => ordinals.test(label)),
-        ...listMatches(message, /(?<![\w.,#-]|most |least )\d[\d.]*\d(?![\w%-]|[.,]\d| m?s\b)/g),
+        ...listMatches(
+          message,
+          /(?<![\w.,#-]|most |least )\d[\d.]*\d(?![\w%-]|[.,]\d| (m?s|of|more|requests|calls|times)\b)/g,
+        ),
       ]),
       ...plain.filter((term) => !isKey(term)),
     ],

@@ -1,6 +1,6 @@
 /** Formats a story as text for the command line. */
 import type { Story, StoryCurve, StoryNote, StoryRow } from '../protocol/story-types.ts'
-import { formatTime } from '../trace/text/format-value.ts'
+import { formatTime, pluralize } from '../trace/text/format-value.ts'
 
 const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   crash: '{value} crashes.',
@@ -31,7 +31,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   redelivery: 'This is delivery {value}.',
   undelivered: 'No consumer receives it.',
   uncommitted: 'It is never committed.',
-  repeats: 'This happens {value} times in all.',
+  repeats: 'It is one of {value} similar steps.',
   threw: 'The error is not caught.',
   harm: 'The check fails here.',
   end: 'The run ends, and the check fails.',
@@ -54,8 +54,9 @@ export function formatCurveValue(value: number, unit: string): string {
 
 /** Returns the letter that tells the requests of a history apart, or '' if it has only one. */
 export function getActivityLetter({ rows }: Story, activity: number): string {
-  const order = [...new Set(rows.map((row) => row.activity))].filter(Boolean)
-  return activity === 0 || order.length < 2 ? '' : String.fromCharCode(65 + order.indexOf(activity))
+  return activity > 0 && rows.some((row) => row.activity > 1)
+    ? String.fromCharCode(64 + activity)
+    : ''
 }
 
 const curveLines = 6
@@ -81,11 +82,11 @@ function formatCurve({ measure, percentile, of, unit, limit, points }: StoryCurv
   ]
 }
 
-function describeRow({ path, label, detail, result, notes, location }: StoryRow): string {
+function describeRow({ path, label, detail, result, commits, notes, location }: StoryRow): string {
   const parts = [
     path.length > 0 && `${path.join(' → ')}:`,
     label,
-    detail,
+    detail || (commits.length > 0 && 'commit'),
     result && `⇒ ${result}`,
     notes.length > 0 && label + detail !== '' && '·',
     ...notes.map(({ kind, value }) => noteTexts[kind].replace('{value}', () => value)),
@@ -99,7 +100,7 @@ export function formatStory(
   story: Story,
   wrap: (text: string, indent: number) => string[] = (text) => [text],
 ): string[] {
-  const { rows, curve, subject } = story
+  const { rows, curve, subject, omittedCount } = story
   if (rows.length === 0) return []
   const lines = rows.flatMap((row) => {
     const sign = /fault|harm/.test(row.kind) ? '✗' : getActivityLetter(story, row.activity)
@@ -109,5 +110,10 @@ export function formatStory(
       .map((line, at) => (at === 0 ? head : ' '.repeat(head.length + 2)) + line)
   })
   const title = subject ? `History of ${subject}` : curve ? 'An example' : 'History'
-  return [...(curve ? formatCurve(curve) : []), title, ...lines]
+  return [
+    ...(curve ? formatCurve(curve) : []),
+    title,
+    ...lines,
+    ...(omittedCount > 0 ? [`${' '.repeat(13)}Not shown: ${pluralize(omittedCount, 'step')}`] : []),
+  ]
 }

@@ -7,7 +7,7 @@ import type { TraceReader } from '../trace/reader.ts'
 import { findBest, getDurationMs, getLastEvent, groupBy, type Step } from './collect-steps.ts'
 import type { Focus } from './find-focus.ts'
 
-const minScore = 0.2
+const minScore = 0.26
 
 /** Steps with the same signature do the same thing with different data. */
 export function getSignature(trace: TraceReader, step: Step): string {
@@ -45,7 +45,12 @@ function createRelationRating(focus: Focus): (steps: readonly Step[]) => number 
       isNamed &&
       steps.some((step) => step.kind !== 'state' && handled.has(getSignature(trace, step)))
     if (isBackground && isOwn && !isForOthers) return 0.45 + extra
-    return isNamed ? 0.1 + extra / 4 : 0.3 + extra + (isConcurrent ? 0.05 : 0)
+    if (isNamed) return 0.1 + extra / 4
+    const isComparable =
+      steps[0]!.name === central[0]!.name ||
+      steps.some((step) => step.isError || step.commits.length > 0) ||
+      terms.countWords(steps[0]!.name) > 0
+    return (isComparable ? 0.32 : 0.2) + extra + (isConcurrent ? 0.05 : 0)
   }
 }
 
@@ -107,6 +112,8 @@ function rateImportance(focus: Focus, step: Step): number {
   const isSlow = step.endEvent > 0 && getDurationMs(trace, step) > Math.max(5, totalMs / 4)
   if (kind === 'work' && !isSlow) return 0
   const holds = ({ steps }: { steps: ReadonlySet<Step> }) => steps.has(step)
+  const ownership = focus.files.rateOwnership(step)
+  if (kind === 'state' && ownership === 0 && !keys.some(holds)) return 0
   const bonuses: readonly (readonly [boolean, number])[] = [
     [step.commits.length > 0, 0.4],
     // The commit shows the effect of a write.
@@ -116,15 +123,18 @@ function rateImportance(focus: Focus, step: Step): number {
     [isSlow && /\d m?s\b|per second|\b(late|slow)/.test(focus.message), 0.3],
     [keys.slice(0, 1).some(holds), 0.15],
     [terms.keys.slice(1).some(holds) || terms.values.some(holds), 0.15],
-    [terms.countWords(step.name) > 0, 0.15],
+    [
+      terms.countWords(step.name) > 0 ||
+        step.commits.slice(0, 3).some((text) => terms.countWords(text.slice(0, 24)) > 0),
+      0.15,
+    ],
     [terms.lanes.includes(step.to), 0.1],
   ]
-  const base =
-    importanceByKind[kind] + focus.files.rateOwnership(step) * (kind === 'state' ? 0.25 : 0.45)
+  const base = importanceByKind[kind] + ownership * (kind === 'state' ? 0.25 : 0.45)
   return bonuses.reduce((sum, [applies, bonus]) => sum + (applies ? bonus : 0), base)
 }
 
-/** `required` has the central step and a step for each name in the message. */
+/** `required` has the central step, one for each name in the message, and one of the learner's. */
 export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remote', Step[]> {
   const { trace, index, anchor, harmEvent, keys, terms } = focus
   const causes = new Set(
@@ -133,23 +143,44 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
   const scores = new Map<Step, number>()
   const isOfSubject = (step: Step) => keys[0]?.steps.has(step) === true
   for (const [activity, relevance] of rateActivities(focus)) {
-    if (relevance < minScore / 4) continue
+    if (relevance < minScore / 5) continue
     const steps = index.byActivity.get(activity)!
+    const failed = steps.filter(({ kind, isError }) => kind === 'call' && isError)
     const foreign = new Set<Step | undefined>()
     const groups = [...groupBy(steps, (step) => getSignature(trace, step)).values()]
     // A batch also handles other keys. Those steps and their effects are not part of this history.
     for (const group of groups.filter((alike) => focus.isNamed && alike.some(isOfSubject)))
       for (const step of group) if (!keys.some((key) => key.steps.has(step))) foreign.add(step)
     for (const group of groups) {
+      // A step that occurs exactly twice is a retry or a duplicate.
+      const byInput = groupBy(group, ({ input }) => input)
       const rated = group.map((step, at) => {
         const importance = foreign.has(step) ? 0 : rateImportance(focus, step)
-        const bonus = (causes.has(step) ? 1.35 : 1) * (at === 0 ? 1.1 : 1)
-        return { step, score: importance * bonus * (step.event > harmEvent ? 0.6 : 1) }
+        const bonus =
+          (causes.has(step) ? 1.35 : 1) *
+          (at === 0 ? 1.1 : 1) *
+          (step.input !== '' && byInput.get(step.input)!.length === 2 ? 1.2 : 1)
+        // What ends after the harm cannot have caused it, but it can show a consequence.
+        const isLater = (activity === anchor.activity ? step.event : getLastEvent(step)) > harmEvent
+        const isUnconfirmed =
+          step.commits.length > 0 &&
+          failed.some((call) => call.to === step.from && call.event < step.event)
+        return {
+          step,
+          score:
+            (importance && importance + (isUnconfirmed ? 0.4 : 0)) * bonus * (isLater ? 0.5 : 1),
+        }
       })
       const getDistance = (step: Step) => Math.abs(step.event - anchor.event)
       rated.sort((a, b) => b.score - a.score || getDistance(a.step) - getDistance(b.step))
       for (const [rank, { step, score }] of rated.entries())
-        scores.set(step, relevance * score * 0.8 ** (rank ** 1.5))
+        scores.set(
+          step,
+          relevance *
+            score *
+            (step.isError || step.commits.length > 0 || isOfSubject(step) ? 0.8 : 0.6) **
+              (rank ** 1.5),
+        )
     }
   }
   const rate = (step: Step) =>
@@ -158,6 +189,14 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
   for (const { steps } of [...keys.slice(0, 1), ...terms.keys])
     if (steps.size > 0 && !required.some((step) => steps.has(step)))
       required.push(findBest(steps, rate)!)
+  const own = index.steps.filter(
+    (step) =>
+      focus.files.rateOwnership(step) === 1 &&
+      step.event <= harmEvent &&
+      (scores.get(step) ?? 0) > 0.15,
+  )
+  if (own.length > 0 && !required.some((step) => own.includes(step)))
+    required.push(findBest(own, rate)!)
   // The cost of a query depends on the indexes that were created at startup.
   const indexing = index.steps.findLast(({ input }) => /\bcreate (unique )?index\b/i.test(input))
   if (indexing && /\d pages\b/.test(focus.message)) required.push(indexing)

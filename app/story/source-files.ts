@@ -40,6 +40,10 @@ export class SourceFiles {
     return this.#ownLanes.has(step.from) || this.#ownLanes.has(step.to) ? 0.5 : 0
   }
 
+  isOwnLane(lane: number): boolean {
+    return this.#ownLanes.has(lane)
+  }
+
   locate(event: number): SourceLocation | null {
     const { trace, client } = this.#run
     const line = trace.line(event)

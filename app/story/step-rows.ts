@@ -1,6 +1,8 @@
 /** Turns the chosen steps into the rows of a history, with notes that follow from their events. */
+
 import type { StoryNote, StoryRow } from '../protocol/story-types.ts'
 import { EventKind } from '../trace/format.ts'
+import { getRejectionCode } from '../trace/message-endpoints.ts'
 import { formatDuration, formatTime, pluralize } from '../trace/text/format-value.ts'
 import { getDurationMs, groupBy, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
@@ -18,7 +20,7 @@ export function hasResponseRow(focus: Focus, step: Step, chosen: readonly Step[]
   if (step.replyEvent > 0 && step.faults.some(({ event }) => event > step.replyEvent)) return true
   const isAside = step.activity !== focus.anchor.activity && step.endEvent > focus.harmEvent
   if (isAside) return false
-  const isPlainAck = step.output === 'ack' && focus.files.rateOwnership(step) === 0
+  const isPlainAck = /^(ack|ok|\{\})$/.test(step.output) && !focus.files.isOwnLane(step.to)
   if (isPlainAck && step !== focus.anchor) return false
   return chosen.some(
     ({ event, from, activity }) =>
@@ -76,7 +78,12 @@ function describeRepetition(focus: Focus, step: Step, chosen: readonly Step[]): 
   )
   const writes = ({ activity }: Step) =>
     chosen.some((other) => other.activity === activity && other.commits.length > 0)
-  if (rival && index.isClient(step.from) && (writes(step) || writes(rival)))
+  const isOnAnchor = [rival, step].some(
+    (item) =>
+      item?.activity === focus.anchor.activity ||
+      (item && keys.some(({ steps }) => steps.has(item))),
+  )
+  if (rival && isOnAnchor && index.isClient(step.from) && (writes(step) || writes(rival)))
     notes.push({ kind: 'overlap', value: formatTime(trace.time(rival.event)) })
   const signature = getSignature(trace, step)
   const isOfSubject = isNamed && step.kind === 'publish' && keys[0]?.steps.has(step)
@@ -84,7 +91,7 @@ function describeRepetition(focus: Focus, step: Step, chosen: readonly Step[]): 
     (other) => other.name === step.name && getSignature(trace, other) === signature,
   )
   const shown = alike.filter((other) => chosen.includes(other))
-  if (shown.at(-1) === step && alike.length > shown.length)
+  if (shown.at(-1) === step && alike.length > Math.max(2, shown.length))
     notes.push({ kind: 'repeats', value: String(alike.length) })
   return notes
 }
@@ -162,6 +169,18 @@ function listCommits({ commits }: Step, wanted: readonly RegExp[]): string[] {
   return rest > 0 ? [...texts, `… ${pluralize(rest, 'row')}`] : texts
 }
 
+/** A payload that the request has already shown is reduced to its first field. */
+function abridgeInput({ kind, input, event, activity }: Step, chosen: readonly Step[]): string {
+  const sort = (text: string) => text.split(', ').sort().join()
+  const isRepeated = chosen.some(
+    (other) =>
+      other.activity === activity && other.event < event && sort(other.input) === sort(input),
+  )
+  return isRepeated && kind !== 'statement' && input.length > 36
+    ? input.replace(/(,| ·) .*/, '$1 …')
+    : input
+}
+
 export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]): StoryRow[] {
   const { trace, terms, keys, isNamed } = focus
   const { kind, event, endEvent, replyEvent, from, to, activity, isError } = step
@@ -179,8 +198,10 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
     commits.length > 0 &&
     terms.keys.every(({ pattern }) => !pattern.test(text) || pattern.test(commits.join()))
   const isHttp = kind === 'call' && step.input.startsWith('/')
-  const isCentral = step.activity === focus.anchor.activity
-  const output = isImplied(step.output) ? '' : shorten(step.output, isCentral ? 110 : 80, wanted)
+  const length = step === focus.anchor || focus.files.rateOwnership(step) > 0 ? 84 : 56
+  const output = isImplied(step.output)
+    ? ''
+    : shorten(step.output, step === focus.anchor ? 120 : length, wanted)
   const handler = focus.files.search(step)
   const outcome = describeOutcome(focus, step)
   const outbound = step.faults.filter((fault) => !isOnReturn(fault))
@@ -188,9 +209,9 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
     activity,
     label: isStatement ? '' : shorten(isHttp ? step.name.split(' ')[0]! : step.name, 48, wanted),
     detail:
-      !isOwn && isImplied(step.input)
-        ? 'commit'
-        : shorten(step.input, isStatement && isOwn ? 240 : 96, wanted),
+      (!isOwn || step.input === 'commit') && isImplied(step.input)
+        ? ''
+        : shorten(abridgeInput(step, chosen), isStatement && isOwn ? 240 : length, wanted),
     result: isSplit ? '' : output,
     commits,
     isError: isError && !isSplit,
@@ -209,13 +230,18 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
   const isLost = isError && replyEvent > 0 && trace.kind(replyEvent) === EventKind.reply
   const faults = describeFaults(focus, step.faults.filter(isOnReturn))
   const sent = isLost && faults.length > 0 ? shorten(formatResponse(trace, replyEvent), 40, []) : ''
-  const response = createRow(focus, 'response', endEvent, [to, from], {
+  // A timeout is no message from the callee.
+  const isLocal =
+    faults.length === 0 &&
+    trace.kind(endEvent) === EventKind.reject &&
+    getRejectionCode(trace, endEvent) === 'timeout'
+  const response = createRow(focus, 'response', endEvent, isLocal ? [from] : [to, from], {
     activity,
     detail: sent || output,
     result: sent && output,
     isError,
     notes: [...faults, ...outcome],
-    location: handler ?? first.location,
+    location: (isLocal ? null : handler) ?? first.location,
   })
   return [first, response]
 }

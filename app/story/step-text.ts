@@ -66,10 +66,12 @@ export function formatChange(change: TableRowChange, shape: TableDefinition | un
       return `${name}: ${formatCell(before?.[index])} → ${formatCell(cell)}`
     return op !== 'update' || key.includes(index) ? `${name}: ${formatCell(cell)}` : []
   })
-  // Timestamps and trace IDs come last, so that shortening removes them first.
-  const isIncidental = (cell: string) => Number(/'(\d{4}-\d\d-\d\d |00-\w{32})/.test(cell))
-  cells.sort((a, b) => isIncidental(a) - isIncidental(b))
-  return `${{ insert: '+ ', delete: '− ', update: '' }[op]}${table} ${cells.join(', ')}`
+  // A deadline can explain a failure, but other timestamps and trace IDs only take up room.
+  const isIncidental = (cell: string) =>
+    /'(\d{4}-\d\d-\d\d |00-\w{32})|: null$/.test(cell) && !/^\w*(until|expir|due)/.test(cell)
+  const telling = cells.filter((cell) => !isIncidental(cell))
+  const shown = op !== 'update' || telling.length > key.length ? telling : cells
+  return `${{ insert: '+ ', delete: '− ', update: '' }[op]}${table} ${shown.join(', ')}`
 }
 
 const randomId = /[\w-]*[\da-f]{12}[\w-]*/g
@@ -83,7 +85,7 @@ export function shorten(whole: string, length: number, wanted: readonly RegExp[]
     .replace(/\d{4}-01-01 (00:[\d:]+(?:\.\d{1,3})?)\d*(\+00)?/g, '$1')
     .replace(/(\D.{0,5}?)\1{7,}/g, '$1$1…')
     .replace(randomId, (id) =>
-      !/[a-f]/.test(id) || wanted.some((pattern) => pattern.test(id))
+      /^\d+$/.test(id) || wanted.some((pattern) => pattern.test(id))
         ? id
         : id.replace(/([\da-f]{4})[\da-f-]{5,}([\da-f]{3})/, '$1…$2'),
     )

@@ -5,18 +5,18 @@ import { TraceReader } from '../trace/reader.ts'
 import { toStandardWording } from '../trace/text/standard-wording.ts'
 import { getLastEvent, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
-import { listFaultRows, listMachineFaults } from './fault-rows.ts'
+import { listFaultRows } from './fault-rows.ts'
 import { type Focus, findFocus } from './find-focus.ts'
-import { rankSteps } from './rank-steps.ts'
+import { overlaps, rankSteps } from './rank-steps.ts'
 import { hasResponseRow, listStepRows } from './step-rows.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
 /** These limits do not apply to what the message names, to faults, or to the harm. */
-const maxRows = 13
+const maxRows = 12
 const maxRowsUnderCurve = 8
 const maxMachines = 6
 /** A failure with fewer steps of its own also shows what its machines did before. */
-const minSteps = 5
+const minSteps = 4
 
 /** A step is shown with the request that led to it and with the end of its transaction. */
 function addContext({ index }: Focus, step: Step): Step[] {
@@ -26,6 +26,21 @@ function addContext({ index }: Focus, step: Step): Step[] {
   )
   const root = index.isClient(steps[0]!.from) ? steps[0] : undefined
   return [step, entry ?? root, step.transaction?.end].filter((item) => item !== undefined)
+}
+
+/** A second read with the same result adds nothing, unless the two requests race. */
+function isRedundant({ index }: Focus, a: Step, b: Step): boolean {
+  const [first, second] = [a, b].map(({ activity }) => index.byActivity.get(activity)!)
+  const isSame = (['name', 'input', 'output', 'to'] as const).every((key) => a[key] === b[key])
+  const onlyReads = first!.every(
+    ({ kind, commits, isError }) => kind !== 'publish' && commits.length === 0 && !isError,
+  )
+  return (
+    isSame &&
+    onlyReads &&
+    first!.some(({ kind }) => kind === 'statement') &&
+    !overlaps(first![0]!, second![0]!)
+  )
 }
 
 const getLanes = ({ from, to }: Step): number[] => [from, to]
@@ -38,6 +53,7 @@ function chooseSteps(focus: Focus): Step[] {
   let chosen = [...new Set(required.flatMap((step) => addContext(focus, step)))]
   for (const step of [...optional.slice(0, 40), ...remote.slice(0, 10)]) {
     if (remote.includes(step) && (chosen.length >= minSteps || focus.message === '')) break
+    if (chosen.some((other) => isRedundant(focus, step, other))) continue
     const next = [...new Set([...chosen, ...addContext(focus, step)])]
     const rows = next.length + next.filter((item) => hasResponseRow(focus, item, next)).length
     const machines = new Set(next.flatMap(getLanes))
@@ -69,83 +85,110 @@ function joinHops(rows: readonly StoryRow[], machines: readonly string[]): Story
     const last = joined.at(-1)
     const isForwarded =
       last !== undefined &&
-      (['kind', 'activity', 'label', 'detail'] as const).every((key) => last[key] === row[key]) &&
+      (['kind', 'activity', 'label'] as const).every((key) => last[key] === row[key]) &&
+      (last.detail === row.detail ||
+        (/[,·] …$/.test(row.detail) && last.detail.startsWith(row.detail.slice(0, -1)))) &&
       last.path.at(-1) === row.path[0] &&
       getDirection(last) * getDirection(row) === 1 &&
       last.result + row.result === '' &&
       last.notes.every(({ kind }) => kind === 'took') &&
       row.atMs - last.atMs < 10
-    if (isForwarded) joined.splice(-1, 1, { ...row, path: [...last.path, ...row.path.slice(1)] })
+    if (isForwarded)
+      joined.splice(-1, 1, {
+        ...row,
+        detail: last.detail,
+        path: [...last.path, ...row.path.slice(1)],
+      })
     else joined.push(row)
   }
   return joined
 }
 
-function createHarmRow(focus: Focus, { missing }: StoryWitness): StoryRow {
-  const { trace, harmEvent } = focus
-  const notes: StoryNote[] = [{ kind: harmEvent === trace.count ? 'end' : 'harm', value: '' }]
+function createHarmRow(focus: Focus, witness: StoryWitness, faults: readonly StoryRow[]): StoryRow {
+  const { trace, index, anchor, harmEvent } = focus
+  const { missing } = witness
+  // A fault can harm a request after its response, as a crash that loses its data does.
+  const namesRequest = witness.event === anchor.event && index.isClient(anchor.from)
+  const event = Math.max(harmEvent, ...(namesRequest ? faults.map((row) => row.event) : []))
+  const notes: StoryNote[] = [{ kind: event === trace.count ? 'end' : 'harm', value: '' }]
   if (missing) notes.push({ kind: 'missing', value: missing.service })
   const detail = missing ? `${missing.table} ${missing.column}: ${missing.value}` : ''
-  return createRow(focus, 'harm', harmEvent, [], { notes, detail, location: null })
+  return createRow(focus, 'harm', event, [], { notes, detail, location: null })
 }
 
-const absences: readonly StoryNote['kind'][] = ['unanswered', 'undelivered', 'uncommitted']
-
-export function tellStory(whole: StoryRun, witness: StoryWitness): Story {
-  const count = Math.min(whole.trace.count, whole.lastEvent ?? Infinity)
-  const trace = Object.assign(new TraceReader(), whole.trace, { count })
-  const run = { ...whole, trace }
-  const message = toStandardWording(witness.because ?? '')
-  const focus = findFocus(run, witness, message)
-  if (focus === null) {
-    const lists = { evidence: [], faults: [], machines: [], rows: [], names: [] }
-    return { message, subject: '', event: trace.count, curve: null, ...lists }
-  }
-  const { keys, terms, harmEvent, curve, anchor } = focus
-  const steps = chooseSteps(focus)
-  const all = [
+function listRows(focus: Focus, witness: StoryWitness, steps: readonly Step[]): StoryRow[] {
+  const faults = listFaultRows(focus, steps)
+  return [
     ...steps.flatMap((step) => listStepRows(focus, step, steps)),
-    ...listFaultRows(focus, listMachineFaults(trace), steps),
-    ...(message === '' ? [] : [createHarmRow(focus, witness)]),
-  ]
-    .sort((a, b) => a.event - b.event)
-    .map((row) => {
-      // What has not happened yet can still happen among the hidden events.
-      const isKnown = ({ kind }: StoryNote) =>
-        count === whole.trace.count || !absences.includes(kind)
-      return { ...row, notes: row.notes.filter(isKnown) }
-    })
-  const machines = listMachines(focus, all)
-  const activities = [...new Set([0, anchor.activity, ...all.map(({ activity }) => activity)])]
+    ...faults,
+    ...(focus.message === '' ? [] : [createHarmRow(focus, witness, faults)]),
+  ].sort((a, b) => a.event - b.event)
+}
+
+/** If a check judges the final state, the moment to show is the last step that has produced it. */
+function findMoment(
+  { trace, anchor }: Focus,
+  witness: StoryWitness,
+  rows: readonly StoryRow[],
+  ofSubject: readonly Step[],
+): number {
+  const harm = rows.find(({ kind }) => kind === 'harm')?.event ?? witness.event
+  const namesEvent = witness.event > 0 && witness.event < trace.count
+  if (harm < trace.count || !(namesEvent || ofSubject.length > 0)) return harm
+  const own = rows.filter(({ kind, activity }) => kind === 'fault' || activity === anchor.activity)
+  return Math.max(...ofSubject.map(getLastEvent), ...own.map(({ event }) => event))
+}
+
+/** What has not happened so far can still happen among the hidden events. */
+function omitAbsences(row: StoryRow): StoryRow {
+  const absences: readonly StoryNote['kind'][] = ['unanswered', 'undelivered', 'uncommitted']
+  return { ...row, notes: row.notes.filter(({ kind }) => !absences.includes(kind)) }
+}
+
+export function tellStory(run: StoryRun, witness: StoryWitness): Story {
+  const count = Math.min(run.trace.count, run.lastEvent ?? Infinity)
+  const trace = Object.assign(new TraceReader(), run.trace, { count })
+  const message = toStandardWording(witness.because ?? '')
+  const focus = findFocus({ ...run, trace }, witness, message)
+  if (focus === null) {
+    const lists = { evidence: [], faults: [], machines: [], rows: [], names: [], values: [] }
+    return { message, subject: '', event: count, curve: null, omittedCount: 0, ...lists }
+  }
+  const { index, keys, terms, curve, anchor } = focus
+  const steps = chooseSteps(focus)
+  const rows = listRows(focus, witness, steps)
+  const machines = listMachines(focus, rows)
+  const activities = [...new Set([0, ...rows.map(({ activity }) => activity)])]
   const ofSubject = focus.isNamed ? steps.filter((step) => keys[0]?.steps.has(step)) : []
-  // The subject's last step has produced the final state.
-  const hasMoment = witness.event > 0 && witness.event < trace.count
-  const isSettled = harmEvent === trace.count && (hasMoment || ofSubject.length > 0)
-  const lastEvents = [
-    ...[anchor, ...ofSubject].map(getLastEvent),
-    ...all
-      .filter(({ kind, activity }) => kind === 'fault' || activity === anchor.activity)
-      .map(({ event }) => event),
+  const omitted = activities
+    .flatMap((activity) => index.byActivity.get(activity) ?? [])
+    .filter((step) => !steps.includes(step))
+  const repeats = omitted.filter((step) =>
+    steps.some(({ name, input }) => name === step.name && input === step.input),
+  )
+  const faults = [
+    ...rows.filter(({ kind }) => kind === 'fault'),
+    ...[...steps, ...repeats].flatMap((step) => step.faults),
   ]
-  const instances = terms.lanes.map((lane) => trace.lane(lane).name)
+  const evidence = ofSubject.length > 0 ? ofSubject : [anchor]
+  const instances = terms.lanes
+    .map((lane) => trace.lane(lane).name)
+    .filter((name) => name.includes('#'))
   return {
     message,
     subject: ofSubject.length > 0 ? keys[0]!.label : '',
     ...(witness.view !== undefined && { view: witness.view }),
-    event: isSettled ? Math.max(...lastEvents) : harmEvent,
-    evidence: (ofSubject.length > 0 ? ofSubject : steps).flatMap((step) => [
-      ...new Set([getLastEvent(step), step.event]),
-    ]),
-    faults: [
-      ...all.filter(({ kind }) => kind === 'fault'),
-      ...steps.flatMap(({ faults }) => faults),
-    ].map(({ event }) => event),
+    event: findMoment(focus, witness, rows, ofSubject),
+    evidence: [...new Set(evidence.flatMap((step) => [getLastEvent(step), step.event]))],
+    faults: faults.map(({ event }) => event),
     machines,
-    rows: joinHops(all, machines).map((row) => ({
-      ...row,
-      activity: activities.indexOf(row.activity),
-    })),
+    rows: joinHops(count < run.trace.count ? rows.map(omitAbsences) : rows, machines).map(
+      (row) => ({ ...row, activity: activities.indexOf(row.activity) }),
+    ),
+    omittedCount: omitted.filter(({ from, to, commits }) => from !== to || commits.length > 0)
+      .length,
     curve,
-    names: [...terms.keys.map(({ label }) => label), ...instances.filter((n) => n.includes('#'))],
+    names: [...terms.keys.map(({ label }) => label), ...instances],
+    values: terms.values.map(({ label }) => label),
   }
 }

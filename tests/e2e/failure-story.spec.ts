@@ -34,7 +34,7 @@ test('a failed exercise leads to its code, its run, and its moment', async ({ or
   await app.showLayout('Explore')
   await expect(page.locator('.transport')).toContainText(/\d+ failed/)
   await expect(page.getByText('Outdated')).toHaveCount(0)
-  await page.getByRole('tab', { name: /^Checks/ }).click()
+  await page.locator('.picture-switch').getByText('Failure').click()
   await expect(history).toBeVisible()
   await screenshot(page, 'explore')
 
@@ -55,8 +55,11 @@ handle('disable', async ({ code }) => (await find('delete from links where code 
 
 test('a failed design shows what happened to the key between two requests', async ({ orrery }) => {
   const page = await orrery.open('#challenge-url-shortener')
+  const app = new AppPageObject(page)
+  await expect(page.getByRole('region', { name: 'Architecture' })).toBeVisible()
+  await app.show('Code')
   await page.getByRole('tab', { name: 'api.ts' }).click()
-  await new AppPageObject(page).replaceCode(deletesRow)
+  await app.replaceCode(deletesRow)
   await page.getByRole('button', { name: 'Submit stage 1' }).click()
   await page.getByRole('button', { name: 'Show the failure' }).first().click({ timeout: 240_000 })
   const history = page.getByRole('list', { name: /^History of/ })

@@ -31,6 +31,6 @@ test('finds a failing crash, minimizes it, and opens its run', async ({ orrery }
   await finding.first().getByRole('button', { name: /^Open/ }).click()
   await expect(dialog).toBeHidden()
   await panes.waitForRunEnd()
-  await expect(panes.checks.getByRole('list', { name: /^History/ })).toContainText('crashes.')
+  await expect(page.getByRole('list', { name: /^History/ })).toContainText('crashes.')
   await expect(panes.checks.locator('li.failed').first()).toBeVisible()
 })

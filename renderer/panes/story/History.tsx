@@ -1,4 +1,6 @@
+import type { ReactNode } from 'react'
 import { type Story, type StoryRow, storyFaultKinds } from '../../../app/protocol/story-types.ts'
+import { createNamePattern } from '../../../app/story/find-terms.ts'
 import { getActivityLetter } from '../../../app/story/format-story.ts'
 import { getServiceOfInstance } from '../../../app/trace/fault-target-names.ts'
 import type { SourceLocation } from '../../../app/trace/source-lines.ts'
@@ -16,15 +18,29 @@ export interface HistoryProps {
   readonly onShowCode: (location: SourceLocation) => void
 }
 
-const timePx = 84
+const timePx = 88
 const tones = ['context', 'subject', 'other', 'third']
 const harmfulNotes: readonly string[] = [...storyFaultKinds, 'threw', 'harm', 'end', 'missing']
+
+const turningPoints: readonly string[] = [
+  ...harmfulNotes.filter((note) => note !== 'missing'),
+  'retry',
+  'overlap',
+  'redelivery',
+  'undelivered',
+  'uncommitted',
+  'restart',
+]
 
 export function History(props: HistoryProps & { title: string }) {
   const { story, title, services, onShowEvent, onShowCode } = props
   const isNarrow = props.widthPx < 760
   const widthPx = Math.max(200, props.widthPx - timePx - (isNarrow ? 36 : 112))
   const { gapPx, getX } = placeMachines(story.machines, widthPx)
+  const marks = [
+    ...story.names.filter((name) => name !== story.subject && !name.includes('#')),
+    ...story.values,
+  ]
   const columns = { gridTemplateColumns: `${timePx}px ${widthPx}px minmax(0, 1fr)` }
   const isDown = (machine: string, at: number) =>
     story.rows
@@ -34,7 +50,18 @@ export function History(props: HistoryProps & { title: string }) {
       )
   return (
     <>
-      <p className="story-title">{title}</p>
+      <p className="story-title">
+        {title}
+        {story.rows.some(({ activity }) => activity > 1) && <small>{t('story.letters')}</small>}
+        {story.rows.some(({ commits }) => commits.length > 0) && (
+          <small>
+            <i /> {t('story.committed')}
+          </small>
+        )}
+        {story.omittedCount > 0 && (
+          <small>{t('story.omitted', { count: story.omittedCount })}</small>
+        )}
+      </p>
       <div className="story-machines" aria-hidden="true">
         {story.machines.map((name) => (
           <span key={name} title={name} style={{ left: timePx + getX(name), maxWidth: gapPx - 2 }}>
@@ -69,7 +96,7 @@ export function History(props: HistoryProps & { title: string }) {
                 {story.machines.map((name) => (
                   <i key={name} data-down={isDown(name, at)} style={{ left: getX(name) }} />
                 ))}
-                <Step row={row} xs={row.path.map(getX)} widthPx={widthPx} />
+                <Step row={row} marks={marks} xs={row.path.map(getX)} widthPx={widthPx} />
               </div>
               {place && (
                 <button
@@ -91,7 +118,24 @@ export function History(props: HistoryProps & { title: string }) {
   )
 }
 
-function Step({ row, xs, widthPx }: { row: StoryRow; xs: readonly number[]; widthPx: number }) {
+/** Highlights the values that the message mentions. */
+function highlight(text: string, marks: readonly string[]): ReactNode {
+  if (marks.length === 0) return text
+  const pattern = new RegExp(`(${marks.map((mark) => createNamePattern(mark).source).join('|')})`)
+  let offset = 0
+  return text.split(pattern).map((part, at) => {
+    offset += part.length
+    return at % 2 === 0 ? part : <mark key={offset}>{part}</mark>
+  })
+}
+
+function Step(props: {
+  row: StoryRow
+  xs: readonly number[]
+  widthPx: number
+  marks: readonly string[]
+}) {
+  const { row, xs, widthPx, marks } = props
   const { kind, path, result, commits, notes, isError } = row
   const { leftPx, rightPx, pill, side, label, detail } = placeRow(row, xs, widthPx)
   const isArrow = xs.length > 1
@@ -108,7 +152,12 @@ function Step({ row, xs, widthPx }: { row: StoryRow; xs: readonly number[]; widt
       ))}
       {isArrow && (
         <span className="story-arrow" style={{ left: leftPx, width: rightPx - leftPx }}>
-          {pill && <span lang="en">{pill}</span>}
+          {pill && (
+            <span lang="en">
+              <b>{row.label}</b>
+              {highlight(pill.slice(row.label.length), marks)}
+            </span>
+          )}
           <i
             className={isLost ? 'story-cross' : 'story-head'}
             data-end={xs[0] === leftPx ? 'right' : 'left'}
@@ -118,18 +167,24 @@ function Step({ row, xs, widthPx }: { row: StoryRow; xs: readonly number[]; widt
       <div className="story-text" data-side={side} style={margins}>
         {label + detail + result !== '' && (
           <span className="story-data" lang="en">
-            <b>{label}</b> {detail} {result && <em data-error={isError}>⇒ {result}</em>}
+            <b>{label}</b> {highlight(detail, marks)}{' '}
+            {result && <em data-error={isError}>⇒&nbsp;{highlight(result, marks)}</em>}
           </span>
         )}
         {commits.length > 0 && (
           <span className="story-commits" title={t('story.committed')}>
             {commits.map((text) => (
-              <span key={text}>{text}</span>
+              <span key={text}>{highlight(text, marks)}</span>
             ))}
           </span>
         )}
         {notes.map(({ kind: note, value }) => (
-          <span key={note} className="story-note" data-harm={harmfulNotes.includes(note)}>
+          <span
+            key={note}
+            className="story-note"
+            data-harm={harmfulNotes.includes(note)}
+            data-numbered={turningPoints.includes(note)}
+          >
             {t(`storyNote.${note}`, { value })}
           </span>
         ))}

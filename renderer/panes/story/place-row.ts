@@ -6,11 +6,11 @@ const characterPx = 7.25
 /** The room for the padding of a pill and for the arrow on both sides of it. */
 const arrowPx = 40
 
-/** The last third stays free for notes, unless the machines need it. */
+/** The right half stays free for notes, unless the machines need it. */
 export function placeMachines(machines: readonly string[], widthPx: number) {
   const leftPx = Math.min(44, widthPx / machines.length / 2)
   const gaps = Math.max(1, machines.length - 1)
-  const wantedPx = Math.min(230, Math.max(96, (widthPx * 0.6 - leftPx) / gaps))
+  const wantedPx = Math.min(170, Math.max(100, (widthPx * 0.5 - leftPx) / gaps))
   const gapPx = Math.min(wantedPx, (widthPx - 2 * leftPx) / gaps)
   const getX = (machine: string) => Math.round(leftPx + machines.indexOf(machine) * gapPx)
   return { gapPx, getX }
@@ -23,7 +23,7 @@ export function placeRow({ label, detail }: StoryRow, xs: readonly number[], wid
   const whole = `${label} ${detail}`.trim()
   const pill = fits(whole) ? whole : fits(label) ? label : ''
   const afterPx = widthPx - rightPx
-  const side = Math.max(leftPx, afterPx) < 240 ? 'below' : leftPx > afterPx + 60 ? 'left' : 'right'
+  const side = Math.max(leftPx, afterPx) < 240 ? 'below' : leftPx > afterPx + 90 ? 'left' : 'right'
   const rest = { label: pill === '' ? label : '', detail: pill === whole ? '' : detail }
   return { leftPx, rightPx, pill, side, ...rest }
 }

@@ -13,14 +13,13 @@ import { showLabLayout } from '../../base/store/lab-layout.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { flushPendingCodeEdits } from '../../base/store/save-code.ts'
-import { showRunView } from '../../base/store/visible-panes.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { createStore } from '../../create-store.ts'
 import {
   getNextRunRequest,
   startRunAndSeek,
 } from '../../workspace/run-settings/start-and-stop-run.ts'
-import { chooseFailure } from '../story/chosen-failure.ts'
+import { showFailure } from '../story/chosen-failure.ts'
 
 export interface SweepFormOptions {
   mode: SweepMode
@@ -192,9 +191,6 @@ export function openSweepViolation(
     ...(code === undefined ? {} : { code }),
   }
   showLabLayout('explore')
-  if (finding.check !== undefined) {
-    chooseFailure(finding.check)
-    showRunView('checks')
-  }
+  if (finding.check !== undefined) showFailure(finding.check)
   startRunAndSeek(spec, finding.event)
 }

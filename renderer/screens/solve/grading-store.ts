@@ -17,7 +17,6 @@ import {
   type WorkspaceState,
 } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
-import { chooseFailure } from '../../panes/story/chosen-failure.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import {
   startPresetRun,
@@ -183,7 +182,6 @@ export function startFailedRun(attempt: GradingAttempt): ApiParams<'startRun'> |
   const spec = getFailedRunRequest(attempt)
   const { spec: displayed, phase } = runStore.state
   if (phase !== 'failed' && JSON.stringify(displayed) === JSON.stringify(spec)) return displayed
-  chooseFailure(attempt.verdict?.failed?.check ?? null)
   if (spec !== null) void startRunWithSettings(spec)
   return spec
 }

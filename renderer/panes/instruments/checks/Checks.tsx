@@ -5,7 +5,6 @@ import {
   isRealTimeHost,
 } from '../../../../app/protocol/run-types.ts'
 import { formatShortcut } from '../../../base/commands/command-registry.ts'
-import { Button } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { EmptyState } from '../../../base/controls/EmptyState.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
@@ -13,8 +12,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { describeCheckOutcome, getCheckIcon } from '../../../workspace/current-run/check-labels.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../../workspace/run-history/branch-tree.ts'
-import { chooseFailure, useChosenFailure } from '../../story/chosen-failure.ts'
-import { CheckStory } from '../../story/RunStory.tsx'
+import { showFailure } from '../../story/chosen-failure.ts'
 import { CrossRunChecks } from './CrossRunChecks.tsx'
 import { InstallPostgres } from './InstallPostgres.tsx'
 import './checks.css'
@@ -26,7 +24,6 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
   const problem = useRun((run) => run.problem)
   const spec = useRun((run) => run.spec)
   const remedy = useRun((run) => (run.refused?.problem ?? run.problem)?.remedy)
-  const chosen = useChosenFailure()
   if (remedy === 'install-postgres') return <InstallPostgres />
   if (result === null) {
     return (
@@ -57,7 +54,7 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
       {failed.length > 0 && isRealTimeHost(result.host) && (
         <p className="measured-checks">{t('checks.realTimeWarning')}</p>
       )}
-      {chosen && <ChosenFailure key={chosen.name} check={chosen} />}
+
       <ul className="checks">
         {[...failed, ...others].map((check) => (
           <CheckItem
@@ -72,26 +69,6 @@ export function RunChecksPane({ onMakeCard }: { onMakeCard: (check: CheckResult)
       <CheckKindLegend checks={result.checks} />
       {result.checks.length === 0 && !problem && <EmptyState>{t('checks.noChecks')}</EmptyState>}
     </section>
-  )
-}
-
-const scrollPaneToTop = (element: HTMLElement | null): void => {
-  element?.parentElement?.scrollTo(0, 0)
-}
-
-function ChosenFailure({ check }: { check: CheckResult }) {
-  return (
-    <div ref={scrollPaneToTop} className="story-pane">
-      <p className="row">
-        <b className="grow">
-          {t('exercise.notMet')} <CodeText text={check.name} />
-        </b>
-        <Button weight="quiet" onClick={() => chooseFailure(null)}>
-          {t('story.hide')}
-        </Button>
-      </p>
-      <CheckStory check={check} />
-    </div>
   )
 }
 
@@ -161,7 +138,7 @@ function CheckItem({
           {isCheckViolated(check) && (
             <>
               {' '}
-              <button type="button" className="link" onClick={() => chooseFailure(check.name)}>
+              <button type="button" className="link" onClick={() => showFailure(check.name)}>
                 {t('story.show')}
               </button>{' '}
               <button type="button" className="link" onClick={() => onMakeCard(check)}>

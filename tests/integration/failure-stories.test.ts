@@ -1,0 +1,84 @@
+/** Tests the stories of real failures in labs that differ widely. */
+import { afterAll, expect, test } from 'vitest'
+import type { Story } from '../../app/protocol/story-types.ts'
+import { chooseView } from '../../app/story/choose-view.ts'
+import { formatStory } from '../../app/story/format-story.ts'
+import { listStoryGaps } from '../../app/story/list-story-gaps.ts'
+import { toStoryWitness } from '../../app/story/story-input.ts'
+import { tellStory } from '../../app/story/tell-story.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { createPaymentLab } from '../fixtures/payment-lab.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { labsFolder } from '../support/test-scope.ts'
+
+const supervisor = createRealSupervisor()
+afterAll(() => supervisor.close())
+
+const format = (story: Story) => formatStory(story).join('\n')
+
+async function run(spec: Parameters<typeof supervisor.run>[0]) {
+  const trace = new TraceReader()
+  const done = await supervisor.run({ ...spec, history: true }, (report) => {
+    if (report.type === 'trace') trace.append(report)
+  }).done
+  return { ...done, trace }
+}
+
+async function gradeStartingCode(id: string, exercise: string): Promise<Story> {
+  const lab = readLabFiles(labsFolder, id)
+  const { verdict } = await supervisor.grade({ lab, exercise, code: {}, explain: true }).done
+  return verdict.context!.story
+}
+
+test.each([
+  ['two-phase-commit', 'log-decisions', /of t-502.*coordinator crashes.*'prepared' → 'aborted'/s],
+  ['caching', 'prevent-stale-fills', /of product 54.*version: 1 → 2.*cache: set.*version: 1/s],
+  ['delivery-semantics', 'charge-once', /\+ payments.*is lost.*delivery 2.*\+ payments/s],
+  ['chaos-engineering', 'abort-on-harm', /^Successful requests.*limit 90%/s],
+  ['ambassador', 'try-again-sooner', /^P95 latency: read.*limit 80 ms/s],
+])('the story of %s/%s shows the cause', async (lab, exercise, expected) => {
+  const story = await gradeStartingCode(lab, exercise)
+  expect(format(story)).toMatch(expected)
+  expect(story.rows.length).toBeLessThanOrEqual(16)
+  expect(listStoryGaps(story)).toEqual([])
+  const rows = story.rows.map((row) => ({ ...row, detail: '', result: '', commits: [] }))
+  expect(listStoryGaps({ ...story, rows, curve: null })).not.toEqual([])
+})
+
+test('a crash belongs only to the history of the order that it interrupted', async () => {
+  const lab = readLabFiles(labsFolder, 'transactional-outbox')
+  const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
+  const lost = tellStory(done, toStoryWitness(done.result.checks.find(({ held }) => !held)!))
+  expect(format(lost)).toMatch(/of o-505.*\+ orders id: 'o-505'.*order crashes/s)
+  expect(format(lost)).not.toMatch(/o-50[^5]/)
+  const other = tellStory(done, { event: 0, because: 'o-501 is wrong' })
+  expect([other.subject, other.faults]).toEqual(['o-501', []])
+
+  const { event } = lost.rows[0]!
+  expect(format(tellStory(done, { event }))).toMatch(/of o-505.*order crashes/s)
+  expect(format(tellStory({ ...done, lastEvent: event + 1 }, { event }))).not.toMatch(
+    /crash|No response/,
+  )
+  expect(tellStory({ ...done, lastEvent: 0 }, { event }).rows).toEqual([])
+})
+
+test('a witness can name its subject and its view', async () => {
+  const lab = createPaymentLab(`check: always('x', (run) =>
+    ({ because: 'It is wrong.', subject: run.requests()[7].payload.id, view: 'Second' }))`)
+  const done = await run({
+    lab,
+    variant: 'pattern',
+    scenario: 'small',
+    seed: 1,
+    knobs: {},
+    exercise: 'charge',
+  })
+  const check = done.result.checks[0]!
+  const story = tellStory(done, toStoryWitness(check))
+  expect(format(story)).toContain(`buy id: '${check.witness!.subject}'`)
+  const views = ['First', 'Second'].map(
+    (title) => ({ title, kind: 'problem', message: '' }) as const,
+  )
+  expect(chooseView(story, views).title).toBe('Second')
+})
