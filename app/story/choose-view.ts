@@ -29,8 +29,10 @@ export function chooseView(
   const subject = story.subject === '' ? null : createNamePattern(story.subject)
   const stems = listStems(story.message)
   const best = findBest(
-    views.map((view) => ({ title: view.title, ...listEvents(view, subject) })),
-    ({ title, all, ofSubject }) =>
+    views.map((view) => ({ title: view.title, kind: view.kind, ...listEvents(view, subject) })),
+    ({ title, kind, all, ofSubject }) =>
+      // A view of capacity suits a curve, but not the fate of one key.
+      (kind === 'queues' || kind === 'tiers' ? (story.curve ? 1 : subject ? -1.2 : 0) : 0) +
       (title === story.view ? 10 : 0) +
       (ofSubject.length > 0 ? 2 : 0) +
       (listStems(title).some((stem) => stems.includes(stem)) ? 1.5 : 0) +

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { isCheckViolated } from '../../../app/protocol/run-types.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { SegmentedControl } from '../../base/controls/SegmentedControl.tsx'
@@ -7,6 +8,9 @@ import { labStore } from '../../base/store/lab.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { FigurePane } from '../../panes/figure/FigurePane.tsx'
+import { chooseFailure, useChosenFailure } from '../../panes/story/chosen-failure.ts'
+import { CheckStory } from '../../panes/story/RunStory.tsx'
+import { useRun } from '../../workspace/current-run/use-run.ts'
 
 const DesignMap = createLazyComponent(
   async () => (await import('../challenge/DesignMap.tsx')).DesignMap,
@@ -21,22 +25,39 @@ export function MapOrFigure({ children }: { children: ReactNode }) {
 
 function FigureSwitch({ children }: { children: ReactNode }) {
   const showsFigure = useStore(panesStore, (state) => state.showsFigure)
-  useCommandHandlers({ 'lab-view': () => panesStore.set({ showsFigure: !showsFigure }) })
+  const chosen = useChosenFailure()
+  const failed = useRun(({ result }) => result?.checks.find(isCheckViolated))
+  const show = (picture: string) => {
+    chooseFailure(picture === 'failure' ? failed!.name : null)
+    if (picture !== 'failure') panesStore.set({ showsFigure: picture === 'figure' })
+  }
+  useCommandHandlers({ 'lab-view': () => show(showsFigure ? 'map' : 'figure') })
   return (
     <div className="col">
       {/* Switching the picture does not end follow mode. */}
       <div className="picture-switch" data-text>
         <SegmentedControl
           label={t('stage.picture')}
-          value={showsFigure ? 'figure' : 'map'}
+          value={chosen ? 'failure' : showsFigure ? 'figure' : 'map'}
           options={[
             { value: 'figure', label: t('layouts.figure') },
             { value: 'map', label: t('views.map') },
+            ...(failed ? [{ value: 'failure', label: t('story.failure') }] : []),
           ]}
-          onChange={(value) => panesStore.set({ showsFigure: value === 'figure' })}
+          onChange={show}
         />
       </div>
-      <div className="rest">{showsFigure ? <FigurePane /> : children}</div>
+      <div className="rest">
+        {chosen ? (
+          <div className="scroll story-pane">
+            <CheckStory check={chosen} />
+          </div>
+        ) : showsFigure ? (
+          <FigurePane />
+        ) : (
+          children
+        )}
+      </div>
     </div>
   )
 }
