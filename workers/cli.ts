@@ -7,7 +7,7 @@ import type { CommandLineHost } from '../app/supervisor/command-line-host.ts'
 import { createSupervisor, type LabProcessJobHandle } from '../app/supervisor/supervisor.ts'
 import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
-import { cliHelpText } from './cli/args/usage.ts'
+import { cliHelpText, formatCommandHelp } from './cli/args/usage.ts'
 import { executeChallengeCommand } from './cli/commands/challenge.ts'
 import { executeCompareCommand } from './cli/commands/compare.ts'
 import { executeExerciseCommand } from './cli/commands/exercise.ts'
@@ -62,7 +62,9 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
   const request = parseCliArguments(args)
   switch (request.command) {
     case 'help':
-      await context.terminal.print(cliHelpText.trimEnd())
+      await context.terminal.print(
+        request.topic ? formatCommandHelp(request.topic) : cliHelpText.trimEnd(),
+      )
       return 0
     case 'version':
       await context.terminal.print(version)

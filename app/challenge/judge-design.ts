@@ -187,6 +187,7 @@ class Judging {
       stage,
       passed: error === undefined && !has('failed'),
       complete: error === undefined && !has('not-evaluated'),
+      ...(error === undefined && !has('failed') && has('not-evaluated') && { provisional: true }),
       bill,
       requirements,
       bottleneck: this.#bottleneck,

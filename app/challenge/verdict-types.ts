@@ -74,6 +74,8 @@ export interface DesignVerdict {
   readonly passed: boolean
   /** False if a requirement was not evaluated, even if the design passed. */
   readonly complete: boolean
+  /** Present if the design passed without its race tests. */
+  readonly provisional?: true
   /** Null if `system.ts` is invalid. */
   readonly bill: number | null
   readonly requirements: readonly RequirementResult[]

@@ -82,6 +82,8 @@ const result = createTitledObjectSchema('DesignResult', {
   passed: z.boolean(),
   /** False if a requirement was not evaluated. */
   complete: z.boolean(),
+  /** Present if the design passed without its race tests. Earlier releases did not store it. */
+  provisional: z.boolean().optional(),
   bill: z.number().nullable(),
   requirements: z.array(requirement).readonly(),
   bottleneck: z.string().nullable(),

@@ -66,6 +66,11 @@ export class DatabaseClients {
     return [...(this.#driverSessions.get(instance)?.keys() ?? [])]
   }
 
+  /** Returns the instances that have had a `pg` client. */
+  listDriverInstances(): ServiceInstance[] {
+    return [...this.#driverSessions.keys()]
+  }
+
   /** Returns the job that closes a client's session. The client receives no further notice. */
   closeDriverSession(instance: ServiceInstance, session: DbSession, row: number): PendingStatement {
     const sessions = this.#driverSessions.get(instance)
@@ -122,7 +127,8 @@ export class DatabaseClients {
     resolve: PendingStatement['resolve'],
     reject: PendingStatement['reject'],
   ): PendingStatement {
-    const databaseName = statement.replica ?? getInstanceDatabaseName(instance)!
+    const databaseName =
+      statement.replica ?? statement.session?.replica ?? getInstanceDatabaseName(instance)!
     const { actor: database, health } = this.#databases.get(databaseName)!
     const { request } = this.#sim
     const outcome = { result: null, error: null, costUs: 0, hasCommitted: false, isAnswered: false }
@@ -134,6 +140,7 @@ export class DatabaseClients {
       sql,
       params,
       driverOptions,
+      readsPosition: statement.readsPosition,
       transaction,
       line,
       ...outcome,

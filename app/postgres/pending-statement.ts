@@ -45,6 +45,7 @@ export interface StatementRequest {
   readonly driverOptions?: DriverOptions | undefined
   /** The read replica that executes the statement. If it is absent, the primary does. */
   readonly replica?: string
+  readonly readsPosition?: boolean
 }
 
 /** Returns the name under which the trace records a statement. */

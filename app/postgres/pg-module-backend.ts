@@ -11,6 +11,8 @@ export type ConnectionLossListener = (error: DatabaseErrorFields) => void
 export const connectionLossName = 'disconnect'
 
 export interface DatabaseDriverPort {
+  /** Returns the names of an instance's read replicas. Absent on hosts without replicas. */
+  listReplicas?(instance: ServiceInstance): string[]
   /** Creates a session. The caller then sends a `connect` request in it. */
   openSession(instance: ServiceInstance, onLost: ConnectionLossListener): DbSession
   /** Closes a session after the statements already sent, which rolls back its transaction. */

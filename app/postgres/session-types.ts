@@ -20,6 +20,8 @@ export class DbSession {
   isOpen = true
   /** Whether a `pg` client owns the session, in which case results include their text form. */
   readonly isDriver: boolean
+  /** The read replica to which a `pg` client is connected, or undefined for the primary. */
+  replica: string | undefined
 
   constructor(service: string, instance: string, isDriver = false) {
     this.service = service
@@ -90,6 +92,8 @@ export interface DatabaseJob {
   readonly sql: string
   readonly params: EncodedSqlParams | null
   readonly driverOptions?: DriverOptions | undefined
+  /** Whether it is the statement of `db.currentPosition`. */
+  readonly readsPosition?: boolean | undefined
   readonly line: number
   /** Execution sets either `result` or `error`. */
   result: QueryResult | null

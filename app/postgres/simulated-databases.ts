@@ -4,6 +4,7 @@ import {
 } from '../engine/database-interface.ts'
 import type { ServiceInstance } from '../engine/instances/instance.ts'
 import { msToUs } from '../engine/instances/timers.ts'
+import { warnAboutLimit } from '../engine/limit-warnings.ts'
 import { measurePayloadBytes } from '../engine/metering/payload-size.ts'
 import { ScheduledActionCode } from '../engine/scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../engine/scheduler/scheduled-event.ts'
@@ -46,6 +47,7 @@ import {
   type CommittedRowChange,
   type DatabaseActorHost,
   type DatabaseCostsUs,
+  type DatabaseJob,
   type DatabaseTimeoutHost,
   type DbSession,
   DbTransaction,
@@ -150,6 +152,11 @@ export class SimulatedDatabases
   /** The instances that have lost a connection or have been refused one by an outage. */
   readonly #disconnected = new WeakSet<ServiceInstance>()
 
+  readonly #warn = (job: DatabaseJob, message: string): void => {
+    const { instance, line } = job as PendingStatement
+    warnAboutLimit({ sim: this.#sim, instance, line }, message)
+  }
+
   constructor(sim: SimulationContext, options: SimulatedDatabasesOptions) {
     this.#sim = sim
     this.#linkUs = options.linkUs
@@ -163,7 +170,8 @@ export class SimulatedDatabases
     const { name, port, server, state, services, isShared, replicas = [] } = prepared
     const { costs, owners, storageKb } = options
     const storage = storageKb === undefined ? undefined : new StorageLimit(storageKb)
-    const replicaSet = replicas.length === 0 ? undefined : new ReplicaSet<PendingStatement>()
+    const replicaSet =
+      replicas.length === 0 ? undefined : new ReplicaSet<PendingStatement>(this.#warn)
     const onCommittedRow: CommittedRowListener = (schema, table, row, count) => {
       storage?.add(row, count)
       replicaSet?.log.addRow(schema, table, row, count)
@@ -190,7 +198,7 @@ export class SimulatedDatabases
   #addReplicas(
     primary: PreparedDatabase,
     replicaSet: ReplicaSet<PendingStatement>,
-    { costs, owners, replicationDelayUs: delayUs }: SimulatedDatabasesOptions,
+    { costs, owners, maxConnections, replicationDelayUs: delayUs }: SimulatedDatabasesOptions,
   ): void {
     const sim = this.#sim
     const { log } = replicaSet
@@ -204,9 +212,18 @@ export class SimulatedDatabases
     this.#replicaSets.set(primary.name, replicaSet)
     for (const prepared of primary.replicas!) {
       const { name } = prepared
-      const health = new DatabaseHealth()
+      const health = new DatabaseHealth(maxConnections)
       health.lane = createLane(name)
-      const store = new ReplicaStore(prepared, primary, { costs, owners }, () => sim.now)
+      const store = new ReplicaStore(
+        prepared,
+        primary,
+        { costs, owners },
+        {
+          nowUs: () => sim.now,
+          getSlowdownFactor: (job) => this.getSlowdownFactor(job as PendingStatement),
+          warn: this.#warn,
+        },
+      )
       const getReachableUs = (): number =>
         this.#partitions?.getReplicationDepartureUs(primary.name, name, sim.now) ?? sim.now
       const options = { name, health, primaryHealth, log, store, costs, delayUs, getReachableUs }
@@ -218,6 +235,11 @@ export class SimulatedDatabases
 
   hasReplicas(instance: ServiceInstance): boolean {
     return this.#replicaSets.has(getInstanceDatabaseName(instance)!)
+  }
+
+  listReplicas(instance: ServiceInstance): string[] {
+    const replicas = this.#replicaSets.get(getInstanceDatabaseName(instance)!)?.replicas ?? []
+    return replicas.map(({ name }) => name)
   }
 
   /** Returns the name of the read replica for an instance's next read. */
@@ -235,7 +257,7 @@ export class SimulatedDatabases
     const sim = this.#sim
     const nameId = sim.recorder.nameOf(getStatementName(request))
     const { lane } = instance
-    const { line, replica } = request
+    const { line, replica = request.session?.replica } = request
     const target = replica === undefined ? 0 : this.getHealth(replica)!.lane
     const row = sim.record(EventKind.query, lane, target, nameId, line, sim.span, sim.request, 0)
     if (request.tracedParams !== undefined) sim.payload(request.tracedParams)
@@ -283,7 +305,8 @@ export class SimulatedDatabases
       this.respond(job)
       return false
     }
-    const refusal = this.#replicaSets.get(job.databaseName)?.findRefusal(job)
+    const replicaSet = this.#replicaSets.get(getInstanceDatabaseName(job.instance)!)
+    const refusal = replicaSet?.admit(job, job.database instanceof ReadReplica)
     if (refusal) {
       job.error = refusal
       this.respond(job)
@@ -488,6 +511,8 @@ export class SimulatedDatabases
     if (actor instanceof ReadReplica) {
       for (const job of this.#clients.listUnanswered(actor))
         this.#reject(job, crashedDuringStatementError)
+      for (const instance of this.#clients.listDriverInstances())
+        this.#breakDriverSessions(instance, row, actor.name)
       return
     }
     for (const instance of this.#clients.listConnected(actor)) {
@@ -495,11 +520,17 @@ export class SimulatedDatabases
         if (!job.isAnswered && job.database === actor)
           this.#reject(job, crashedDuringStatementError)
       }
-      for (const session of this.#clients.listDriverSessions(instance)) {
-        this.#notifyOfLoss(instance, session, connectionLostError, row)
-        this.#closeAtDatabase(this.#clients.closeDriverSession(instance, session, row))
-      }
+      this.#breakDriverSessions(instance, row)
       actor.arrive(this.#clients.closeSession(instance, row))
+    }
+  }
+
+  /** Breaks the connections of an instance's `pg` clients to a replica, or else to the primary. */
+  #breakDriverSessions(instance: ServiceInstance, row: number, replica?: string): void {
+    for (const session of this.#clients.listDriverSessions(instance)) {
+      if (session.replica !== replica) continue
+      this.#notifyOfLoss(instance, session, connectionLostError, row)
+      this.#closeAtDatabase(this.#clients.closeDriverSession(instance, session, row))
     }
   }
 
@@ -559,9 +590,8 @@ export class SimulatedDatabases
     if (!instance.connected) return false
     // A client's own timeout ends its wait for a database that is paused or unreachable.
     const name = getInstanceDatabaseName(instance)!
-    const replicas = this.#replicaSets.get(name)?.replicas ?? []
     const { now } = this.#sim
-    return [name, ...replicas.map((replica) => replica.name)].some(
+    return [name, ...this.listReplicas(instance)].some(
       (database) =>
         this.getHealth(database)!.pausedBy.size > 0 ||
         this.#getArrivalUs(instance, database, now) > now + this.#linkUs,

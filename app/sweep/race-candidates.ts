@@ -167,7 +167,7 @@ export const createAbortedRaceTests = (reason: string): RaceTestSummary['unteste
   reason: 'aborted',
   message:
     'Races between transactions were not fully tested, because a run on the PostgreSQL server ' +
-    `did not finish. ${reason}`,
+    `did not finish. A pass is therefore provisional. ${reason}`,
 })
 
 /** Combines the summaries of several jobs. The result is empty if none of them has one. */

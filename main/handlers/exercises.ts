@@ -49,6 +49,7 @@ export function createExerciseHandlers(
           ...(revisions && { revision: revisions.revision }),
           at,
           solved,
+          ...(solved && verdict.races?.untested && { provisional: true }),
           seeds: verdict.seeds,
         }
         const saved = results.add({ ...result, measured: measured.map((item) => ({ ...item })) })

@@ -174,4 +174,14 @@ test('without a server, the results say that races were not tested', { tags: 'sl
   expect(parts.find(({ id }: { id: string }) => id === 'faults').notTried[0]).toMatch(notice)
   const graded = await orrery('exercise ./wallet lock --code ./wallet/services --json')
   expect(graded.out).toMatch(/"solved":true.*"reason":"no-server"/s)
+  const strict = await orrery(
+    'exercise ./wallet lock --code ./wallet/services --require-race-tests',
+  )
+  expect(strict).toMatchObject({
+    ...inconclusive,
+    out: expect.stringContaining('solved (provisional)'),
+  })
+  await orrery('challenge reference ticket-sale design')
+  const submitted = await orrery('challenge submit ticket-sale design --require-race-tests')
+  expect(submitted).toMatchObject({ code: 4, out: expect.stringContaining('provisional') })
 })

@@ -9,6 +9,8 @@ export interface DatabaseLab {
   readonly code: string
   /** Whether the tables are in a schema of the service, as in a shared database. */
   readonly hasSchema?: boolean
+  /** Further import statements, on one line. */
+  readonly imports?: string
   readonly faults?: string
   readonly endMs?: number
 }
@@ -29,7 +31,7 @@ export default lab({
   },
 })`,
     'checks.ts': 'export default []\n',
-    'services/api.ts': `import { db, handle, log, sleep } from 'orrery'
+    'services/api.ts': `${lab.imports ?? ''}import { db, handle, log, sleep } from 'orrery'
 await db.migrate(${JSON.stringify(migration)})
 const outcome = (work) => work.then(() => 'ok', (error) => error.code)
 const until = (ms) => sleep(ms - performance.now())

@@ -181,6 +181,10 @@ export class EmbeddedSqlJobExecutor {
     return changes
   }
 
+  resetPageCounts(): void {
+    this.#pages?.reset()
+  }
+
   /** Discards the state of a session whose connection a timeout has closed. */
   resetSession(session: DbSession): void {
     const { sessions, fatal } = this.#connection

@@ -6,6 +6,7 @@ import type { DatabaseActorHost, DatabaseCostsUs, DatabaseJob } from '../session
 import { FifoQueue } from '../statement-queue.ts'
 import type { ReplicaStore } from './replica-store.ts'
 import type { ReplicationLog } from './replication-log.ts'
+import { getStandbyValues, substituteFunctions } from './standby-sql.ts'
 
 export interface ReadReplicaOptions {
   readonly name: string
@@ -55,7 +56,11 @@ export class ReadReplica<J extends DatabaseJob> {
   }
 
   arrive(job: J): void {
-    this.#queue.push(job)
+    if (job.control === 'gone') {
+      const isKept = (next: J | ReplayTurn) => 'isReplay' in next || next.session !== job.session
+      this.#queue.replace(this.#queue.list().filter(isKept))
+      this.#options.store.closeSession(job.session)
+    } else this.#queue.push(job)
     this.#runNext()
   }
 
@@ -121,6 +126,9 @@ export class ReadReplica<J extends DatabaseJob> {
     const { store, log } = this.#options
     const { now } = this.#sim
     const position = this.#appliedPosition
+    substituteFunctions(job, () =>
+      getStandbyValues(this.#receivedPosition, position, log.read(position - 1)?.committedUs),
+    )
     store.read(job, now)
     const lagMs = Math.max(0, now - (log.read(position)?.committedUs ?? now)) / 1000
     if (job.result !== null) Object.assign(job.result, { position, lagMs })

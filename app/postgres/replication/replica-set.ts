@@ -2,6 +2,8 @@ import type { DatabaseJob } from '../session-types.ts'
 import { createPgError, type DatabaseErrorFields } from '../wire/response-parser.ts'
 import type { ReadReplica } from './read-replica.ts'
 import { ReplicationLog } from './replication-log.ts'
+import { findReplicationWarnings, replicationWarnings } from './replication-warnings.ts'
+import { getPrimaryValues, substituteFunctions } from './standby-sql.ts'
 
 /** The statement of `db.currentPosition`. Its result is replaced with the end of the log. */
 export const currentPositionSql = 'select pg_current_wal_lsn() as position'
@@ -16,9 +18,17 @@ const exceptionHandlerError = createPgError(
 
 /** The read replicas of one primary, and the log that they apply. */
 export class ReplicaSet<J extends DatabaseJob> {
-  readonly log = new ReplicationLog()
+  readonly log: ReplicationLog
   readonly replicas: ReadReplica<J>[] = []
   #turn = 0
+  readonly #warn: (job: DatabaseJob, message: string) => void
+  /** The statements that have been searched for differences from a hot standby. */
+  readonly #inspected = { primary: new Set<string>(), replica: new Set<string>() }
+
+  constructor(warn: (job: DatabaseJob, message: string) => void) {
+    this.#warn = warn
+    this.log = new ReplicationLog(warn)
+  }
 
   /** Returns the replicas that are up in turn. If none is up, the one returned refuses the read. */
   choose(): ReadReplica<J> {
@@ -26,16 +36,29 @@ export class ReplicaSet<J extends DatabaseJob> {
     return running.length === 0 ? this.replicas[0]! : running[this.#turn++ % running.length]!
   }
 
-  /** Returns the error for a statement whose changes could not be replicated, or null. */
-  findRefusal({ sql }: J): DatabaseErrorFields | null {
-    return exceptionHandlerPattern.test(sql) ? exceptionHandlerError : null
+  /** Prepares a job that has arrived. Returns an error if its changes could not be replicated. */
+  admit(job: J, isReplica: boolean): DatabaseErrorFields | null {
+    const inspected = this.#inspected[isReplica ? 'replica' : 'primary']
+    if (!inspected.has(job.sql))
+      for (const message of findReplicationWarnings(job, isReplica)) this.#warn(job, message)
+    inspected.add(job.sql)
+    if (isReplica) {
+      if (this.log.startPosition > 0) this.#warn(job, replicationWarnings.diskLoss)
+      return null
+    }
+    if (exceptionHandlerPattern.test(job.sql)) {
+      this.#warn(job, `The statement was refused, because ${exceptionHandlerError.message}.`)
+      return exceptionHandlerError
+    }
+    if (!job.readsPosition) substituteFunctions(job, () => getPrimaryValues(this.log.endPosition))
+    return null
   }
 
   /** Records a job that the primary has just executed. */
   recordJob(job: J, nowUs: number): void {
     const committedUs = nowUs + Math.round(job.costUs)
     if (this.log.addJob(job, committedUs)) this.notifyReplicas(committedUs)
-    if (job.sql === currentPositionSql && job.result !== null && !job.session.isDriver)
+    if (job.readsPosition && job.result !== null)
       job.result.rows = [{ position: this.log.endPosition }]
   }
 

@@ -1,8 +1,13 @@
 import { EmbeddedConnection } from '../embedded/connection.ts'
-import { EmbeddedSqlJobExecutor, type SqlExecutionOptions } from '../embedded/job-executor.ts'
+import {
+  type DatabaseJobContext,
+  EmbeddedSqlJobExecutor,
+  type SqlExecutionOptions,
+} from '../embedded/job-executor.ts'
 import type { TableTextSnapshot } from '../embedded/read-tables.ts'
 import type { PreparedDatabase } from '../prepared-database.ts'
-import { type DatabaseJob, DbSession, DbTransaction } from '../session-types.ts'
+import { type DatabaseJob, DbSession } from '../session-types.ts'
+import { ReplicaSessions } from './replica-sessions.ts'
 import type { ReplicatedTransaction } from './replication-log.ts'
 import { RowApplier } from './row-applier.ts'
 import { RowDelta } from './row-delta.ts'
@@ -19,14 +24,18 @@ export class ReplicaStore {
   readonly #connection: EmbeddedConnection
   readonly #executor: EmbeddedSqlJobExecutor
   readonly #applier: RowApplier
-  /** Every read is rolled back, so the instances of a service can share a session. */
+  readonly #clients: ReplicaSessions
+  /** The change that follows each version, or null if it cannot be undone. */
+  readonly #deltas: (RowDelta | null)[] = []
+  #shownVersion = 0
+  /** `db.queryReplica` always rolls back, so the instances of a service can share a session. */
   readonly #sessions = new Map<string, DbSession>()
 
   constructor(
     prepared: PreparedDatabase,
     primary: PreparedDatabase,
     options: SqlExecutionOptions,
-    nowUs: () => number,
+    context: DatabaseJobContext,
   ) {
     const { port, isShared } = prepared
     this.#prepared = prepared
@@ -34,8 +43,8 @@ export class ReplicaStore {
     const countsStatements = Boolean(options.costs.nestedStatementUs)
     const settings = { dates: Date, isShared, history: true, countsStatements }
     this.#connection = new EmbeddedConnection(port, settings)
-    const context = { nowUs, getSlowdownFactor: () => 1, warn: () => {} }
     this.#executor = new EmbeddedSqlJobExecutor(this.#connection, port, null, options, context)
+    this.#clients = new ReplicaSessions(this.#connection, this.#executor, this, context.warn)
     this.#applier = new RowApplier(this.#connection)
     this.#start()
   }
@@ -55,6 +64,8 @@ export class ReplicaStore {
   #start(): void {
     const { connection, tables } = this.#prepared.state
     this.#connection.reset(connection)
+    this.#executor.reset([])
+    this.#shownVersion = this.#deltas.push(null)
     this.#applier.forgetColumns()
     // On a server, a migration that uses random values produces other rows than it does here.
     const difference = new RowDelta()
@@ -65,26 +76,52 @@ export class ReplicaStore {
     this.#applyRows(difference)
   }
 
-  /** Executes a statement in a read-only transaction, and sets its outcome and its cost. */
+  get latestVersion(): number {
+    return this.#deltas.length
+  }
+
+  /** Undoes or repeats transactions, so that an older snapshot can be read. */
+  showVersion(version: number): boolean {
+    const shown = this.#shownVersion
+    if (version === shown) return true
+    const difference = new RowDelta()
+    for (const delta of this.#deltas.slice(Math.min(version, shown), Math.max(version, shown))) {
+      if (delta === null) return false
+      difference.addAll(delta, Math.sign(version - shown))
+    }
+    this.#applyRows(difference)
+    this.#shownVersion = version
+    return true
+  }
+
+  closeSession(session: DbSession): void {
+    this.#clients.close(session)
+  }
+
+  /** Executes a job that cannot write, and sets its outcome and its cost. */
   read(job: DatabaseJob, nowUs: number): void {
-    const executor = this.#executor
-    const session = this.#getSession(job.session.service)
-    const statement = { ...job, session, transaction: new DbTransaction(session, job.line) }
-    this.#prepared.port.clock(nowUs)
-    executor.execute({ ...statement, control: 'begin', sql: 'read only' }, nowUs)
-    executor.execute(statement, nowUs)
-    if (executor.holder !== null) executor.execute({ ...statement, control: 'gone' }, nowUs)
+    const session = job.session.isDriver ? job.session : this.#getSession(job.session.service)
+    const statement = this.#clients.execute({ ...job, session }, nowUs)
     const { result, error, costUs, pages = 0 } = statement
     Object.assign(job, { result, error, costUs, pages })
     if (error !== null) this.#discardPageCounts()
   }
 
   /** Applies a transaction of the primary, and returns the number of rows that it changed. */
-  apply({ schemaChanges, rows }: ReplicatedTransaction): number {
+  apply({ schemaChanges, rows, committedUs }: ReplicatedTransaction): number {
+    this.#clients.suspend()
+    this.showVersion(this.latestVersion)
+    const keepsSchema = schemaChanges.every(({ sql }) => /^\s*(?:analyze|vacuum)\b/i.test(sql))
+    this.#shownVersion = this.#deltas.push(keepsSchema ? rows : null)
     if (schemaChanges.length === 0) return this.#applyRows(rows)
     const remaining = new RowDelta()
     remaining.addAll(rows)
-    for (const { service, sql, params } of schemaChanges) {
+    let count = 0
+    for (const { service, sql, params, laterTables } of schemaChanges) {
+      if (laterTables !== undefined) {
+        this.#prepared.port.clock(committedUs)
+        count += this.#applyEarlierRows(remaining, laterTables)
+      }
       // This can fail for an object that only the primary has, such as a temporary table.
       this.#connection.execute(this.#getSession(service), sql, params)
       // CREATE TABLE AS has already filled the table.
@@ -92,7 +129,22 @@ export class ReplicaStore {
         remaining.add(schema, table, row, -1)
     }
     this.#applier.forgetColumns()
-    return this.#applyRows(remaining)
+    return count + this.#applyRows(remaining)
+  }
+
+  /** Moves the rows that a materialized view must include from `remaining` to their tables. */
+  #applyEarlierRows(remaining: RowDelta, laterTables: readonly string[]): number {
+    let count = 0
+    this.#applier.forgetColumns()
+    for (const changes of remaining.listTables()) {
+      if (laterTables.includes(changes.table.toLowerCase())) continue
+      const outcome = this.#applier.apply(changes)
+      // The rows may need a later schema change.
+      if (typeof outcome !== 'number') continue
+      count += outcome
+      changes.counts.clear()
+    }
+    return count
   }
 
   #applyRows(delta: RowDelta): number {
@@ -108,7 +160,7 @@ export class ReplicaStore {
 
   /** Ensures that the next read does not pay for the pages that were accessed before it. */
   #discardPageCounts(): void {
-    this.#executor.reset([])
+    this.#executor.resetPageCounts()
   }
 
   #getSession(service: string): DbSession {

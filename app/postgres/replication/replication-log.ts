@@ -1,7 +1,9 @@
 import { classifyStatement } from '../embedded/classify-statement.ts'
+import { TableAccessAnalyzer } from '../races/table-access.ts'
 import type { DatabaseJob, DbTransaction } from '../session-types.ts'
 import { splitSqlScript } from '../sql/tokenizer.ts'
 import type { EncodedSqlParams } from '../wire/encode-params.ts'
+import { replicationWarnings } from './replication-warnings.ts'
 import { RowDelta } from './row-delta.ts'
 
 /** A statement that replicas execute themselves, because its effect is not a change of rows. */
@@ -9,6 +11,8 @@ export interface SchemaChange {
   readonly service: string
   readonly sql: string
   readonly params: EncodedSqlParams
+  /** If it fills a materialized view, the tables that its transaction writes only afterward. */
+  readonly laterTables?: readonly string[]
 }
 
 export interface ReplicatedTransaction {
@@ -19,11 +23,12 @@ export interface ReplicatedTransaction {
 
 const schemaCommands = new Set('create alter drop grant revoke refresh analyze vacuum'.split(' '))
 
-function listSchemaChanges({ control, sql, params, session }: DatabaseJob): SchemaChange[] {
-  const statements = control === 'migrate' ? splitSqlScript(sql).map((part) => part.sql) : [sql]
-  return statements
-    .filter((text) => schemaCommands.has(classifyStatement(text).command))
-    .map((text) => ({ service: session.service, sql: text, params: params ?? [] }))
+const isSchemaChange = ({ sql }: SchemaChange): boolean =>
+  schemaCommands.has(classifyStatement(sql).command)
+
+function listStatements({ control, sql, params, session }: DatabaseJob): SchemaChange[] {
+  const texts = control === 'migrate' ? splitSqlScript(sql).map((part) => part.sql) : [sql]
+  return texts.map((text) => ({ service: session.service, sql: text, params: params ?? [] }))
 }
 
 /**
@@ -37,6 +42,12 @@ export class ReplicationLog {
   /** The rows that the current job has committed. */
   #rows = new RowDelta()
   readonly #uncommitted = new WeakMap<DbTransaction, SchemaChange[]>()
+  readonly #analyzer = new TableAccessAnalyzer()
+  readonly #warn: (job: DatabaseJob, message: string) => void
+
+  constructor(warn: (job: DatabaseJob, message: string) => void) {
+    this.#warn = warn
+  }
 
   get endPosition(): number {
     return this.startPosition + this.#transactions.length
@@ -71,12 +82,29 @@ export class ReplicationLog {
   /** Returns the schema changes that a job has committed. */
   #collectSchemaChanges(job: DatabaseJob): SchemaChange[] {
     const { control, transaction, error, hasCommitted } = job
+    if (control === 'migrate') this.#analyzer.define(job.sql)
     // A migration that was applied earlier commits nothing.
     if (error !== null || (control === 'migrate' && !hasCommitted)) return []
-    if (transaction === null) return listSchemaChanges(job)
-    const earlier = this.#uncommitted.get(transaction) ?? []
-    if (control === 'commit') return earlier
-    this.#uncommitted.set(transaction, [...earlier, ...listSchemaChanges(job)])
+    if (transaction === null) return this.#selectSchemaChanges(listStatements(job), job)
+    const statements = this.#uncommitted.get(transaction) ?? []
+    if (control === 'commit') return this.#selectSchemaChanges(statements, job)
+    if (classifyStatement(job.sql).kind === 'rollbackTo' && statements.some(isSchemaChange))
+      this.#warn(job, replicationWarnings.savepoint)
+    statements.push(...listStatements(job))
+    this.#uncommitted.set(transaction, statements)
     return []
+  }
+
+  #selectSchemaChanges(statements: readonly SchemaChange[], job: DatabaseJob): SchemaChange[] {
+    const listWrites = (from: number, to?: number): string[] =>
+      statements.slice(from, to).flatMap(({ sql }) => this.#analyzer.analyze(sql).writes)
+    return statements.flatMap((statement, i) => {
+      if (!isSchemaChange(statement)) return []
+      if (!/\b(?:refresh|create)\s+materialized\b/i.test(statement.sql)) return statement
+      const [earlier, later] = [listWrites(0, i), listWrites(i + 1)]
+      const laterTables = later.filter((table) => !earlier.includes(table))
+      if (laterTables.length < later.length) this.#warn(job, replicationWarnings.refresh)
+      return { ...statement, laterTables }
+    })
   }
 }

@@ -21,9 +21,10 @@ export class RowDelta {
     this.#tables.set(key, delta)
   }
 
-  addAll(other: RowDelta): void {
+  /** A `sign` of -1 adds the inverse. */
+  addAll(other: RowDelta, sign = 1): void {
     for (const { schema, table, counts } of other.listTables())
-      for (const [row, count] of counts) this.add(schema, table, row, count)
+      for (const [row, count] of counts) this.add(schema, table, row, sign * count)
   }
 
   /** Returns the tables that have changed. */

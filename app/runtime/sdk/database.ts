@@ -47,13 +47,13 @@ export function createDatabaseBindings(
     sql: string,
     argument: unknown,
     transaction: DbTransaction | null,
-    readsReplica = false,
+    purpose?: 'replica' | 'position',
   ): Promise<unknown> => {
     if (!instance.alive) return createNeverSettlingPromise()
     if (databases === null || instance.service.database === null) {
       throw new TypeError(describeMissingDatabase(service))
     }
-    const queryName = readsReplica ? 'db.queryReplica' : 'db.query'
+    const queryName = purpose === 'replica' ? 'db.queryReplica' : 'db.query'
     const site = { sim, instance, name: control === 'migrate' ? 'db.migrate' : queryName, line }
     checkArgument(site, 'sql', commonArgumentRules.string, sql)
     const refusal = instance.meter && findNonDurableSqlProblem(sql)
@@ -70,7 +70,8 @@ export function createDatabaseBindings(
       tracedParams: argument,
       transaction,
       line,
-      ...(readsReplica && { replica: databases.chooseReplica(instance) }),
+      ...(purpose === 'position' && { readsPosition: true }),
+      ...(purpose === 'replica' && { replica: databases.chooseReplica(instance) }),
     }
     const promise = new Promise<QueryResult>((resolve, reject) => {
       const onError = (fields: DatabaseErrorFields) => {
@@ -139,12 +140,19 @@ export function createDatabaseBindings(
   }
   const $queryReplica = (line: number, sql: string, params?: unknown) => {
     requireReplicas('db.queryReplica')
-    return execute('none', line, sql, params, null, true)
+    return execute('none', line, sql, params, null, 'replica')
   }
   const $currentPosition = async (line: number) => {
     requireReplicas('db.currentPosition')
     const { request } = sim
-    const { rows } = (await $query(line, currentPositionSql)) as QueryResult
+    const { rows } = (await execute(
+      'none',
+      line,
+      currentPositionSql,
+      undefined,
+      null,
+      'position',
+    )) as QueryResult
     sim.request = request
     return (rows[0] as { position: number }).position
   }

@@ -22,10 +22,13 @@ export function StagePicker(props: {
         const stage = index + 1
         const isPassed = stage <= passedStages
         const version = findEarlierPassVersion(results, stage)
-        const label =
+        const isProvisional =
+          isPassed && !results.some((one) => one.passed && one.complete && one.stage >= stage)
+        const pass =
           version === undefined
             ? t('challenge.passed', { stage })
             : t('challenge.passedUnder', { stage, version })
+        const label = isProvisional ? `${pass} (${t('postgres.provisional')})` : pass
         return (
           <Button
             key={stage}
@@ -36,6 +39,9 @@ export function StagePicker(props: {
             {t('challenge.stage', { stage })}
             {version !== undefined && (
               <span className="dim">{t('challenge.version', { version })}</span>
+            )}
+            {isProvisional && stage === selected && (
+              <span className="dim">{t('postgres.provisional')}</span>
             )}
           </Button>
         )

@@ -108,6 +108,8 @@ export function StageResult(props: {
 function formatVerdict(stage: number, result: DesignResult | undefined): string {
   if (result === undefined) return t('challenge.notSubmitted')
   if (result.error) return t('challenge.couldNotRun')
+  if (result.passed && !result.complete)
+    return `${t('challenge.passed', { stage })} (${t('postgres.provisional')})`
   return result.passed ? t('challenge.passed', { stage }) : t('challenge.failed', { stage })
 }
 

@@ -52,7 +52,7 @@ export function ResultPanel(props: ResultProps) {
 export function announceResult({ attempt, verdict, report: { failure } }: ExerciseState): string {
   if (attempt === null) return ''
   if (isBeingGraded(attempt)) return t('exercise.checking')
-  if (verdict?.solved) return t('exercise.allRunsPassed', { runs: verdict.runs })
+  if (verdict?.solved) return formatPass(verdict)
   return `${t('exercise.notSolved')} ${failure?.exception?.message ?? failure?.observed ?? attempt.problem}`
 }
 
@@ -161,6 +161,10 @@ export function Reproduction({ state: { attempt } }: { state: ExerciseState }) {
   )
 }
 
+function formatPass({ runs, races }: NonNullable<ExerciseState['verdict']>): string {
+  return t(races?.untested ? 'exercise.provisionalPass' : 'exercise.allRunsPassed', { runs })
+}
+
 function Success({ state, solvedFigure, momentButton }: ResultProps) {
   const { contents, exercise, task, verdict, solution, results } = state
   const next = findUnsolvedExercise(contents, exercise)
@@ -173,7 +177,7 @@ function Success({ state, solvedFigure, momentButton }: ResultProps) {
       <NextStep next={next} hasCards={contents.cards.length > 0} />
     </>
   )
-  const heading = t('exercise.allRunsPassed', { runs: verdict!.runs })
+  const heading = formatPass(verdict!)
   return (
     <Panel tone="solved" heading={heading} actions={actions} aside={<AnswerOutput state={state} />}>
       <UntestedRaces

@@ -117,13 +117,16 @@ function Navigation({ state }: { state: ExerciseState }) {
 
 function SolvedLabel({ state: { contents, exercise, results, report } }: { state: ExerciseState }) {
   // The lab is not loaded again when the exercise is solved, but its results are.
-  const isSolvedHere = results.some(({ solved }) => solved)
+  const passes = results.filter(({ solved }) => solved)
+  const isSolvedHere = passes.length > 0
+  const isProvisional = isSolvedHere && passes.every(({ provisional }) => provisional)
   const revision = isSolvedHere ? undefined : contents.solvedElsewhere?.[exercise.id]
   if (revision !== undefined) return `· ${t('revisions.solvedIn', { revision })}`
   return (
     <span className="solve-solved">
       <Icon name="check" size={14} />
       {t(report.failure ? 'exercise.solvedBefore' : 'exercise.solved')}
+      {isProvisional && ` (${t('postgres.provisional')})`}
       {exercise.level !== 'warm-up' && <ExerciseStars results={results} />}
     </span>
   )

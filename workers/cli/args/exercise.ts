@@ -14,6 +14,7 @@ export interface ExerciseArgs {
   readonly show: 'task' | 'hint' | 'solution'
   readonly json: boolean
   readonly failOnViolation?: true
+  readonly requireRaceTests?: true
 }
 
 /** Throws a {@link UsageError} for missing or conflicting arguments. */
@@ -42,6 +43,9 @@ export function parseExerciseArgs(
   const failOnViolation = flagValues.has('fail-on-violation')
   if (failOnViolation && code === null)
     throw new UsageError('--fail-on-violation needs an answer to grade. Add --code DIR.')
+  const requireRaceTests = flagValues.has('require-race-tests')
+  if (requireRaceTests && code === null)
+    throw new UsageError('--require-race-tests needs an answer to grade. Add --code DIR.')
   const show = flagValues.has('hint') ? 'hint' : flagValues.has('solution') ? 'solution' : 'task'
   const json = flagValues.has('json')
   return {
@@ -52,6 +56,7 @@ export function parseExerciseArgs(
     json,
     ...(start === undefined ? {} : { start }),
     ...(failOnViolation && { failOnViolation }),
+    ...(requireRaceTests && { requireRaceTests }),
     ...parseRevisionArg(flagValues),
   }
 }

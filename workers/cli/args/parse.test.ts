@@ -131,7 +131,9 @@ test('recognizes a request for the version', () => {
 })
 
 test('recognizes a request for help in any position', () => {
-  for (const line of ['help', '--help', '-h', 'run --help', 'sweep x -h']) {
+  for (const line of ['sweep --help', 'sweep x -h', 'help sweep'])
+    expect(parseLine(line)).toEqual({ command: 'help', topic: 'sweep' })
+  for (const line of ['help', '--help', '-h']) {
     expect(parseLine(line)).toEqual({ command: 'help' })
   }
 })

@@ -29,7 +29,8 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
     rest.includes('--help') ||
     rest.includes('-h')
   ) {
-    return { command: 'help' }
+    const topic = [command, rest[0] ?? ''].find((name) => Object.hasOwn(flagsByCommand, name))
+    return { command: 'help', ...(topic && { topic }) }
   }
   if (command === '--version') return { command: 'version' }
   if (!Object.hasOwn(flagsByCommand, command)) {

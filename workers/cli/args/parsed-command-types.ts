@@ -31,7 +31,8 @@ export interface RunArgs {
 
 /** A parsed command. */
 export type CliRequest =
-  | { readonly command: 'help' | 'version' }
+  | { readonly command: 'help'; readonly topic?: string }
+  | { readonly command: 'version' }
   | { readonly command: 'list' | 'postgres'; readonly json: boolean }
   | {
       readonly command: 'new' | 'types'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { flagsByCommand } from './flags.ts'
-import { cliHelpText } from './usage.ts'
+import { cliHelpText, formatCommandHelp } from './usage.ts'
 
 test.each(Object.entries(flagsByCommand))(
   'the usage text lists every flag of %s',
@@ -17,4 +17,11 @@ test.each(Object.entries(flagsByCommand))(
 
 test('the usage text fits in 100 columns', () => {
   expect(cliHelpText.split('\n').filter((line) => line.length > 100)).toEqual([])
+})
+
+test('the help of a command lists exactly its own options', () => {
+  for (const [command, flags] of Object.entries(flagsByCommand)) {
+    const rows = formatCommandHelp(command).matchAll(/^ {2}(?:-\w, )?--([\w-]+)/gm)
+    expect([...new Set([...rows].map(([, name]) => name))]).toEqual(Object.keys(flags))
+  }
 })

@@ -45,6 +45,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   },
 }
 
+const labHelp = '<lab> is the ID of a shipped lab, or the path of a folder that contains lab.ts.'
 const descriptionColumn = 30
 
 /** Formats a row with two columns. After a long first column, the description starts a new line. */
@@ -79,6 +80,26 @@ function formatCommand(command: CliCommandName): string {
   ].join('\n')
 }
 
+/** Returns the help of one command, with every option that it accepts. */
+export function formatCommandHelp(name: string): string {
+  const command = name as CliCommandName
+  const forms = Object.entries(commandForms[command])
+  return [
+    ...forms.flatMap(([syntax, description], i) => [
+      `${i === 0 ? 'Usage:' : '   or:'} ${cliCommandPrefix} ${syntax} [options]`,
+      ...description.split('\n').map((line) => `         ${line}`),
+    ]),
+    ...(forms.some(([syntax]) => syntax.includes('<lab>')) ? ['', labHelp] : []),
+    '',
+    'Options:',
+    ...Object.entries(flagsByCommand[command]).map(([flag, definition]) =>
+      formatFlag(2, flag, definition),
+    ),
+    '',
+    `For all commands and the exit codes, run: ${cliCommandPrefix} --help`,
+  ].join('\n')
+}
+
 const commands = Object.keys(commandForms) as CliCommandName[]
 const runFlagRows = Object.entries(runFlags).map(([name, flag]) => formatFlag(2, name, flag))
 
@@ -90,7 +111,7 @@ export const cliHelpText = `Usage: ${cliCommandPrefix} <command> [options]
 
 To open the app: ${openAppCommand} ${appOptions}
 
-<lab> is the ID of a shipped lab, or the path of a folder that contains lab.ts.
+${labHelp}
 
 Commands:
 ${commands.map(formatCommand).join('\n\n')}
@@ -101,7 +122,7 @@ ${runFlagRows.join('\n')}
 Other options:
 ${formatFlag(2, 'json', jsonFlag)}
 ${formatFlag(2, 'fail-on-violation', failOnViolationFlag)}
-${formatFlag(2, 'help', { short: 'h', help: 'Show this help.' })}
+${formatFlag(2, 'help', { short: 'h', help: 'Show this help, or after a command, the help of that command.' })}
 ${formatFlag(2, 'version', { help: 'Show the version of Orrery.' })}
 
 Exit codes:

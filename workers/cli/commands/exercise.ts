@@ -16,7 +16,7 @@ import { formatTask, formatVerdict } from '../output/exercise-report.ts'
 import { formatLabArgument, formatProblemLine } from '../output/run-report.ts'
 import { groupDigits, wrapText } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
-import { reportVerdict } from '../output/violation-exit-code.ts'
+import { listRaceGaps, reportVerdict } from '../output/violation-exit-code.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { previewCodeFolder, readCodeFolder } from '../read-code-folder.ts'
 import {
@@ -96,7 +96,7 @@ async function grade(
   context: CliCommandContext,
   { lab, description, solutions }: DescribedLab,
   exercises: readonly Exercise[],
-  { code: from, exercise, json, failOnViolation }: ExerciseRequest,
+  { code: from, exercise, json, failOnViolation, requireRaceTests }: ExerciseRequest,
 ): Promise<number> {
   const { terminal, supervisor } = context
   const verdicts: ExerciseVerdict[] = []
@@ -130,10 +130,11 @@ async function grade(
   if (json) await terminal.print(stringifyLosslessJson(exercise === null ? verdicts : verdicts[0]))
   const broken = verdicts.find(({ error }) => error !== null)?.error
   if (broken === undefined) {
-    if (!failOnViolation) return 0
+    const gaps = requireRaceTests ? [...new Set(verdicts.flatMap(listRaceGaps))] : []
+    if (!failOnViolation) return reportVerdict(terminal, { violations: [], gaps })
     const unsolved = exercises.filter((_, index) => !verdicts[index]!.solved)
     const violations = unsolved.map(({ title }) => `The exercise "${title}" is not solved.`)
-    return reportVerdict(terminal, { violations, gaps: [] })
+    return reportVerdict(terminal, { violations, gaps })
   }
   terminal.printError(terminal.style('red', formatProblemLine(broken!)))
   return 1

@@ -16,6 +16,7 @@ import type { ChallengeArgs } from '../args/challenge.ts'
 import { formatProblemLine, formatUncaughtErrorsSection } from '../output/run-report.ts'
 import { formatCheckStory } from '../output/story-report.ts'
 import { formatDesignVerdict } from '../output/verdict-report.ts'
+import { reportVerdict } from '../output/violation-exit-code.ts'
 import { readDesignFolder } from '../read-design-folder.ts'
 import { assertKnownName, type CliCommandContext } from '../resolve-run-arguments.ts'
 import { addRowChanges } from './run.ts'
@@ -74,6 +75,10 @@ export async function judgeDesignFolder(
     terminal.printError(terminal.style('red', formatProblemLine(verdict.error)))
     return 1
   }
+  if (args.requireRaceTests && verdict.provisional) {
+    const gaps = new Set(verdict.requirements.flatMap(({ reason }) => reason ?? []))
+    return reportVerdict(terminal, { violations: [], gaps: [...gaps] })
+  }
   if (!args.failOnViolation) return 0
   return verdict.passed ? (verdict.complete ? 0 : 4) : 3
 }
@@ -103,5 +108,5 @@ function formatConclusion(
 ): string {
   const subject = action === 'run' ? 'The practice run' : `Stage ${stage}`
   if (!passed) return `✗ ${subject} failed.`
-  return `✓ ${subject} passed${complete ? '' : ', but a requirement was not evaluated'}.`
+  return `✓ ${subject} passed${complete ? '' : ', but a requirement was not evaluated. The pass is provisional until the race tests have run'}.`
 }

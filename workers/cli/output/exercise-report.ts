@@ -98,8 +98,11 @@ export function formatVerdict(
   const { solved, runs, failed, error, waived, variant } = verdict
   const { id, alias = id, title, success } = exercise
   const name = `${title}${terminal.style('dim', ` · ${alias}`)}`
+  const pass = verdict.races?.untested
+    ? terminal.style('yellow', '✓ solved (provisional)')
+    : terminal.style('green', '✓ solved')
   const head = solved
-    ? `${terminal.style('green', '✓ solved')}   ${name} (${pluralize(runs, 'run')} passed)`
+    ? `${pass}   ${name} (${pluralize(runs, 'run')} passed)`
     : `${terminal.style('red', '✗ failed')}   ${name}`
   const advice = formatSection(
     terminal,

@@ -95,7 +95,10 @@ export function formatSweepFindings(
   const head = `${count} (${formatSignificantDigits(result.perSecond)} per second)${races}`
   const verdict =
     result.violations === 0
-      ? terminal.style('green', 'no check failed')
+      ? terminal.style(
+          untested ? 'yellow' : 'green',
+          `no check failed${untested ? ' (provisional)' : ''}`,
+        )
       : terminal.style('red', `${groupDigits(result.violations)} failed a check`)
   const lines = ['', `${head}: ${verdict}`, ...formatCaveats(result)]
   for (const line of untested ? wrapText(untested.message, terminal.width - 4) : [])

@@ -58,9 +58,11 @@ export function formatPartReport(terminal: Terminal, lab: LabFiles, part: PartRe
   return lines
 }
 
-function formatStatus(terminal: Terminal, { findings, skipped, error }: PartReport): string {
+function formatStatus(terminal: Terminal, { findings, skipped, error, races }: PartReport): string {
   if (skipped) return terminal.style('yellow', 'skipped')
   const count = pluralize(findings.length, 'finding')
   if (error !== null) return terminal.style('red', `incomplete, ${count} so far`)
+  if (findings.length === 0 && races?.untested)
+    return terminal.style('yellow', 'passed (provisional)')
   return findings.length === 0 ? terminal.style('green', 'passed') : terminal.style('red', count)
 }

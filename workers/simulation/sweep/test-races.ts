@@ -23,7 +23,7 @@ const noServer: RaceTestSummary['untested'] = {
   reason: 'no-server',
   message:
     'Races between transactions were not tested, because no PostgreSQL server was found. ' +
-    'To install one, run “orrery postgres install”.',
+    'A pass is therefore provisional. To install a server, run “orrery postgres install”.',
 }
 
 /** The outcome of a run, with only the results of its invariants. */

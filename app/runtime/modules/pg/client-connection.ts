@@ -24,9 +24,10 @@ export interface ClientEnvironment {
   readonly startTimer: (task: () => void, ms: number) => () => void
 }
 
-/** Options that select or secure a connection are ignored. See also {@link StartupSettings}. */
+/** See also {@link StartupSettings} and `resolveConnectionTarget`. */
 export interface ClientConfig {
   readonly connectionString?: string
+  readonly password?: unknown
   readonly types?: TypeParsers
   readonly connectionTimeoutMillis?: number
 }

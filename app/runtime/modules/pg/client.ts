@@ -1,5 +1,5 @@
 /** The public interface of `pg.Client`. */
-import { reportRefusal } from '../../report-refusal.ts'
+import { reportRefusal, warnAtRunningCode } from '../../report-refusal.ts'
 import {
   type ClientConfig,
   ClientConnection,
@@ -10,7 +10,10 @@ import {
 import { escapeLiteral } from './escape.ts'
 import type { TypeParser, TypeParsers } from './results.ts'
 
-export type EventEmitterClass = new () => { emit(event: string, ...args: unknown[]): boolean }
+export type EventEmitterClass = new () => {
+  emit(event: string, ...args: unknown[]): boolean
+  on(event: string, listener: unknown): unknown
+}
 
 export interface TypeOverrides extends TypeParsers {
   setTypeParser(oid: number, format: string | TypeParser, parser?: TypeParser): void
@@ -54,6 +57,18 @@ export function createClientClass(
       this.#connection = new ClientConnection(environment, options, (event, ...args) =>
         this.emit(event, ...args),
       )
+    }
+
+    override on(event: string, listener: unknown): unknown {
+      if (event === 'notice' || event === 'notification') {
+        warnAtRunningCode(
+          `A pg client never emits '${event}' in the simulation, although it does in production. Read the information with a query instead.`,
+        )
+      }
+      return super.on(event, listener)
+    }
+    addListener(event: string, listener: unknown): unknown {
+      return this.on(event, listener)
     }
 
     get processID(): number | null {

@@ -1,6 +1,7 @@
 /** The database session of one `pg` client. It sends statements and tracks their transaction. */
 
 import type { ServiceInstance } from '../../../engine/instances/instance.ts'
+import { warnAboutLimit } from '../../../engine/limit-warnings.ts'
 import type { Simulation } from '../../../engine/simulation.ts'
 import { locateLine } from '../../../engine/source-locations.ts'
 import type { DriverOptions } from '../../../postgres/driver-options.ts'
@@ -17,6 +18,7 @@ import {
   type DatabaseErrorFields,
   type DriverResult,
 } from '../../../postgres/wire/response-parser.ts'
+import { resolveConnectionTarget } from './connection-target.ts'
 import { planQuery, type QueryStep } from './plan-query.ts'
 import type { PreparedValue } from './prepare-value.ts'
 import type { StartupSettings } from './startup-settings.ts'
@@ -112,6 +114,16 @@ export class DriverSession {
   }
 
   connect(query: DriverQuery, done: (error: DatabaseErrorFields | null) => void): void {
+    const [sim, instance, { read, error }] = [this.#sim, this.#instance, this.#startup]
+    const target = resolveConnectionTarget(
+      read,
+      instance,
+      this.#port.listReplicas?.(instance) ?? [],
+    )
+    const refusals = error?.code === '0A000' ? [`${error.message}.`] : []
+    for (const message of [...target.warnings, ...refusals])
+      warnAboutLimit({ sim, instance, line: query.line }, message)
+    this.#session.replica = target.replica
     this.#send('connect', '', query, done)
   }
 

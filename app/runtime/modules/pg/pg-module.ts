@@ -41,7 +41,12 @@ export function createPgModule(context: BuiltinModuleContext): object {
     sim,
     instance,
     readParameters: (config) =>
-      createParameterReader({ ...config }, loadModule('process').env as ModuleExports, defaults),
+      // The pool makes the password non-enumerable.
+      createParameterReader(
+        { ...config, password: config.password },
+        loadModule('process').env as ModuleExports,
+        defaults,
+      ),
     createProcessId: () => instance.lane * processIdsPerInstance + ++connectionCount,
     DatabaseError: createDatabaseErrorClass(),
     nextTick: loadModule('process').nextTick as ClientEnvironment['nextTick'],

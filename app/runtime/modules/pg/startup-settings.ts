@@ -4,10 +4,13 @@ import { tokenizeSqlStatements } from '../../../postgres/sql/tokenizer.ts'
 import type { DatabaseErrorFields } from '../../../postgres/wire/response-parser.ts'
 import { escapeLiteral } from './escape.ts'
 
+const addressPattern =
+  /^\w+:\/\/(?:(?<user>[^:/?]+)?(?::(?<password>[^/?]*))?@)?(?<host>\[.*?\]|[^:/?#]+)?(?::(?<port>\d+))?(?:\/(?<database>[^?#]+))?/
 const timeoutNames = ['statement_timeout', 'lock_timeout', 'idle_in_transaction_session_timeout']
 /** `SET` would treat the whole value of these lists as one name. */
 const listNames = ['search_path', 'temp_tablespaces']
 const environmentNames: Readonly<Record<string, string>> = {
+  host: 'PGHOST',
   options: 'PGOPTIONS',
   application_name: 'PGAPPNAME',
 }
@@ -24,7 +27,9 @@ export function createParameterReader(
   environment: Parameters,
   defaults: Parameters,
 ): ParameterReader {
-  const [, query = ''] = /\?([^#]*)/.exec(String(config.connectionString ?? '')) ?? []
+  const url = String(config.connectionString ?? '')
+  const address = addressPattern.exec(url)?.groups ?? {}
+  const [, query = ''] = /\?([^#]*)/.exec(url) ?? []
   const fromUrl = new Map(
     query.split('&').map((pair) => {
       const [name = '', ...value] = pair.split('=').map(decodeQueryText)
@@ -32,7 +37,7 @@ export function createParameterReader(
     }),
   )
   return (name) =>
-    (fromUrl.get(name) ?? config[name]) ||
+    (fromUrl.get(name) ?? address[name] ?? config[name]) ||
     (name in environmentNames && environment[environmentNames[name]!]) ||
     defaults[name]
 }
@@ -49,10 +54,12 @@ function decodeQueryText(text: string): string {
 export class StartupSettings {
   /** The reason why PostgreSQL would refuse the connection, or null. */
   readonly error: DatabaseErrorFields | null
+  readonly read: ParameterReader
   /** Maps the name of each setting to its value. */
   readonly #values = new Map<string, string | number>()
 
   constructor(read: ParameterReader) {
+    this.read = read
     this.error = this.#addOptions(String(read('options') || ''))
     const applicationName = read('application_name') || read('fallback_application_name')
     if (applicationName) this.#values.set('application_name', String(applicationName))

@@ -1,0 +1,89 @@
+/** Warnings about SQL whose result depends on a difference between a read replica and a hot standby. */
+import type { DatabaseJob } from '../session-types.ts'
+import { splitSqlScript } from '../sql/tokenizer.ts'
+import { replicationFunctionPattern } from './standby-sql.ts'
+
+export const replicationWarnings = {
+  cursor:
+    'The read replica applied changes while this transaction had a cursor. The simulation opens the cursor again and keeps its snapshot for the whole transaction, which a hot standby does not do. Give the cursor an ORDER BY, and use REPEATABLE READ.',
+  conflict:
+    'The read replica canceled this transaction because it applied a schema change. A hot standby does that only if the transaction holds a conflicting lock for longer than max_standby_streaming_delay. Retry the transaction after the error 40001.',
+  idle: 'This transaction was idle on a read replica for longer than its timeout. A hot standby would have closed the connection, but the simulation does not. End the transaction sooner.',
+  refresh:
+    'This transaction writes a table both before and after it refreshes a materialized view. On a read replica, the view includes the later writes, but on a hot standby it does not. Refresh the view last.',
+  savepoint:
+    'A read replica repeats a schema change even if ROLLBACK TO SAVEPOINT has undone it, which a hot standby does not do. Change the schema in a separate transaction.',
+  diskLoss:
+    'This read replica returned to its initial contents when its primary lost its disk. A hot standby would keep its data, and you could promote it. To keep the data in the simulation, use a crash without losesDisk.',
+} as const
+
+type Rule = readonly [pattern: RegExp, message: string]
+
+const commonRules: readonly Rule[] = [
+  [
+    /\b(?:pg_stat_replication|pg_stat_wal_receiver|pg_replication_slots|pg_wal_replay_\w+|pg_is_wal_replay_paused|pg_promote|in_hot_standby)\b/i,
+    'The views, settings, and control functions of replication, such as pg_stat_replication and pg_promote(), do not know the simulated read replicas. Use pg_is_in_recovery(), or compare pg_current_wal_lsn() with pg_last_wal_replay_lsn().',
+  ],
+]
+
+const primaryRules: readonly Rule[] = [
+  ...commonRules,
+  [
+    /\bsynchronous_commit\b.*\bremote_/is,
+    'Read replicas are always asynchronous in the simulation, so synchronous_commit does not wait for them as it does for a synchronous standby. Wait until pg_last_wal_replay_lsn() reaches the position of the commit.',
+  ],
+  [
+    /^(?:do|create\s+(?:or\s+replace\s+)?(?:function|procedure))\b.*\b(?:refresh\s+materialized|(?:create|alter|drop)\s+(?:unique\s+|materialized\s+)?(?:table|index|view))\b/is,
+    'A read replica does not repeat a schema change or the refresh of a materialized view that a function or a DO block makes during the run, although a hot standby receives it. Send it as a separate statement.',
+  ],
+  [
+    new RegExp(String.raw`^(?:create|alter|prepare)\b.*${replicationFunctionPattern.source}`, 'is'),
+    'In a stored definition, functions such as pg_current_wal_lsn() and pg_last_wal_replay_lsn() do not report the state of the simulated replicas. Call them directly in a query.',
+  ],
+  [
+    /^create\s+materialized\b.*\b(?:(?:now|random|clock_timestamp|gen_random_uuid)\s*\(|current_timestamp)/is,
+    'A read replica computes this materialized view itself, so its times and random values can differ from those of the primary. A hot standby has an exact copy. Store such values in a table.',
+  ],
+  [
+    /^(?:create|alter\s+table\s+\S+\s+set)\s+unlogged\b/i,
+    'A read replica receives the rows of this unlogged table, but a hot standby cannot read such a table. Read it on the primary, or remove UNLOGGED.',
+  ],
+]
+
+const replicaRules: readonly Rule[] = [
+  ...commonRules,
+  [
+    /\b(?:last_value\b(?!\s*\()|pg_sequences\b|pg_sequence_last_value\b|from\s+\S+_seq\b)/i,
+    'A read replica does not receive the values of sequences, although a hot standby does. Read the sequence on the primary.',
+  ],
+  [
+    /\b(?:xmin|txid_\w+|pg_current_(?:xact_id|snapshot))\b/i,
+    'A read replica has its own transaction IDs, but a hot standby has those of its primary. Use a version column instead.',
+  ],
+  [
+    /\bpg_(?:try_)?advisory_/i,
+    'Advisory locks do not make sessions wait on a read replica. On a hot standby they do, but they do not exclude the sessions of other servers. Take the lock on the primary.',
+  ],
+  [
+    /(?:default_transaction_isolation|session\s+characteristics).*serializable/is,
+    'A read replica accepts SERIALIZABLE as a default, but on a hot standby every query then fails. Use REPEATABLE READ.',
+  ],
+]
+
+const sessionlessRules: readonly Rule[] = [
+  ...replicaRules,
+  [
+    /^set\b|^select\s+set_config\b/i,
+    'db.queryReplica discards a setting after the statement. To keep it for a session, connect a pg client to the replica.',
+  ],
+]
+
+export function findReplicationWarnings(
+  { sql, session }: DatabaseJob,
+  isReplica: boolean,
+): string[] {
+  const rules = isReplica ? (session.isDriver ? replicaRules : sessionlessRules) : primaryRules
+  return splitSqlScript(sql).flatMap((statement) =>
+    rules.filter(([pattern]) => pattern.test(statement.sql)).map(([, message]) => message),
+  )
+}

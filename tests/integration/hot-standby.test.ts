@@ -1,0 +1,134 @@
+/** Tests that ordinary code for a hot standby works on a read replica, or else causes a warning. */
+import { afterAll, expect, test } from 'vitest'
+import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
+import { runProgram } from '../libraries/run-program.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { createDatabaseSpec, type DatabaseLab } from '../support/database-lab.ts'
+
+const supervisor = createRealSupervisor()
+afterAll(() => supervisor.close())
+
+const migration = `create table posts (id serial primary key);
+  create materialized view totals as select count(*)::int as n from posts`
+const prelude = `const pool = new Pool({ host: 'main-replica-1' })
+  pool.on('error', () => log('lost'))
+  const write = (to = db) => to.query('insert into posts default values')
+  const show = async (from, ...statements) => {
+    for (const sql of statements)
+      log(await from.query(sql).then(({ rows, command }) => rows[0] ? Object.values(rows[0]).join() : command, (error) => error.code))
+  }
+  const count = 'select count(*) from posts'\n`
+
+async function run(
+  code: string,
+  { options = '', imports = '', ...lab }: Partial<DatabaseLab> = {},
+) {
+  const spec = createDatabaseSpec({
+    ...{ ...lab, migration, code: prelude + code },
+    options: `readReplicas: { main: 1 }, replicationDelayMs: 200, ${options}`,
+    imports: `import { Pool } from 'pg'; ${imports}`,
+  })
+  const { texts, result } = await runProgram(supervisor, spec)
+  expect(result.error).toBeNull()
+  return [texts.join(' '), ...result.remarks.map(({ message }) => message)]
+}
+
+const refresh = "await tx.query('refresh materialized view totals')"
+const cases: readonly (readonly [name: string, code: string, expected: string])[] = [
+  [
+    'a pool lags',
+    `await write(); await show(new Pool({ connectionString: 'postgres://main-replica-1:5432/main' }), count)
+    await sleep(300); await show(pool, count, 'select pg_is_in_recovery()')`,
+    '0 1 true',
+  ],
+  [
+    'a replica refuses what a standby refuses',
+    `await show(await pool.connect(), 'delete from posts', 'select from posts for update', 'create temp table t ()', 'analyze',
+      'begin read write', 'begin isolation level serializable', 'select pg_current_wal_lsn()', 'discard all',
+      'begin', 'set transaction read write', count, 'commit')`,
+    '25006 25006 25006 25006 0A000 0A000 55000 DISCARD BEGIN 0A000 25P02 ROLLBACK',
+  ],
+  [
+    'the replay reaches the position of a commit',
+    `await write(); const { rows: [{ position }] } = await db.query('select pg_current_wal_lsn() as position')
+    const text = 'select pg_last_wal_replay_lsn() >= $1 as ok, pg_last_xact_replay_timestamp() < now() as past'
+    for (const ms of [0, 300]) {
+      await sleep(ms); await show(pool, { name: 'wait', text, values: [position] })
+      log(String((await db.queryReplica(text, [position])).rows[0].ok))
+    }`,
+    'false, false true,true true',
+  ],
+  [
+    'a materialized view has the writes that preceded its refresh',
+    `await db.transaction(async (tx) => { await write(tx); ${refresh} })
+    await sleep(300); await show(pool, 'table totals')
+    await db.transaction(async (tx) => { ${refresh}; await write(tx) })
+    await sleep(300); await show(pool, 'table totals', count)`,
+    '1 1 2',
+  ],
+  [
+    'transactions have their own snapshots and block nothing',
+    `const [a, b] = [await pool.connect(), await pool.connect()]
+    await a.query('begin'); await b.query('begin'); await a.query('set transaction isolation level repeatable read')
+    for (let i = 0; i < 3; i++) { await write(); await sleep(300); await show(b, count); await show(a, count) }
+    await show(a, 'commit', count)`,
+    '1 1 2 1 3 1 COMMIT 3',
+  ],
+  [
+    'settings, savepoints, and errors belong to their session',
+    `const a = await pool.connect()
+    await a.query('set statement_timeout = 50')
+    for (const sql of ['begin', "set local app.tenant = 'x'", 'savepoint s', 'select pg_sleep(1)', count, 'rollback to s', 'show app.tenant', 'commit', 'show statement_timeout']) {
+      await show(a, sql); await write(); await pool.query('select pg_sleep(0.1)')
+    }`,
+    'BEGIN SET SAVEPOINT 57014 25P02 ROLLBACK x COMMIT 50ms',
+  ],
+]
+
+for (const options of ['', 'pageMs: 0.1', ...(installedPostgresBinaries ? ['sessions: 2'] : [])]) {
+  test.each(cases)(`with { ${options} }, %s`, async (_, code, expected) => {
+    expect(await run(code, { options })).toEqual([expected])
+  })
+}
+
+test('Drizzle misses its own write on a replica and finds it on the primary', async () => {
+  const imports =
+    "import { drizzle } from 'drizzle-orm/node-postgres'; import { integer, pgTable, withReplicas } from 'drizzle-orm/pg-core';"
+  const code = `const posts = pgTable('posts', { id: integer('id') })
+    const orm = withReplicas(drizzle(new Pool({ host: 'main' })), [drizzle(pool)])
+    await orm.insert(posts).values({ id: 1 })
+    for (const from of [orm, orm.$primary]) log(String((await from.select().from(posts)).length))`
+  expect(await run(code, { imports })).toEqual(['0 1'])
+})
+
+test.each([
+  ['main', '0 1 1'],
+  ['main-replica-1', '0 lost ECONNREFUSED 1'],
+])('a crash of %s breaks only its own connections', async (name, expected) => {
+  const faults = `crash('database/${name}').at(400, { restartAfterMs: 300 })`
+  const code =
+    'await write(); for (const ms of [100, 500, 1000]) { await until(ms); await show(pool, count) }'
+  expect(await run(code, { faults })).toEqual([expected])
+})
+
+test.each([
+  ["await new Pool({ host: 'reader' }).query(count)", 'main-replica-1'],
+  ["await new Pool({ ssl: true, password: 'x' }).query(count)", 'password, ssl'],
+  ["await outcome(new Pool({ options: '-B 1' }).query(count))", '-B'],
+  ["const a = await pool.connect(); a.once('notice', log)", 'notice'],
+  ["await pool.query('select last_value from posts_id_seq')", 'sequences'],
+  ["await db.query('table pg_stat_replication')", 'pg_stat_replication'],
+  ["await db.query('set synchronous_commit = remote_apply')", 'asynchronous'],
+  ["await db.queryReplica('set work_mem = 100')", 'discards a setting'],
+  ["await db.query('do $$ begin refresh materialized view totals; end $$')", 'DO block'],
+  ["await outcome(db.query('do $$ begin exception when others then null; end $$'))", 'EXCEPTION'],
+  [
+    `await db.transaction(async (tx) => { await write(tx); ${refresh}; await write(tx) })`,
+    'Refresh the view last',
+  ],
+])('%s causes one warning', async (code, text) => {
+  expect(await run(`for (const _ of [1, 2]) { ${code} }`)).toEqual([
+    '',
+    expect.stringContaining(text),
+  ])
+})
