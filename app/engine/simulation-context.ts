@@ -8,6 +8,7 @@ import type { MetricsCollector } from './metrics/metrics.ts'
 import type { SimulatedNetwork } from './network/network.ts'
 import type { NetworkConnectionMode, NetworkSendOutcome } from './network/retransmission.ts'
 import type { RunRecorder } from './recording/recorder.ts'
+import type { RunWarningCollector } from './run-warning-collector.ts'
 import type { EventScheduler } from './scheduler/scheduler.ts'
 
 /** Records trace events at the current time. */
@@ -46,6 +47,7 @@ export interface SimulationContext extends TraceEventWriter {
   readonly scheduler: EventScheduler
   readonly recorder: RunRecorder
   readonly metrics: MetricsCollector
+  readonly warnings: RunWarningCollector
   readonly network: SimulatedNetwork
   readonly deployment: Deployment
   /** The realm's original `Promise.prototype.then`, before it was wrapped. */

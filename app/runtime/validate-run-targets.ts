@@ -29,6 +29,14 @@ const listDatabaseTargets = (services: SimulationConfig['services']): string[] =
   return [...new Set(names)].map((name) => `${databaseTargetPrefix}${name}`)
 }
 
+const isDuration = (ms: number): boolean => Number.isFinite(ms) && ms >= 0
+
+const isCommitHold = (hold: CommitHold | null): boolean =>
+  typeof hold?.table === 'string' &&
+  Number.isInteger(hold.nth) &&
+  hold.nth > 0 &&
+  isDuration(hold.forMs)
+
 /** Throws a {@link LabError} for the first invalid target. `host` names a real-time host. */
 export function validateRunTargets(
   lab: string,
@@ -110,6 +118,15 @@ export function validateRunTargets(
         requireTarget(fault.target, subject, faultTargets)
         break
       case 'overlap': {
+        const { holds = [], commitWindowMs = 0 } = fault
+        if (!Array.isArray(holds) || !holds.every(isCommitHold) || !isDuration(commitWindowMs)) {
+          const example =
+            "{ commitWindowMs: 1, holds: [{ table: 'orders', key: '7', nth: 1, forMs: 50 }] }"
+          throw new LabError(
+            file,
+            `An overlap fault has the invalid options ${JSON.stringify({ commitWindowMs, holds })}. Write them as in ${example}.`,
+          )
+        }
         const databases = listDatabaseTargets(services)
         if (databases.includes(fault.target)) break
         const known = databases.join(', ') || 'none'

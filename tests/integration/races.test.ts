@@ -115,12 +115,14 @@ test('a misplaced option and an invalid overlap fault are explained', async () =
   const specs = [
     { ...createSpec('apart'), lab: { ...lab, files: { ...files, 'lab.ts': misplaced } } },
     { ...createSpec('apart'), faults: [{ ...overlap, target: 'wallet' }] },
+    { ...createSpec('apart'), faults: [{ ...overlap, holds: [{ table: 't', nth: 0, forMs: 1 }] }] },
   ]
   const messages: unknown[] = []
   for (const spec of specs) messages.push((await supervisor.run(spec).done).result.error?.message)
   expect(messages).toEqual([
     expect.stringContaining('is {"sessions":4}. The option sessions belongs at the top level'),
     expect.stringContaining("targets 'wallet'. Databases in this lab: database/wallet."),
+    expect.stringContaining('An overlap fault has the invalid options'),
   ])
 })
 

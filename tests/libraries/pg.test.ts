@@ -316,7 +316,7 @@ test('unsupported features fail with an explanation and leave the client usable'
     'Prepared transactions are not available in the simulation',
     'SELECT rows,rowCount',
   ])
-  expect(result.remarks).toHaveLength(4)
+  expect(result.remarks).toHaveLength(5)
 })
 
 test('a service without a database gets an error that says how to add one', async () => {

@@ -254,7 +254,14 @@ const formsByKind: {
     build: (values) => {
       const commitDelayMs = readNumber(values, 'commitDelayMs')
       const delay = commitDelayMs > 0 ? { commitDelayMs } : {}
-      return { kind: 'overlap', target: readText(values, 'target'), ...delay }
+      // The form has no fields for the options of a race test, but it keeps them.
+      return {
+        kind: 'overlap',
+        target: readText(values, 'target'),
+        ...delay,
+        ...('commitWindowMs' in values && { commitWindowMs: readNumber(values, 'commitWindowMs') }),
+        ...('holds' in values && { holds: JSON.parse(readText(values, 'holds')) }),
+      }
     },
   },
   start: {
@@ -325,6 +332,7 @@ export function getFormForFault(fault: Fault): { form: FaultForm; values: FaultF
   for (const [name, value] of Object.entries({ ...rest, ...when })) {
     if (typeof value === 'number' || typeof value === 'string') flat[name] = value
     else if (typeof value === 'boolean') flat[name] = String(value)
+    else if (Array.isArray(value)) flat[name] = JSON.stringify(value)
   }
   const form = faultForms.find(({ id }) => id === getFormId(fault))!
   return { form, values: flat }
