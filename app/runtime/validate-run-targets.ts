@@ -5,6 +5,7 @@
 
 import { validateReplicaLaunchOptions } from '../engine/instances/launch-and-drain.ts'
 import type { SimulationConfig } from '../engine/simulation-config.ts'
+import type { CommitHold } from '../sdk/orrery.d.ts'
 import {
   databaseTargetPrefix,
   getServiceOfInstance,

@@ -183,6 +183,12 @@ test('without a server, the results say that races were not tested', { tags: 'sl
     ...inconclusive,
     out: expect.stringContaining('solved (provisional)'),
   })
+})
+
+test('without a server, the pass of a design is provisional', { tags: 'slow' }, async () => {
+  vi.stubEnv('ORRERY_POSTGRES', '')
+  vi.stubEnv('ORRERY_SYSTEM_POSTGRES', '0')
+  vi.stubEnv('XDG_CACHE_HOME', cwd)
   await orrery('challenge reference ticket-sale design')
   const submitted = await orrery('challenge submit ticket-sale design --require-race-tests')
   expect(submitted).toMatchObject({ code: 4, out: expect.stringContaining('provisional') })
