@@ -421,6 +421,11 @@ export function createLabDescription(
     id,
     variants,
     services: Object.keys(spec.services),
+    restartDelaysMs: Object.fromEntries(
+      Object.entries(spec.services).flatMap(([name, { restartAfterMs }]) =>
+        restartAfterMs === undefined ? [] : [[name, restartAfterMs]],
+      ),
+    ),
     scenarios: Object.entries(spec.scenarios).map(([name, scenario]) => ({
       id: name,
       title: scenario.title,

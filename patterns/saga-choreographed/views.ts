@@ -88,7 +88,7 @@ function listFacts(run: ViewRun, { id, customer, price, seat }: Purchase): Fact[
     const available = Number(cards.findLast((it) => it.event <= event)?.row.available ?? 0)
     const use = { authorized: 'on hold', captured: 'paid' }[status]
     const segments = [
-      { label: `${available} available`, amount: Math.max(0, available) },
+      { label: `${available} available`, amount: available },
       ...(use ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
     ]
     return {

@@ -94,7 +94,7 @@ function listBillingFacts(run: ViewRun, { id, customer, price, request }: Purcha
     const status = payments[i - 1]?.row.status ?? ''
     const use = { authorized: 'on hold', captured: 'paid' }[status]
     const segments = [
-      { label: `${available} available`, amount: Math.max(0, available) },
+      { label: `${available} available`, amount: available },
       ...(use ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
     ]
     return {

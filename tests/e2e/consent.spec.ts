@@ -87,7 +87,7 @@ test('consent: a replay with code is view-only until its code is approved', asyn
     expect(readdirSync(path.join(orrery.dataFolder, 'workspace'))).toEqual([])
     await bar.getByRole('button', { name: 'Close replay' }).click()
     await expect(bar).toHaveCount(0)
-    await expect(page.getByRole('button', { name: 'Variant: pattern' })).toBeVisible()
+    await expect(page.locator('.variant-menu[data-variant=pattern]')).toBeVisible()
   })
 
   await test.step('the diff leads to the approval, by keyboard', async () => {

@@ -69,7 +69,9 @@ function defineWindowTest(): void {
       await panes.caretAfter('update outbox set sent_at')
       await panes.replaceCode(`${orderService}\nconsole.log('My edit ran.')\n`)
       await page.keyboard.press('ControlOrMeta+Enter')
-      await expect(panes.bar.getByRole('button', { name: /^Variant to run/ })).toContainText('mine')
+      await expect(panes.bar.getByRole('button', { name: /^Variant to run/ })).toContainText(
+        'Your code',
+      )
       await panes.waitForRunEnd()
       await panes.show('Log')
       await expect(page.getByRole('tabpanel', { name: /^Log/ })).toContainText('My edit ran.')

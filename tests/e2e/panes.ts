@@ -97,8 +97,7 @@ export class AppPageObject {
   /** Selects a variant. */
   async variant(name: string): Promise<void> {
     await this.bar.getByRole('button', { name: /^Variant to run/ }).click()
-    const chosen = new RegExp(`^${name}\\b`)
-    await this.page.getByRole('menuitemradio', { name: chosen }).click()
+    await this.page.locator(`[role=menuitemradio] [data-variant="${name}"]`).click()
   }
 
   async scenario(title: string): Promise<void> {

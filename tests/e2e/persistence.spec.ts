@@ -19,12 +19,12 @@ test('restores the state of a lab when the user returns to it', async ({ orrery 
     await panes.variant('pattern')
     await bar.getByRole('button', { name: /^Scenario:/ }).focus()
     await page.keyboard.press('Enter')
-    const naive = page.getByRole('menuitemradio', { name: /naive/ })
+    const naive = page.locator('[role=menuitemradio]:has([data-variant=naive])')
     await naive.focus()
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('button', { name: 'Variant: naive' })).toBeVisible()
-    await page.getByRole('button', { name: 'Back to pattern' }).click()
-    await expect(page.getByRole('button', { name: 'Variant: pattern' })).toBeVisible()
+    await expect(page.locator('.variant-menu[data-variant=naive]')).toBeVisible()
+    await page.getByRole('button', { name: /^Back to / }).click()
+    await expect(page.locator('.variant-menu[data-variant=pattern]')).toBeVisible()
   })
 
   await test.step('the run, its seed, and the selected event are restored', async () => {

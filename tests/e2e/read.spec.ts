@@ -14,7 +14,9 @@ function countControls(page: Page): Promise<number> {
   return page
     .locator(controls)
     .evaluateAll(
-      (all) => all.filter((one) => one.checkVisibility() && !one.closest('article, svg')).length,
+      (all) =>
+        all.filter((one) => one.checkVisibility() && !one.closest('article, svg, .figure-touch'))
+          .length,
     )
 }
 

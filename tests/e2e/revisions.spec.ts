@@ -52,7 +52,9 @@ test('the user starts over on the current version and returns to the old work', 
 
   // A replay opens with its own revision, whichever one is displayed.
   await page.reload()
-  await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible({ timeout: 60_000 })
+  await expect(page.getByRole('button', { name: 'Variant: Your code' })).toBeVisible({
+    timeout: 60_000,
+  })
   await expect(bar).toHaveCount(0)
   await app.chooseFile(path.join(samples, 'without-code.orrery'), () => app.choose('Open a replay'))
   await expect(page.getByText(/identical/i).first()).toBeVisible({ timeout: 60_000 })

@@ -114,7 +114,7 @@ async function edit(panes: AppPageObject): Promise<void> {
   await page.keyboard.type('metric.')
   const offered = page.locator('.suggest-widget .monaco-list-row')
   await expect(offered.filter({ hasText: 'gauge' })).toBeVisible()
-  await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Variant: Your code' })).toBeVisible()
   await page.keyboard.type("gauge('last', 'five')")
   await expect(code.locator('.squiggly-error')).not.toHaveCount(0)
   await expect(code.getByRole('region', { name: 'Problems' })).toContainText('not assignable')
@@ -180,5 +180,5 @@ async function findTheEdit(panes: AppPageObject): Promise<void> {
   await expect(page.getByRole('button', { name: 'Your code', pressed: true })).toBeVisible()
   await panes.showLayout('Explore')
   await expect(panes.lines).toContainText("metric.gauge('last', 5)")
-  await expect(page.getByRole('button', { name: 'Variant: mine' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Variant: Your code' })).toBeVisible()
 }

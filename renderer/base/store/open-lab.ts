@@ -23,7 +23,7 @@ const lastWorkspaces = new Map<string, string | null>()
  * scenario.
  */
 export async function openLab(address: LabUrlState): Promise<void> {
-  const { lab, layout, seed: _, event: __, exercise, ...selection } = address
+  const { lab, layout, seed: _, event: __, knobs: ___, exercise, ...selection } = address
   const left = labStore.get()
   if (left.contents) lastWorkspaces.set(getLabRevisionKey(left.contents.summary.id), left.exercise)
   if (lab === null) {

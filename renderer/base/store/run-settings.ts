@@ -52,6 +52,19 @@ export function labSupportsSettings({ scenarios, knobs }: LabDescription): boole
   )
 }
 
+/** Returns the parameters in an address that the lab accepts. */
+function readKnobs(known: readonly KnobDescription[], { knobs = {} }: LabUrlState): KnobValues {
+  const entries = known.flatMap(({ id, options, min, max }): [string, number | string][] => {
+    const text = String(knobs[id] ?? '')
+    if (options) return options.includes(text) ? [[id, text]] : []
+    const value = Number.parseFloat(text)
+    return Number.isFinite(value) && value >= (min ?? value) && value <= (max ?? value)
+      ? [[id, value]]
+      : []
+  })
+  return Object.fromEntries(entries)
+}
+
 /** Resets the settings for a newly opened lab and returns the selected scenario. */
 export function resetSettingsForLab(
   description: LabDescription | null,
@@ -65,7 +78,7 @@ export function resetSettingsForLab(
   runSettingsStore.set({
     scenario: scenario?.id ?? '',
     seed: address.seed ?? preset?.seed ?? scenario?.seed ?? 1,
-    knobs: preset?.knobs ?? {},
+    knobs: { ...preset?.knobs, ...readKnobs(description?.knobs ?? [], address) },
     faults: [],
     withoutScenarioFaults: false,
     host: 'simulation',

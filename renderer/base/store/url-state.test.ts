@@ -48,3 +48,12 @@ test.each([
 ])('%s opens the layout %s', (hash, layout) => {
   expect(resolveLabLayout(parseLabUrlHash(hash), false)).toBe(layout)
 })
+
+test('an address keeps the parameters of its run', () => {
+  const hash = formatLabUrlHash({ lab: 'retry', knobs: { rate: 1.5, mode: 'a&b' }, event: 7 })
+  expect(parseLabUrlHash(hash)).toEqual({
+    lab: 'retry',
+    knobs: { rate: '1.5', mode: 'a&b' },
+    event: 7,
+  })
+})

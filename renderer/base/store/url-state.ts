@@ -13,9 +13,13 @@ export interface LabUrlState {
   variant?: string
   scenario?: string
   seed?: number
+  /** The parameters that differ from the scenario's, as in `knob.rate=150`. */
+  knobs?: Readonly<Record<string, number | string>>
   /** A row of the trace. */
   event?: number
 }
+
+const knobPrefix = 'knob.'
 
 /** Invalid parts of the hash are ignored. */
 export function parseLabUrlHash(hash: string): LabUrlState {
@@ -38,6 +42,9 @@ export function parseLabUrlHash(hash: string): LabUrlState {
     const text = params.get(key)
     if (text !== null && /^\d{1,15}$/.test(text)) address[key] = Number(text)
   }
+  for (const [key, value] of params)
+    if (key.startsWith(knobPrefix))
+      address.knobs = { ...address.knobs, [key.slice(knobPrefix.length)]: value }
   return address
 }
 
@@ -50,6 +57,8 @@ export function formatLabUrlHash(address: LabUrlState): string {
   if (address.variant) query.set('variant', address.variant)
   if (address.scenario) query.set('scenario', address.scenario)
   if (address.seed !== undefined) query.set('seed', String(address.seed))
+  for (const [id, value] of Object.entries(address.knobs ?? {}))
+    query.set(knobPrefix + id, String(value))
   if (address.event) query.set('event', String(address.event))
   const text = query.toString()
   return text ? `#${address.lab}?${text}` : `#${address.lab}`
@@ -60,9 +69,9 @@ export function formatLabUrlHash(address: LabUrlState): string {
  * and a link to a run opens Explore.
  */
 export function resolveLabLayout(address: LabUrlState, opensInExplore: boolean): LabLayoutId {
-  const { layout, exercise, variant, scenario, seed, event } = address
+  const { layout, exercise, variant, scenario, seed, knobs, event } = address
   if (layout !== undefined) return layout
   if (exercise !== undefined) return 'solve'
-  const namesRun = (variant ?? scenario ?? seed ?? event) !== undefined
+  const namesRun = (variant ?? scenario ?? seed ?? knobs ?? event) !== undefined
   return namesRun || opensInExplore ? 'explore' : 'read'
 }

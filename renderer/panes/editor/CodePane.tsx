@@ -17,6 +17,7 @@ import {
   listCodeFiles,
   userVariant,
 } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
 import { findExerciseCode } from '../../base/store/workspaces.ts'
@@ -202,10 +203,11 @@ function getReadOnlyReason(definition: boolean, variant: string, file: string): 
   if (definition) return t('editor.definitionReadOnly')
   const { contents, exercise } = labStore.get()
   const editable = findExerciseCode(contents, exercise)?.editable.join(', ')
-  if (editable === undefined) return t('editor.originalReadOnly', { variant })
+  if (editable === undefined)
+    return t('editor.originalReadOnly', { variant: getVariantLabel(variant) })
   return variant === userVariant
     ? t('exercise.environmentFile', { file, editable })
-    : t('exercise.otherVariantShown', { variant })
+    : t('exercise.otherVariantShown', { variant: getVariantLabel(variant) })
 }
 
 function findFootnoteNumbers(markdown: string): ReadonlySet<number> {

@@ -4,7 +4,19 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
+import { runSettingsStore } from '../../base/store/run-settings.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
+import { useStore } from '../../create-store.ts'
+
+/** Names a variant in a menu. Folders and the command line use the ID that follows the label. */
+export function VariantName({ variant }: { variant: string }) {
+  return (
+    <span data-variant={variant}>
+      {getVariantLabel(variant)} {variant !== userVariant && <code className="dim">{variant}</code>}
+    </span>
+  )
+}
 
 /** Selects a built-in variant or the user's variant. */
 export function VariantSelector(props: {
@@ -14,10 +26,12 @@ export function VariantSelector(props: {
   isAnswer: boolean
 }) {
   const { contents, variant, isAnswer } = props
+  const scenario = useStore(runSettingsStore, (settings) => settings.scenario)
+  const label = getVariantLabel(variant, scenario)
   const about = isAnswer ? t('editor.yourAnswer') : t('editor.editedVariantDescription')
   const options = listLabVariants(contents).map((name) => ({
     value: name,
-    label: name,
+    label: <VariantName variant={name} />,
     ...(name === userVariant ? { about } : {}),
     ...(name === patternVariantName ? { about: t('editor.referenceSolution') } : {}),
   }))
@@ -29,9 +43,10 @@ export function VariantSelector(props: {
         <Button
           weight="quiet"
           className="variant-menu"
-          aria-label={t('editor.variant', { variant })}
+          aria-label={t('editor.variant', { variant: label })}
+          data-variant={variant}
         >
-          {variant}
+          <span className="cut">{label}</span>
           <Icon name="down" size={12} />
         </Button>
       }

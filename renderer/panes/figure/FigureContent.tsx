@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import type { ComponentType, ReactNode } from 'react'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
 import { useElementSize } from '../../base/controls/use-element-size.ts'
 import { t } from '../../base/i18n/translate.ts'
@@ -12,19 +12,19 @@ import './figure.css'
 
 /** At this scale, labels are 12 px. A pane that is smaller still scrolls. */
 const minReadableScale = 0.93
-/** In Explore, the figure is one instrument among several, and an overview is more useful. */
-const minOverviewScale = 0.6
 
 interface FigureContentProps {
   readonly figure: Figure
   /** The line above the caption. */
   readonly name: ReactNode
-  /** Omits the play control and shrinks the drawing to fit, beside a timeline of the whole run. */
+  /** Omits the play control, beside a timeline of the whole run. */
   readonly isOverview?: boolean
+  /** Lies above the drawing, unless an unanswered prediction hides part of the run. */
+  readonly Overlay?: ComponentType<{ frame: Frame }> | undefined
 }
 
 /** The caption, the drawing, and the play control inside a `<figure>`. */
-export function FigureContent({ figure, name, isOverview = false }: FigureContentProps) {
+export function FigureContent({ figure, name, isOverview = false, Overlay }: FigureContentProps) {
   const { plan, isOutdated } = figure
   const { ref, widthPx, heightPx } = useElementSize<HTMLDivElement>()
   const fit = Math.min(
@@ -32,7 +32,7 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
     widthPx / drawingSize.minWidth,
     heightPx / (drawingSize.minHeight + faultTrackPx),
   )
-  const scale = Math.max(isOverview ? minOverviewScale : minReadableScale, fit)
+  const scale = Math.max(minReadableScale, fit)
   const frame = getFrame(figure, widthPx / scale, heightPx / scale - faultTrackPx, isOverview)
   const caption = getFigureCaption(plan, frame)
   const width = frame.width * scale
@@ -57,13 +57,16 @@ export function FigureContent({ figure, name, isOverview = false }: FigureConten
       >
         {widthPx > 0 && (
           <ErrorBoundary name={t('figure.choose')} resetKey={plan}>
-            <FigureDrawing
-              kind={plan.kind}
-              data={plan.data}
-              frame={frame}
-              caption={caption}
-              scale={scale}
-            />
+            <div className="figure-canvas">
+              <FigureDrawing
+                kind={plan.kind}
+                data={plan.data}
+                frame={frame}
+                caption={caption}
+                scale={scale}
+              />
+              {Overlay && frame.coverRow === null && <Overlay frame={frame} />}
+            </div>
           </ErrorBoundary>
         )}
       </div>

@@ -1,9 +1,12 @@
+import type { ComponentProps } from 'react'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { Select } from '../../base/controls/Select.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
@@ -14,7 +17,7 @@ import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
 import { type Figure, useFigure } from './use-figure.ts'
 
 /** Shows the displayed run as a `<figure>` with a caption and a play control. */
-export function FigurePane() {
+export function FigurePane({ Overlay }: Pick<ComponentProps<typeof FigureContent>, 'Overlay'>) {
   const figure = useFigure()
   const isOverview = useStore(labLayoutStore, ({ layout }) => layout === 'explore')
   const isIdle = useRun(({ phase }) => phase !== 'starting' && phase !== 'running')
@@ -36,7 +39,12 @@ export function FigurePane() {
           )}
         </div>
       ) : (
-        <FigureContent figure={figure} name={<RunName figure={figure} />} isOverview={isOverview} />
+        <FigureContent
+          figure={figure}
+          name={<RunName figure={figure} />}
+          isOverview={isOverview}
+          Overlay={Overlay}
+        />
       )}
     </figure>
   )
@@ -52,7 +60,7 @@ function RunName({ figure: { state, isOutdated } }: { figure: Figure }) {
   return (
     <span className="figure-run">
       <span className="cut">
-        <b>{isEdited ? t('figure.yourCode') : (displayed?.variants[variant] ?? variant)}</b>
+        <b>{getVariantLabel(isEdited ? userVariant : variant, scenario)}</b>
         {' · '}
         {description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario}
         {isOutdated && ` · ${t('figure.running')}`}

@@ -24,7 +24,9 @@ export function resolveCue(cue: FigureCue, { reader, runRequest }: CuedRun): Fig
     (key) => origin.runRequest?.[key] === runRequest?.[key],
   )
   // The other layouts move the playhead of a new run to its first failure.
-  if (!hasSameRequests || labLayoutStore.get().layout !== 'read') return null
+  // An injected fault keeps it, so the subject stays too.
+  const hasNewFaults = (runRequest?.faults.length ?? 0) > (origin.runRequest?.faults.length ?? 0)
+  if (!hasSameRequests || (labLayoutStore.get().layout !== 'read' && !hasNewFaults)) return null
   if (!origin.moved.has(reader)) {
     const row = findCorrespondingRow(origin.reader, cue.row, reader)
     origin.moved.set(reader, { ...cue, row, plays: false })

@@ -43,13 +43,13 @@ export function LessonEventLink(props: {
       </WithTooltip>
     )
   }
-  const { scenario, variant, seed } = target
+  const { scenario, variant, seed, knobs } = target
   const event = typeof row === 'number' ? { event: row } : {}
   return (
     <a
       className="instant"
       // A link is used instead of a button because it can wrap across lines and open in a new tab.
-      href={formatLabUrlHash({ lab: id, scenario, variant, seed, ...event })}
+      href={formatLabUrlHash({ lab: id, scenario, variant, seed, knobs, ...event })}
       aria-current={isHere ? 'location' : undefined}
       onClick={(click) => {
         if (click.ctrlKey || click.metaKey || click.shiftKey) return

@@ -2,7 +2,7 @@ import type { LabProgress, LabSummary } from '../../../app/contract/api.ts'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore, isInProgress } from '../../base/store/catalogue.ts'
 import { type ChapterWithLabs, listChaptersWithLabs } from '../../base/store/chapters.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'
@@ -89,7 +89,7 @@ const getProgressLabels = (): Record<LabProgress, string> => ({
 /** Shows progress as an empty circle, a half circle, or a full circle with a check mark. */
 export function LabProgressDot({ progress }: { progress: LabProgress }) {
   const done = progress === 'passed'
-  const isStarted = progress === 'run'
+  const isStarted = isInProgress(progress)
   return (
     <svg
       className="dot"

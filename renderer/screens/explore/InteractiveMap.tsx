@@ -8,7 +8,7 @@ import type { MapLayout } from '../../panes/instruments/map/layout/layout-types.
 import { SystemMap } from '../../panes/instruments/map/SystemMap.tsx'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
-import { openMapFaultMenu } from './MapFaultMenu.tsx'
+import { openFaultTargetMenu, openMapFaultMenu } from './MapFaultMenu.tsx'
 import { formatMapFaultTarget, type MapFaultTarget } from './map-fault-options.ts'
 import { findCardTarget, getLineTarget } from './map-fault-targets.ts'
 
@@ -25,13 +25,6 @@ function openMenu(event: MouseEvent | KeyboardEvent, target: MapFaultTarget | nu
       ? { x: event.clientX, y: event.clientY }
       : { x: x + width / 2, y: y + height / 2 }
   openMapFaultMenu({ at, target })
-}
-
-/** Opens the list of all targets, below the map's fault button if it is visible. */
-export function openFaultTargetMenu(): void {
-  const anchor = document.querySelector('.map-inject') ?? document.querySelector('.stage-head')
-  const { left = 100, bottom = 100 } = anchor?.getBoundingClientRect() ?? {}
-  openMapFaultMenu({ at: { x: left, y: bottom }, target: null })
 }
 
 /** The system map, with a fault menu on every node and link. `tools` appear in its corner. */
@@ -56,7 +49,7 @@ export function InteractiveMap({ tools }: { tools?: ReactNode }) {
               label={t('mapFaults.title')}
               keys={formatShortcut('inject-fault')}
               aria-haspopup="menu"
-              onClick={openFaultTargetMenu}
+              onClick={({ currentTarget }) => openFaultTargetMenu(currentTarget)}
             />
             <span className="cut">
               {t('mapFaults.hint', { keys: formatShortcut('map-menu') ?? '' })}

@@ -2,12 +2,17 @@ import { Fragment, useState } from 'react'
 import { isRealTimeHost } from '../../../app/protocol/run-types.ts'
 import { ContextMenu, MenuHeading, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { labStore } from '../../base/store/lab.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { formatFaultDuration } from '../../workspace/run-settings/fault-descriptions.ts'
 import { listPlannedFaults } from '../../workspace/run-settings/fault-plan.ts'
-import { chooseFaultTiming } from '../../workspace/run-settings/fault-targets.ts'
+import {
+  chooseFaultTiming,
+  chooseFigureFaultTiming,
+  type FigureMoment,
+} from '../../workspace/run-settings/fault-targets.ts'
 import { injectFault } from './inject-fault.ts'
 import {
   formatMapFaultTarget,
@@ -31,6 +36,21 @@ export function openMapFaultMenu(request: MenuRequest): void {
   menuStore.set({ request })
 }
 
+/** Opens the list of all targets below a button, or else below the first one in the window. */
+export function openFaultTargetMenu(
+  button: Element | null = document.querySelector('[data-fault-button]'),
+): void {
+  const { left = 100, bottom = 100 } = button?.getBoundingClientRect() ?? {}
+  openMapFaultMenu({ at: { x: left, y: bottom }, target: null })
+}
+
+let figureMoment: FigureMoment | null = null
+
+/** While a figure is displayed, a new fault fits into the period that it shows. */
+export function setFigureMoment(moment: FigureMoment | null): void {
+  figureMoment = moment
+}
+
 /** The menu of faults for a node or link at the playhead. */
 export function MapFaultMenu() {
   const request = useStore(menuStore, (state) => state.request)
@@ -51,10 +71,17 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
   if (run === undefined) return <Explanation text={t('mapFaults.needsFinishedRun')} />
   if (isRealTimeHost(run.result.host)) return <Explanation text={t('runs.branchNeedsSimulation')} />
   const { indexes, reader, messages, nowUs } = runStore.state
-  const timing = chooseFaultTiming(reader, nowUs)
+  const timing = figureMoment
+    ? chooseFigureFaultTiming(reader, figureMoment)
+    : chooseFaultTiming(reader, nowUs)
+  // A figure shows its history, so it keeps its moment even if the fault starts earlier.
+  const shownUs = Math.round((figureMoment?.nowMs ?? 0) * 1_000)
+  const { restartDelaysMs } = labStore.get().contents?.summary.description ?? {}
   const planned = listPlannedFaults().map(({ fault }) => fault)
   const options =
-    target === null ? [] : listMapFaultOptions({ ...timing, indexes, messages, planned }, target)
+    target === null
+      ? []
+      : listMapFaultOptions({ ...timing, indexes, messages, planned, restartDelaysMs }, target)
   const related = listRelatedTargets(indexes, target)
   const time = formatFaultDuration(timing.atMs)
   const subject = target?.kind === 'link' && target.to.kind === 'database' ? target.to : target
@@ -71,7 +98,7 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
       {options.map((option, index) => (
         <Fragment key={index}>
           {index > 0 && options[index - 1]!.group !== option.group && <MenuSeparator />}
-          <MenuItem onSelect={() => injectFault(option)}>{option.label}</MenuItem>
+          <MenuItem onSelect={() => injectFault(option, shownUs)}>{option.label}</MenuItem>
         </Fragment>
       ))}
       {target !== null && related.length > 0 && <MenuSeparator />}

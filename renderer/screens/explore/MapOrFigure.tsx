@@ -7,10 +7,10 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
-import { FigurePane } from '../../panes/figure/FigurePane.tsx'
 import { chooseFailure, useChosenFailure } from '../../panes/story/chosen-failure.ts'
 import { CheckStory } from '../../panes/story/RunStory.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
+import { InteractiveFigure } from './InteractiveFigure.tsx'
 
 const DesignMap = createLazyComponent(
   async () => (await import('../challenge/DesignMap.tsx')).DesignMap,
@@ -23,13 +23,24 @@ export function MapOrFigure({ children }: { children: ReactNode }) {
   return <DesignMap key={challenge.id} challenge={challenge} />
 }
 
+/** The switch can rearrange the panes, which replaces the element that has the focus. */
+function switchPicture(showsFigure: boolean): void {
+  panesStore.set({ showsFigure })
+  requestAnimationFrame(() => {
+    if (document.activeElement !== document.body) return
+    document
+      .querySelector<HTMLElement>('.picture-switch :is([aria-checked=true], [aria-pressed=true])')
+      ?.focus()
+  })
+}
+
 function FigureSwitch({ children }: { children: ReactNode }) {
   const showsFigure = useStore(panesStore, (state) => state.showsFigure)
   const chosen = useChosenFailure()
   const failed = useRun(({ result }) => result?.checks.find(isCheckViolated))
   const show = (picture: string) => {
     chooseFailure(picture === 'failure' ? failed!.name : null)
-    if (picture !== 'failure') panesStore.set({ showsFigure: picture === 'figure' })
+    if (picture !== 'failure') switchPicture(picture === 'figure')
   }
   useCommandHandlers({ 'lab-view': () => show(showsFigure ? 'map' : 'figure') })
   return (
@@ -53,7 +64,7 @@ function FigureSwitch({ children }: { children: ReactNode }) {
             <CheckStory check={chosen} />
           </div>
         ) : showsFigure ? (
-          <FigurePane />
+          <InteractiveFigure />
         ) : (
           children
         )}

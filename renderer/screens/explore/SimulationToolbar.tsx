@@ -9,8 +9,10 @@ import { showVariant } from '../../base/store/displayed-code.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { runSettingsStore, type ScenarioDescription } from '../../base/store/run-settings.ts'
 import { listLabVariants } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { panesStore, toggleToolPanel } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
+import { VariantName } from '../../panes/editor/VariantSelector.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
@@ -96,6 +98,7 @@ function CommandButton(props: { command: CommandId; icon: IconName; label: strin
       tooltip={t(`actions.${command}`)}
       keys={formatShortcut(command)}
       aria-label={label}
+      data-fault-button={command === 'inject-fault' || undefined}
       onClick={() => runCommand(command)}
     >
       <span className="longer">{label}</span>
@@ -148,10 +151,10 @@ function VariantMenu() {
           inToolbar
           weight="quiet"
           className="variant"
-          aria-label={t('stage.selectedVariant', { variant })}
+          aria-label={t('stage.selectedVariant', { variant: getVariantLabel(variant) })}
         >
           <span className="dim longer" data-hint={t('layouts.variant')} />
-          <span className="cut">{variant}</span>
+          <span className="cut">{getVariantLabel(variant)}</span>
           <Icon name="down" size={12} />
         </Button>
       }
@@ -159,7 +162,10 @@ function VariantMenu() {
       <MenuRadioGroup
         value={variant}
         onChange={showVariant}
-        options={listLabVariants(contents).map((name) => ({ value: name, label: name }))}
+        options={listLabVariants(contents).map((name) => ({
+          value: name,
+          label: <VariantName variant={name} />,
+        }))}
       />
     </Menu>
   )
@@ -193,7 +199,12 @@ function ScenarioMenu(props: {
           value: id,
           label: (
             <>
-              {title} {!challenge && <code>{variant}</code>}
+              {title}{' '}
+              {!challenge && (
+                <span className="dim" data-variant={variant}>
+                  · {getVariantLabel(variant, id)}
+                </span>
+              )}
             </>
           ),
           about,

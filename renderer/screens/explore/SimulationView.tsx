@@ -43,6 +43,9 @@ export type SimulationPaneCount = 'one' | 'two' | 'grid' | 'all'
 /** From this width on, the map fits next to 100 columns of code. */
 const widePx = 2_500
 
+/** The size at which a figure and its caption are legible without scrolling. */
+const figurePx = { width: 760, height: 540 }
+
 const gridCodeViews: readonly RunView[] = ['code', 'sequence', 'tables', 'trace']
 const sideViews: readonly RunView[] = ['tables', 'checks']
 const tabbedViews = {
@@ -72,13 +75,15 @@ export function SimulationView({
   const mapViews: readonly RunView[] = isChallenge && !isCodeMaximized ? ['map'] : []
   // The map gets about half of the height that the toolbars and the timeline leave.
   const mapPx = Math.round((heightPx - 2 * 40 - 130) * 0.49)
-  const time = <TimeSection showsTimeline={!isCodeMaximized} />
+  const showsFigure = useStore(panesStore, (state) => state.showsFigure) && !isChallenge
+  const hasFigureColumn = showsFigure && panes === 'grid'
+  const time = <TimeSection showsTimeline={!isCodeMaximized && !hasFigureColumn} />
   // A comparison of code or runs also uses the map's space.
   const isComparing = useIsComparing(panes)
   const map: SplitPaneConfig = {
     id: 'map',
     label: t('stage.mapHeight'),
-    size: mapPx,
+    size: showsFigure ? figurePx.height : mapPx,
     min: 140,
     content: <MapPane />,
   }
@@ -90,7 +95,13 @@ export function SimulationView({
       {showsAllPanes && !isCodeMaximized && <HiddenLesson />}
       <div className="rest">
         {panes === 'all' ? (
-          <AllPanes heightPx={heightPx} time={time} />
+          <AllPanes
+            heightPx={heightPx}
+            minUpperPx={showsFigure ? figurePx.height : 0}
+            time={time}
+          />
+        ) : hasFigureColumn ? (
+          <FigureColumns />
         ) : panes === 'grid' ? (
           <GridPanes heightPx={heightPx} />
         ) : (
@@ -233,6 +244,34 @@ function TwoPanes({ mapViews }: { mapViews: readonly RunView[] }) {
   )
 }
 
+/** A figure needs the whole height, so the other views and the timeline are beside it. */
+function FigureColumns() {
+  const label = t('stage.codeWidth')
+  const views = (
+    <div className="col">
+      <div className="rest">
+        <LowerArea>
+          <RunViewTabs ids={tabbedViews.one} />
+        </LowerArea>
+      </div>
+      <div className="time">
+        <RunTimeline />
+      </div>
+    </div>
+  )
+  const size = Math.max(320, Math.min(Math.round(innerWidth * 0.445), innerWidth - figurePx.width))
+  return (
+    <SplitPanes
+      id="figure-columns"
+      orientation="horizontal"
+      panes={[
+        { id: 'figure', label, min: 380, content: <MapPane /> },
+        { id: 'views', label, size, min: 320, content: views },
+      ]}
+    />
+  )
+}
+
 /** The map and the code are on top, and the charts and the checks are below them. */
 function GridPanes({ heightPx }: { heightPx: number }) {
   // The settings, the history, and a comparison need more height than a chart.
@@ -281,7 +320,8 @@ function GridPanes({ heightPx }: { heightPx: number }) {
 /**
  * Shows all views: the map and code on top, followed by the timeline and the run details.
  */
-function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
+function AllPanes(props: { heightPx: number; minUpperPx: number; time: ReactNode }) {
+  const { heightPx, minUpperPx, time } = props
   return (
     <SplitPanes
       id="all"
@@ -291,7 +331,7 @@ function AllPanes({ heightPx, time }: { heightPx: number; time: ReactNode }) {
           id: 'upper',
           label: t('stage.mapAndCodeHeight'),
           // In a short window, the run details would otherwise get only four lines.
-          size: Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46)),
+          size: Math.max(minUpperPx, Math.round(heightPx * (heightPx < 1_000 ? 0.39 : 0.46))),
           min: 160,
           content: (
             <SplitPanes

@@ -1,10 +1,11 @@
-/** Applies a fault from the map, runs it immediately, and undoes it in one step. */
+/** Applies a fault from the map or the figure, runs it immediately, and undoes it in one step. */
 import type { ApiParams } from '../../../app/contract/api.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labNoticeTopic } from '../../base/store/lab.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey, runSettingsStore } from '../../base/store/run-settings.ts'
+import { useStore } from '../../create-store.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { formatFaultDescription } from '../../workspace/run-settings/fault-descriptions.ts'
@@ -24,9 +25,9 @@ const getFaults = (): readonly Fault[] => runSettingsStore.get().faults
 
 /**
  * Adds the option's faults to the settings and runs them. If nothing else has changed, the new run
- * is a branch of the displayed one.
+ * is a branch of the displayed one. The playhead moves to the fault, but not before `minUs`.
  */
-export function injectFault({ faults, replaces, atUs }: MapFaultOption): void {
+export function injectFault({ faults, replaces, atUs }: MapFaultOption, minUs: number): void {
   const parent = finishedRunCache.displayedRun
   const before = getNextRunRequest()
   if (parent === undefined || before === null) return
@@ -41,7 +42,7 @@ export function injectFault({ faults, replaces, atUs }: MapFaultOption): void {
     getRunCacheKey(before) === getRunCacheKey(parent.spec)
       ? finishedRunCache.start(spec, { parent: parent.id, event, change })
       : runStore.start(spec)
-  void started.then(() => seekWhenRecorded(spec, atUs))
+  void started.then(() => seekWhenRecorded(spec, Math.max(atUs, minUs)))
   showNotice(t('mapFaults.injected', { change }), {
     isPersistent: false,
     topic: labNoticeTopic,
@@ -60,9 +61,19 @@ function seekWhenRecorded(spec: ApiParams<'startRun'>, atUs: number): void {
     if (isWaiting || reader.count === 0) return
     if (phase === 'running' && reader.time(reader.count) <= atUs) return
     unsubscribe()
-    runStore.seek(reader.rowAt(atUs))
+    seekWithinRun(atUs)
   })
 }
+
+function seekWithinRun(atUs: number): void {
+  const { reader } = runStore.state
+  runStore.seek(reader.rowAt(atUs))
+  runStore.seekExactTime(Math.min(atUs, reader.time(reader.count)))
+}
+
+/** Returns whether the last change to the faults was an injection. */
+export const useHasInjectedFault = (): boolean =>
+  useStore(runSettingsStore, ({ faults }) => injectedFaultLists.has(faults))
 
 /** Undoes the last change to the faults. If that change started a run, the earlier run returns. */
 export function undoFaultChange(): void {
@@ -88,6 +99,8 @@ function showRunForSettings(): void {
   const cached = finishedRunCache.state.runs.findLast(
     (run) => run.result.error === null && getRunCacheKey(run.spec) === key,
   )
-  if (cached) finishedRunCache.show(cached.id, cached.indexes.trace.rowAt(nowUs))
-  else void runStore.start(spec).then(() => seekWhenRecorded(spec, nowUs))
+  if (cached) {
+    finishedRunCache.show(cached.id, 0)
+    seekWithinRun(nowUs)
+  } else void runStore.start(spec).then(() => seekWhenRecorded(spec, nowUs))
 }

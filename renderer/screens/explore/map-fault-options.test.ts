@@ -3,8 +3,13 @@ import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import { LinkMessageIndex } from '../../../app/trace/indexes/network-link-messages.ts'
 import { parseTestTrace } from '../../../tests/fixtures/trace.ts'
-import { chooseFaultTiming, listFaultTargets } from '../../workspace/run-settings/fault-targets.ts'
+import {
+  chooseFaultTiming,
+  chooseFigureFaultTiming,
+  listFaultTargets,
+} from '../../workspace/run-settings/fault-targets.ts'
 import { listMapFaultOptions, type MapFaultTarget } from './map-fault-options.ts'
+import { findNamedTarget } from './map-fault-targets.ts'
 
 const trace = parseTestTrace(`
   load shop · service api#1 · service api#2 · broker broker
@@ -28,10 +33,13 @@ const select = (...names: string[]): MapFaultTarget => ({
   lanes: names.map((name) => trace.lanes.findIndex((lane) => lane.name === name)),
 })
 
-function listOptions(target: MapFaultTarget, nowMs: number) {
+function listOptions(target: MapFaultTarget, nowMs: number, restartDelaysMs = {}) {
   const messages = new LinkMessageIndex(trace, new Uint8Array(0))
   const timing = chooseFaultTiming(trace, nowMs * 1_000)
-  return listMapFaultOptions({ ...timing, indexes, messages, planned: [pause] }, target)
+  return listMapFaultOptions(
+    { ...timing, indexes, messages, planned: [pause], restartDelaysMs },
+    target,
+  )
 }
 const listKinds = (target: MapFaultTarget, nowMs: number) =>
   listOptions(target, nowMs).map(({ faults }) => faults[0]!.kind)
@@ -71,7 +79,9 @@ test('offers to restart a crashed instance and to resume a paused one', () => {
 
 test('targets a service as a whole only while all of its instances qualify', () => {
   const findCrash = (nowMs: number) =>
-    listOptions(select('api#1', 'api#2'), nowMs).find(({ label }) => label === 'Crash')?.faults
+    listOptions(select('api#1', 'api#2'), nowMs).find(
+      ({ label }) => label === 'Crash without a restart',
+    )?.faults
   expect(findCrash(150)).toMatchObject([{ target: 'api' }])
   expect(findCrash(500)).toMatchObject([{ target: 'api#2' }])
 })
@@ -80,4 +90,28 @@ test('lists the instances and crash points of a run for the fault form', () => {
   const targets = listFaultTargets(indexes, ['api'])
   expect(targets).toMatchObject({ instances: ['api#1', 'api#2', 'api'], databases: [], topics: [] })
   expect(Object.fromEntries(targets.crashPoints)).toEqual({ 'api#1': ['work'], api: ['work'] })
+})
+
+test('says when a service restarts by itself', () => {
+  expect(listOptions(select('api#1'), 150, { api: 150 })[0]!.label).toMatch(/restart after 150\sms/)
+})
+
+test('fits a fault into the period of a figure', () => {
+  const period = { fromMs: 100, toMs: 400 }
+  expect(
+    [150, 400, 4_000].map((nowMs) => chooseFigureFaultTiming(trace, { nowMs, period })),
+  ).toEqual([
+    { atMs: 151, durationMs: 100, isMoved: false },
+    { atMs: 200, durationMs: 100, isMoved: true },
+    { atMs: 200, durationMs: 100, isMoved: true },
+  ])
+})
+
+test('resolves the names in a figure to machines', () => {
+  expect(['api#2', 'api', 'shop', ''].map((name) => findNamedTarget(trace, name))).toEqual([
+    select('api#2'),
+    select('api#1', 'api#2'),
+    null,
+    null,
+  ])
 })

@@ -1,4 +1,6 @@
 /** Lists the faults that apply to a node or link of the map, given its state at one time. */
+
+import type { LabDescription } from '../../../app/protocol/lab-description.ts'
 import type { Fault } from '../../../app/sdk/orrery.d.ts'
 import { databaseTargetPrefix, matchesFaultTarget } from '../../../app/trace/fault-target-names.ts'
 import { EventKind } from '../../../app/trace/format.ts'
@@ -39,6 +41,7 @@ export interface MapFaultContext extends FaultTiming {
   readonly messages: LinkMessageIndex
   /** The faults of the next run. */
   readonly planned: readonly Fault[]
+  readonly restartDelaysMs?: LabDescription['restartDelaysMs']
 }
 
 /** A node with more neighbors than this is partitioned from them through its links. */
@@ -157,6 +160,11 @@ function listProcessOptions(run: MapFaultContext, node: MapFaultNode): MapFaultO
   const duration = formatFaultDuration(durationMs)
   const interval = getInterval(run)
   const crash = (target: string) => ({ kind: 'crash', target, when: { atMs } }) as const
+  const restartMs = run.restartDelaysMs?.[trace.lane(lanes[0] ?? 0).service]
+  const crashLabel =
+    restartMs === undefined
+      ? t('mapFaults.crash')
+      : t('mapFaults.crashWithDefault', { duration: formatFaultDuration(restartMs) })
   // A slowdown affects only CPU work and SQL statements.
   const points = findCrashPointsByLane(trace)
   const canSlow =
@@ -183,11 +191,15 @@ function listProcessOptions(run: MapFaultContext, node: MapFaultNode): MapFaultO
         ? t('mapFaults.resume', { target })
         : t('mapFaults.endSlowdown', { target })
     }),
-    ...add(t('mapFaults.crash'), running, crash),
-    ...add(t('mapFaults.crashAndRestart', { duration }), running, (target) => ({
-      ...crash(target),
-      restartAfterMs: durationMs,
-    })),
+    ...add(crashLabel, running, crash),
+    ...add(
+      t('mapFaults.crashAndRestart', { duration }),
+      restartMs === durationMs ? [] : running,
+      (target) => ({
+        ...crash(target),
+        restartAfterMs: durationMs,
+      }),
+    ),
     ...add(t('mapFaults.pause', { duration }), without('pause'), (target) => ({
       kind: 'pause',
       target,

@@ -1,4 +1,6 @@
 /** Converts the cards and lines of the map to fault targets. */
+
+import { parseDatabaseTarget } from '../../../app/trace/fault-target-names.ts'
 import type { IndexedTrace } from '../../../app/trace/indexes/indexed-trace.ts'
 import {
   getQueueNodeId,
@@ -49,6 +51,24 @@ export function findCardTarget(indexes: IndexedTrace, element: Element): MapFaul
   const node = getNodeTarget(groupLanesByNode(indexes), mapNode, [replica])
   if (node.kind !== 'lanes' || element.closest('.map-disk') === null) return node
   return listDatabases(indexes, node.lanes)[0] ?? node
+}
+
+/** Returns the instance, service, database, or broker that a figure names, if the run has it. */
+export function findNamedTarget(
+  { lanes }: IndexedTrace['trace'],
+  name: string,
+): MapFaultNode | null {
+  for (const key of ['name', 'service'] as const) {
+    const ids = lanes.flatMap((lane, id) =>
+      id > 0 && lane.kind === 'service' && lane[key] === name ? id : [],
+    )
+    if (ids.length > 0) return { kind: 'lanes', lanes: ids }
+  }
+  if (name === 'broker') return { kind: 'broker' }
+  const database = parseDatabaseTarget(name) ?? name
+  return lanes.some((lane) => lane.database === database)
+    ? { kind: 'database', name: database }
+    : null
 }
 
 function listDatabases({ trace }: IndexedTrace, lanes: readonly number[]): MapFaultNode[] {

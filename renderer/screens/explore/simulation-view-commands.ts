@@ -6,8 +6,8 @@ import { verifyRunIsRepeatable } from '../../workspace/replay/replay-verificatio
 import { toggleExecutionHost } from '../../workspace/run-settings/ExecutionHostMenu.tsx'
 import { useDisplayedRunCommands } from './displayed-run-commands.ts'
 import { openExperimentPanel } from './ExperimentPanel.tsx'
-import { openFaultTargetMenu } from './InteractiveMap.tsx'
 import { redoFaultChange, undoFaultChange } from './inject-fault.ts'
+import { openFaultTargetMenu } from './MapFaultMenu.tsx'
 
 /** Shows the Compare tab and focuses its panel, so that Tab reaches its controls next. */
 function openComparison(): void {
@@ -24,7 +24,7 @@ export function useSimulationViewCommands(): void {
   useCommandHandlers({
     knobs: () => openExperimentPanel('knobs'),
     faults: () => openExperimentPanel('faults'),
-    'inject-fault': openFaultTargetMenu,
+    'inject-fault': () => openFaultTargetMenu(),
     host: toggleExecutionHost,
     'undo-faults': undoFaultChange,
     'redo-faults': redoFaultChange,

@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'react'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { catalogueStore } from '../../base/store/catalogue.ts'
+import { catalogueStore, isInProgress } from '../../base/store/catalogue.ts'
 import { getLabTitle, listChaptersWithLabs } from '../../base/store/chapters.ts'
 import { suggestNextLab } from '../../base/store/course-outline.ts'
 import { type SavedReadingPosition, usePreference } from '../../base/store/preferences.ts'
@@ -163,7 +163,7 @@ function Labs() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const labs = catalogue ? listChaptersWithLabs(catalogue).flatMap((chapter) => chapter.labs) : []
   const done = labs.filter(({ progress }) => progress === 'passed').length
-  const begun = labs.filter(({ progress }) => progress === 'run' || progress === 'opened').length
+  const begun = labs.filter(({ progress }) => isInProgress(progress)).length
   const progressLabels = [
     done > 0 && t('front.done', { done }),
     begun > 0 && t('front.inProgress', { begun }),

@@ -16,13 +16,13 @@ import {
   runSettingsStore,
   setKnob,
 } from '../../base/store/run-settings.ts'
-import { userVariant } from '../../base/store/variant-files.ts'
+import { formatIdAsLabel, getVariantLabel } from '../../base/store/variant-label.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { useDisplayedView } from '../../panes/figure/use-displayed-view.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { sliderRestMs } from '../../workspace/run-history/background-runs.ts'
-import { chooseKnob, chooseVariants, formatIdAsLabel } from './figure-choices.ts'
+import { chooseKnob, chooseVariants } from './figure-choices.ts'
 import { showRunOfControls } from './rerun.ts'
 
 /** The bar below the figure: the variant switch, one parameter, and the instruments. */
@@ -54,8 +54,7 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
   const selected = useStore(labStore, (state) => state.variant)
   const hasEdits = useStore(labStore, ({ edits }) => Object.keys(edits).length > 0)
   const { shown, others } = chooseVariants(contents, Object.keys(labels), { selected, hasEdits })
-  const getLabel = (variant: string): string =>
-    variant === userVariant ? t('layouts.yourCode') : (labels[variant] ?? formatIdAsLabel(variant))
+
   const select = (variant: string) => {
     showVariant(variant)
     void showRunOfControls()
@@ -69,14 +68,14 @@ function VariantSwitch(props: { contents: LabContents; labels: Record<string, st
       <SegmentedControl
         label={t('layouts.variant')}
         value={selected}
-        options={shown.map((value) => ({ value, label: getLabel(value) }))}
+        options={shown.map((value) => ({ value, label: getVariantLabel(value) }))}
         onChange={select}
       />
       {others.length > 0 && (
         <Menu side="top" trigger={<IconButton icon="more" label={t('layouts.moreVariants')} />}>
           {others.map((variant) => (
             <MenuItem key={variant} onSelect={() => select(variant)}>
-              {getLabel(variant)}
+              {getVariantLabel(variant)}
             </MenuItem>
           ))}
         </Menu>

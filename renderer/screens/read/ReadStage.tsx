@@ -4,9 +4,9 @@ import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { panesStore, showFigure } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
-import { FigurePane } from '../../panes/figure/FigurePane.tsx'
 import { RunProgressBar } from '../../panes/instruments/timeline/RunProgress.tsx'
 import { useDisplayedRunCommands } from '../explore/displayed-run-commands.ts'
+import { InteractiveFigure } from '../explore/InteractiveFigure.tsx'
 import { FigureControls } from './FigureControls.tsx'
 import { FigureStatusRow } from './FigureStatusRow.tsx'
 import { runAtSameTime } from './rerun.ts'
@@ -38,7 +38,7 @@ export function ReadStage() {
     <section className="read-stage col" aria-label={t('stage.run')} data-pane="run">
       <RunProgressBar />
       <div className="rest">
-        {instrument === null ? <FigurePane /> : <Instrument id={instrument} back={back} />}
+        {instrument === null ? <InteractiveFigure /> : <Instrument id={instrument} back={back} />}
       </div>
       <FigureStatusRow />
       <FigureControls />

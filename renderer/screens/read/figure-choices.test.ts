@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { LabContents } from '../../../app/contract/api.ts'
-import { chooseVariants, formatIdAsLabel } from './figure-choices.ts'
+import { formatIdAsLabel } from '../../base/store/variant-label.ts'
+import { chooseVariants } from './figure-choices.ts'
 
 const variants = { naive: {}, pattern: {}, 'no-jitter': {}, once: {} }
 const contents = { variants } as unknown as LabContents

@@ -36,13 +36,3 @@ export function chooseKnob(
   if (named !== undefined) return knobs.find(({ id }) => id === named)
   return knobs.find(({ options, min, max }) => options === null && min !== null && max !== null)
 }
-
-/** Turns an ID such as `no-timeout` or `checkEveryMs` into a label, without its unit of time. */
-export function formatIdAsLabel(id: string): string {
-  const words = id
-    .replace(/(?<=[a-z])Ms$/, '')
-    .replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ')
-    .toLowerCase()
-    .replace(/\b(ttl|cpu|api|db|id|url|cdn|dns|sql)\b/g, (acronym) => acronym.toUpperCase())
-  return words.charAt(0).toUpperCase() + words.slice(1)
-}

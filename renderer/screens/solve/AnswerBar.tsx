@@ -4,6 +4,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { isLabOpen, type LabState, labStore } from '../../base/store/lab.ts'
 import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
 import { findExerciseCode } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
@@ -38,7 +39,8 @@ export function AnswerBar() {
 
 function explainDisplayedCode(state: LabState, editable: string): string {
   const { variant, file } = state
-  if (variant !== userVariant) return t('exercise.otherVariantShown', { variant })
+  if (variant !== userVariant)
+    return t('exercise.otherVariantShown', { variant: getVariantLabel(variant) })
   if (isLabOpen(state) && getWorkspace(state).isEnvironmentFile(file))
     return t('exercise.environmentFile', { file, editable })
   return t('exercise.editableFiles', { editable })

@@ -168,7 +168,7 @@ function syncWithUrl(): Promise<void> {
     const showsEdits = layout !== 'read' && labStore.get().variant === userVariant
     if (address.scenario || address.variant || showsEdits) exitLessonFollowMode()
     if (address.event) rerunAndSeek(address.event)
-    else restoreLastRun(address)
+    else if (address.knobs === undefined) restoreLastRun(address)
   }
   const write = createUrlWriter(getUrlStateWithLayout, (hash) => {
     // If the hash differs from `written`, a link was just followed and has not been read yet.

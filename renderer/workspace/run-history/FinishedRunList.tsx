@@ -5,6 +5,7 @@ import { IconButton } from '../../base/controls/Button.tsx'
 import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { flattenRunTree, type RunTreeRow } from './branch-tree.ts'
 import { type FinishedRunsState, finishedRunCache, type RunRecord } from './finished-runs.ts'
@@ -128,7 +129,7 @@ function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => v
           {stripVariantFromTitle(run.title, variant)}
         </span>
         <RunListColumns
-          variant={variant}
+          variant={getVariantLabel(variant, run.spec.scenario)}
           edited={edited}
           when={when}
           {...summarizeRunVerdict(run)}

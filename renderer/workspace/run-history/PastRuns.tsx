@@ -6,6 +6,7 @@ import { catalogueStore } from '../../base/store/catalogue.ts'
 import { getLabTitle } from '../../base/store/chapters.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { finishedRunCache } from './finished-runs.ts'
 import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
@@ -82,7 +83,15 @@ function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: bo
                 {stripVariantFromTitle(run.title, getVariant(run))}
               </span>
             </span>
-            <RunListColumns {...run} variant={getVariant(run)} when={formatRunTimestamp(run.at)} />
+            <RunListColumns
+              {...run}
+              variant={getVariantLabel(
+                getVariant(run),
+                run.scenario,
+                catalogue?.labs.find(({ id }) => id === run.lab),
+              )}
+              when={formatRunTimestamp(run.at)}
+            />
           </button>
         </li>
       ))}

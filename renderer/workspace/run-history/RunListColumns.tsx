@@ -2,6 +2,7 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 
 interface Props {
+  /** The variant's label. */
   readonly variant: string
   /** True if the run overrides some of the variant's code. */
   readonly edited?: boolean

@@ -123,6 +123,27 @@ export function chooseFaultTiming(trace: TraceReader, nowUs: number): FaultTimin
   }
 }
 
+/** The time that a figure shows, and the period that it plays. */
+export interface FigureMoment {
+  readonly nowMs: number
+  readonly period: { readonly fromMs: number; readonly toMs: number }
+}
+
+/** Times a fault so that a figure shows its effect. Near the end of the period, it starts earlier. */
+export function chooseFigureFaultTiming(
+  trace: TraceReader,
+  { nowMs, period }: FigureMoment,
+): FaultTiming {
+  const spanMs = period.toMs - period.fromMs
+  const { atMs, isMoved: isAtEnd } = chooseFaultTiming(trace, nowMs * 1_000)
+  const isMoved = isAtEnd || Math.abs(period.toMs - nowMs) < spanMs / 12
+  return {
+    atMs: isMoved ? Math.ceil(period.fromMs + spanMs / 3) : atMs,
+    durationMs: durationsMs.findLast((ms) => ms <= spanMs / 3) ?? durationsMs[0]!,
+    isMoved,
+  }
+}
+
 /** Returns the row of the median request, or the middle row if the run has few requests. */
 function findMiddleRow(trace: TraceReader): number {
   const requests: number[] = []

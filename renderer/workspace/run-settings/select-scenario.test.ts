@@ -22,7 +22,7 @@ const getLastNotice = () => noticeStore.get().notices.at(-1)
 test("switches to the scenario's variant and offers to switch back", () => {
   chooseScenario('crash')
   expect(getSelection()).toEqual(['naive', 'crash'])
-  expect(getLastNotice()?.action?.label).toBe('Back to pattern')
+  expect(getLastNotice()?.action?.label).toBe('Back to Pattern')
   getLastNotice()?.action?.run()
   expect(getSelection()).toEqual(['pattern', 'crash'])
 })

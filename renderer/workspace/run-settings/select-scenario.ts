@@ -5,6 +5,7 @@ import { replayVariantName } from '../../base/store/replayed-code.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { runSettingsStore, setScenario } from '../../base/store/run-settings.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 
 /**
  * Selects a scenario and switches to its variant, unless the user's code or a replay's code is
@@ -20,24 +21,28 @@ export function chooseScenario(id: string): void {
   if (contents?.challenge) return
   // An answer is graded on every scenario, so it stays open without a notice.
   if (variant === scenarioVariant || (exercise !== null && variant === userVariant)) return
+  const meant = getVariantLabel(scenarioVariant)
   const isCustomCode =
     variant === replayVariantName || (variant === userVariant && Object.keys(edits).length > 0)
   if (isCustomCode) {
     const codeLabel = variant === userVariant ? t('run.yourCode') : t('run.replayCode')
-    showNotice(t('run.variantStillSelected', { whose: codeLabel, meant: scenarioVariant }), {
+    showNotice(t('run.variantStillSelected', { whose: codeLabel, meant }), {
       isPersistent: false,
       topic: labNoticeTopic,
       action: {
-        label: t('run.show', { meant: scenarioVariant }),
+        label: t('run.show', { meant }),
         run: () => showVariant(scenarioVariant),
       },
     })
     return
   }
   showVariant(scenarioVariant)
-  showNotice(t('run.variantSwitched', { meant: scenarioVariant }), {
+  showNotice(t('run.variantSwitched', { meant }), {
     isPersistent: false,
     topic: labNoticeTopic,
-    action: { label: t('run.backTo', { variant }), run: () => showVariant(variant) },
+    action: {
+      label: t('run.backTo', { variant: getVariantLabel(variant) }),
+      run: () => showVariant(variant),
+    },
   })
 }

@@ -2,7 +2,7 @@
 import { t } from '../../../../base/i18n/translate.ts'
 import { ease, interpolate } from '../../frame.ts'
 import { type Box, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { centerText, Label } from '../../parts/text.tsx'
+import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { groupPaths, ownerWidth, type RingProps } from './lay-out-ring.ts'
 import { isPresent, listStays, type Stay } from './ring-state.ts'
 
@@ -127,6 +127,9 @@ function StoredKeys(props: RingProps) {
     <>
       {shown.map(({ stay: { event, source, owner, slot }, box }) => {
         if (source === undefined || !frame.has(event) || layout.pitch < 52) return null
+        const number = layout.names.indexOf(source.owner) + 1
+        const text = t('ringFigure.from', { number })
+        const isAbove = layout.getY(source.owner) < layout.getY(owner)
         return (
           <Label
             key={`${owner} ${slot}`}
@@ -134,7 +137,7 @@ function StoredKeys(props: RingProps) {
             y={box.y + box.height + 15}
             maxWidth={box.width + 6}
           >
-            {t('ringFigure.from', { number: layout.names.indexOf(source.owner) + 1 })}
+            {measureText(text) <= box.width + 6 ? text : `${isAbove ? '↓' : '↑'} ${number}`}
           </Label>
         )
       })}

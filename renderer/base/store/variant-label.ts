@@ -1,0 +1,30 @@
+/** Gives each variant one name in all layouts. */
+
+import type { LabSummary } from '../../../app/contract/api.ts'
+import { t } from '../i18n/translate.ts'
+import { labStore } from './lab.ts'
+import { runSettingsStore } from './run-settings.ts'
+import { userVariant } from './variant-files.ts'
+
+/** Prefers the label from a figure of the scenario, which names the difference that matters there. */
+export function getVariantLabel(
+  variant: string,
+  scenario: string = runSettingsStore.get().scenario,
+  lab: LabSummary | undefined = labStore.get().contents?.summary,
+): string {
+  if (variant === userVariant) return t('layouts.yourCode')
+  const all = lab?.description?.views ?? []
+  const views = all.filter(({ variants }) => Object.hasOwn(variants, variant))
+  const view = views.find(({ scenarios }) => scenarios?.includes(scenario) ?? true) ?? views[0]
+  return view?.variants[variant] ?? formatIdAsLabel(variant)
+}
+
+/** Turns an ID such as `no-timeout` or `checkEveryMs` into a label, without its unit of time. */
+export function formatIdAsLabel(id: string): string {
+  const words = id
+    .replace(/(?<=[a-z])Ms$/, '')
+    .replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ')
+    .toLowerCase()
+    .replace(/\b(ttl|cpu|api|db|id|url|cdn|dns|sql)\b/g, (acronym) => acronym.toUpperCase())
+  return words.charAt(0).toUpperCase() + words.slice(1)
+}

@@ -1,0 +1,112 @@
+import { useEffect, useState } from 'react'
+import type { TraceReader } from '../../../app/trace/reader.ts'
+import { formatTime } from '../../../app/trace/text/format-value.ts'
+import { formatShortcut, useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { PointPopover } from '../../base/controls/Popover.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
+import { useStore } from '../../create-store.ts'
+import type { Frame } from '../../panes/figure/frame.ts'
+import type { Point } from '../../panes/figure/parts/shapes.tsx'
+import { FigureTouch } from '../../panes/figure/touch/FigureTouch.tsx'
+import { EventStory } from '../../panes/story/RunStory.tsx'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { useRun } from '../../workspace/current-run/use-run.ts'
+import { redoFaultChange, undoFaultChange, useHasInjectedFault } from './inject-fault.ts'
+import {
+  MapFaultMenu,
+  openFaultTargetMenu,
+  openMapFaultMenu,
+  setFigureMoment,
+} from './MapFaultMenu.tsx'
+import { findNamedTarget } from './map-fault-targets.ts'
+
+/** Lies above a drawing. A machine opens the fault menu, and any other target its history. */
+export function FigureActions({ frame }: { frame: Frame }) {
+  const { reader } = frame.run
+  const [opened, setOpened] = useState<{ reader: TraceReader; event: number; at: Point }>()
+  const isCurrent = useRun((run) => run.reader === reader)
+  const isInRead = useStore(labLayoutStore, ({ layout }) => layout === 'read')
+  const canUndo = useHasInjectedFault()
+  const history = isCurrent && opened?.reader === reader ? opened : undefined
+  useEffect(() => {
+    setFigureMoment(frame)
+    return () => setFigureMoment(null)
+  }, [frame])
+
+  const exists = (subject: string | number): boolean =>
+    isCurrent &&
+    (typeof subject === 'string'
+      ? findNamedTarget(reader, subject) !== null
+      : subject > 0 && subject <= reader.count)
+  const describe = (subject: string | number): string =>
+    typeof subject === 'string'
+      ? t('figureTouch.machine', { name: subject.replace('#', ' ') })
+      : t('figureTouch.event', {
+          name: reader.lane(reader.instance(subject)).name.replace('#', ' '),
+          time: formatTime(reader.time(subject)),
+        })
+  function select(subject: string | number, at: Point): void {
+    runStore.pause()
+    if (typeof subject === 'number') setOpened({ reader, event: subject, at })
+    else openMapFaultMenu({ at, target: findNamedTarget(reader, subject) })
+  }
+  return (
+    <>
+      <FigureTouch {...{ frame, exists, describe }} selected={history?.event} onSelect={select} />
+      <div className="figure-actions" data-picture="none" data-text>
+        <div>
+          <Button
+            weight="quiet"
+            icon="bolt"
+            aria-haspopup="menu"
+            tooltip={t('figureTouch.hint')}
+            keys={formatShortcut('inject-fault')}
+            data-fault-button
+            onClick={({ currentTarget }) => openFaultTargetMenu(currentTarget)}
+          >
+            <span className="cut">{t('mapFaults.title')}</span>
+          </Button>
+          {canUndo && (
+            <IconButton
+              icon="undo"
+              label={t('figureTouch.undo')}
+              keys={formatShortcut('undo-faults')}
+              onClick={undoFaultChange}
+            />
+          )}
+        </div>
+        <span className="cut">{t('figureTouch.hint')}</span>
+      </div>
+      <PointPopover
+        at={history?.at ?? null}
+        title={t('figureTouch.history')}
+        className="figure-history"
+        onClose={() => setOpened(undefined)}
+      >
+        {history && (
+          <EventStory
+            event={history.event}
+            onShowCode={(location) => {
+              setOpened(undefined)
+              revealSourceLocation(location)
+            }}
+          />
+        )}
+      </PointPopover>
+      {isInRead && <FaultCommands />}
+    </>
+  )
+}
+
+/** Explore has its own menu and commands, which the map also uses. */
+function FaultCommands() {
+  useCommandHandlers({
+    'inject-fault': () => openFaultTargetMenu(),
+    'undo-faults': undoFaultChange,
+    'redo-faults': redoFaultChange,
+  })
+  return <MapFaultMenu />
+}
