@@ -87,7 +87,7 @@ function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: bo
               {...run}
               variant={getVariantLabel(
                 getVariant(run),
-                run.scenario,
+                '',
                 catalogue?.labs.find(({ id }) => id === run.lab),
               )}
               when={formatRunTimestamp(run.at)}
