@@ -41,7 +41,7 @@ test('has no serious axe violations and no tiny text', async ({ orrery }) => {
     await panes.show(view)
     await expectAccessible(view)
   }
-  await page.getByRole('button', { name: 'With pattern' }).click()
+  await page.locator('.compare-choices [data-variant=pattern]').click()
   for (const part of ['Outcomes', 'Counters', 'Events']) {
     await page.getByRole('button', { name: part, exact: true }).click()
     await expectAccessible(`both runs: ${part}`)

@@ -16,7 +16,7 @@ test('opens on outcomes, folds timers, pairs the charts, and ends with a button'
   await panes.waitForRunEnd()
   await panes.show('Compare')
   const view = page.getByRole('region', { name: 'Comparison' })
-  await view.getByRole('button', { name: 'With pattern' }).click()
+  await view.locator('.compare-choices [data-variant=pattern]').click()
 
   await test.step('the outcomes come first', async () => {
     const table = (name: string) => view.getByRole('table', { name })

@@ -8,6 +8,7 @@ import { EmptyState } from '../../base/controls/EmptyState.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { SegmentedControl } from '../../base/controls/SegmentedControl.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { getRunNotReproducibleMessage } from '../../workspace/run-settings/not-reproducible-notice.ts'
@@ -57,7 +58,10 @@ function ComparisonPlaceholder({ onEnd, keepFocus }: { onEnd: () => void; keepFo
           {phase === 'aligning'
             ? t('compare.aligningEvents')
             : t('compare.runningVariant', {
-                variant: choice?.kind === 'variant' ? choice.variant : t('compare.unnamedVariant'),
+                variant:
+                  choice?.kind === 'variant'
+                    ? getVariantLabel(choice.variant)
+                    : t('compare.unnamedVariant'),
               })}
         </p>
         <p>

@@ -6,6 +6,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRunCacheKey } from '../../base/store/run-settings.ts'
 import { listLabVariants, patternVariantName, userVariant } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { formatCheckSummary } from '../../workspace/run-history/branch-tree.ts'
@@ -55,12 +56,15 @@ export function CompareWithVariantButtons({ onChoose }: { onChoose: () => void }
         <Button
           key={variant}
           icon="compare"
+          data-variant={variant}
           onClick={() => {
             onChoose()
             runComparison.choose({ kind: 'variant', variant })
           }}
         >
-          {t('compare.with', { other: variant === userVariant ? t('compare.myCode') : variant })}
+          {t('compare.with', {
+            other: variant === userVariant ? t('compare.myCode') : getVariantLabel(variant),
+          })}
         </Button>
       ))}
       {earlier.length > 0 && (
@@ -77,7 +81,9 @@ export function ComparisonTargetPicker() {
   const choice = useStore(runComparison.store, (state) => state.choice)
   const selectedRun = earlier.find(({ id }) => choice?.kind === 'kept' && id === choice.id)
   const label =
-    choice?.kind === 'variant' ? choice.variant : (selectedRun?.title ?? t('compare.anotherRun'))
+    choice?.kind === 'variant'
+      ? getVariantLabel(choice.variant)
+      : (selectedRun?.title ?? t('compare.anotherRun'))
   // The selected variant stays in the menu even if it has since become the current run.
   const all =
     choice?.kind === 'variant' && !variants.includes(choice.variant)
@@ -110,7 +116,7 @@ function TargetMenu(props: {
         options={[
           ...variants.map((variant) => ({
             value: serializeTarget({ kind: 'variant', variant }),
-            label: variant,
+            label: getVariantLabel(variant),
             about:
               variant === userVariant ? t('compare.currentCodeOption') : t('compare.sameSettings'),
           })),

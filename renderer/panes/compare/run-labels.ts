@@ -1,3 +1,4 @@
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { finishedRunCache, type RunRecord } from '../../workspace/run-history/finished-runs.ts'
 import { formatRunTitle } from '../../workspace/run-history/run-title.ts'
 import type { ComparableRun, RunDiff } from './compute-comparison.ts'
@@ -10,7 +11,8 @@ export interface ComparedRunNames {
 
 /** Returns the variant names if they differ, and otherwise the titles of the runs. */
 export function getComparedRunNames({ a, b }: Pick<RunDiff, 'a' | 'b'>): ComparedRunNames {
-  if (a.spec.variant !== b.spec.variant) return { a: a.spec.variant, b: b.spec.variant }
+  if (a.spec.variant !== b.spec.variant)
+    return { a: getVariantLabel(a.spec.variant), b: getVariantLabel(b.spec.variant) }
   return { a: getFinishedRunTitle(a), b: getFinishedRunTitle(b) }
 }
 

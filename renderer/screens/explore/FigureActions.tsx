@@ -62,7 +62,7 @@ export function FigureActions({ frame }: { frame: Frame }) {
             weight="quiet"
             icon="bolt"
             aria-haspopup="menu"
-            tooltip={t('figureTouch.hint')}
+            tooltip={t('figureTouch.allMachines')}
             keys={formatShortcut('inject-fault')}
             data-fault-button
             onClick={({ currentTarget }) => openFaultTargetMenu(currentTarget)}
@@ -78,7 +78,10 @@ export function FigureActions({ frame }: { frame: Frame }) {
             />
           )}
         </div>
-        <span className="cut">{t('figureTouch.hint')}</span>
+        <span className="cut">
+          <span className="machine-hint">{t('figureTouch.machineHint')} </span>
+          {t('figureTouch.hint')}
+        </span>
       </div>
       <PointPopover
         at={history?.at ?? null}

@@ -53,14 +53,16 @@ export function findCardTarget(indexes: IndexedTrace, element: Element): MapFaul
   return listDatabases(indexes, node.lanes)[0] ?? node
 }
 
-/** Returns the instance, service, database, or broker that a figure names, if the run has it. */
+/** Returns the instance, service, place, database, or broker that a figure names, if the run has it. */
 export function findNamedTarget(
   { lanes }: IndexedTrace['trace'],
   name: string,
 ): MapFaultNode | null {
-  for (const key of ['name', 'service'] as const) {
+  for (const key of ['name', 'service', 'place'] as const) {
     const ids = lanes.flatMap((lane, id) =>
-      id > 0 && lane.kind === 'service' && lane[key] === name ? id : [],
+      id > 0 && lane.kind === 'service' && lane[key]?.toLowerCase() === name.toLowerCase()
+        ? id
+        : [],
     )
     if (ids.length > 0) return { kind: 'lanes', lanes: ids }
   }

@@ -97,11 +97,13 @@ function LayersDrawing({ data, frame }: Props) {
         title={t('tapeFigure.layers.batch')}
         detail={t('tapeFigure.layers.exact')}
       />
-      <TrackLabel
-        y={speedY + 15}
-        title={t('tapeFigure.layers.speed')}
-        detail={t('tapeFigure.layers.fresh')}
-      />
+      <g data-machine={data.speedInstance}>
+        <TrackLabel
+          y={speedY + 15}
+          title={t('tapeFigure.layers.speed')}
+          detail={t('tapeFigure.layers.fresh')}
+        />
+      </g>
       <TrackLabel
         y={sumY + 19}
         title={t('tapeFigure.layers.serving')}

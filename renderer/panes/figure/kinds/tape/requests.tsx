@@ -55,7 +55,9 @@ function TapeDrawing({ data, frame }: DrawingProps<TapeRequests>) {
       <Highlight {...band} part="totals" y={totalsY} height={baseY - totalsY + 8} />
       <Highlight {...band} part="replies" y={reply.y - 7} height={reply.height + 14} />
       <TrackLabel y={40} {...tracks.entries} {...hidden} />
-      <TrackLabel y={row.y + row.height / 2} {...tracks.rows} />
+      <g data-machine={data.instance}>
+        <TrackLabel y={row.y + row.height / 2} {...tracks.rows} />
+      </g>
       <TrackLabel y={baseY - 140} {...tracks.totals} />
       <TrackLabel y={reply.y + reply.height / 2} {...tracks.replies} />
       {numbers.map(({ value, label, isFailure }, index) => {
