@@ -62,10 +62,7 @@ test('a machine in the figure fails on a click, and a request shows its history'
   await test.step('a request leads to its code', async () => {
     await clickMark(figure.locator('g[data-event]').last())
     await page.screenshot({ path: 'out/w4.png' })
-    await history
-      .getByText(/\.ts:\d+/)
-      .first()
-      .click()
+    await history.getByText(/:\d+$/).first().click()
     await expect(panes.bar.locator('[data-pictured=code]')).toBeVisible()
   })
 

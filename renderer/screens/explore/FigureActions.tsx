@@ -14,7 +14,7 @@ import { FigureTouch } from '../../panes/figure/touch/FigureTouch.tsx'
 import { EventStory } from '../../panes/story/RunStory.tsx'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
-import { redoFaultChange, undoFaultChange, useHasInjectedFault } from './inject-fault.ts'
+import { redoFaultChange, undoFaultChange, useInjectedFault } from './inject-fault.ts'
 import {
   MapFaultMenu,
   openFaultTargetMenu,
@@ -29,7 +29,7 @@ export function FigureActions({ frame }: { frame: Frame }) {
   const [opened, setOpened] = useState<{ reader: TraceReader; event: number; at: Point }>()
   const isCurrent = useRun((run) => run.reader === reader)
   const isInRead = useStore(labLayoutStore, ({ layout }) => layout === 'read')
-  const canUndo = useHasInjectedFault()
+  const change = useInjectedFault()
   const history = isCurrent && opened?.reader === reader ? opened : undefined
   useEffect(() => {
     setFigureMoment(frame)
@@ -69,12 +69,15 @@ export function FigureActions({ frame }: { frame: Frame }) {
           >
             <span className="cut">{t('mapFaults.title')}</span>
           </Button>
-          {canUndo && (
+          {change && (
             <IconButton
               icon="undo"
               label={t('figureTouch.undo')}
               keys={formatShortcut('undo-faults')}
-              onClick={undoFaultChange}
+              onClick={({ currentTarget }) => {
+                currentTarget.parentElement?.querySelector('button')?.focus()
+                undoFaultChange()
+              }}
             />
           )}
         </div>
@@ -83,6 +86,9 @@ export function FigureActions({ frame }: { frame: Frame }) {
           {t('figureTouch.hint')}
         </span>
       </div>
+      <span className="hidden-text" aria-live="polite">
+        {change && t('mapFaults.injected', { change })}
+      </span>
       <PointPopover
         at={history?.at ?? null}
         title={t('figureTouch.history')}

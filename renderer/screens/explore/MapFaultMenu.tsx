@@ -75,7 +75,7 @@ function MenuContent({ initialTarget }: { initialTarget: MapFaultTarget | null }
     ? chooseFigureFaultTiming(reader, figureMoment)
     : chooseFaultTiming(reader, nowUs)
   // A figure shows its history, so it keeps its moment even if the fault starts earlier.
-  const shownUs = Math.round((figureMoment?.nowMs ?? 0) * 1_000)
+  const shownUs = figureMoment && Math.round(figureMoment.nowMs * 1_000)
   const { restartDelaysMs } = labStore.get().contents?.summary.description ?? {}
   const planned = listPlannedFaults().map(({ fault }) => fault)
   const options =

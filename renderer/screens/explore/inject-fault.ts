@@ -25,9 +25,13 @@ const getFaults = (): readonly Fault[] => runSettingsStore.get().faults
 
 /**
  * Adds the option's faults to the settings and runs them. If nothing else has changed, the new run
- * is a branch of the displayed one. The playhead moves to the fault, but not before `minUs`.
+ * is a branch of the displayed one. The playhead moves to the fault, unless a figure shows a later
+ * time, `figureUs`.
  */
-export function injectFault({ faults, replaces, atUs }: MapFaultOption, minUs: number): void {
+export function injectFault(
+  { faults, replaces, atUs }: MapFaultOption,
+  figureUs: number | null,
+): void {
   const parent = finishedRunCache.displayedRun
   const before = getNextRunRequest()
   if (parent === undefined || before === null) return
@@ -42,7 +46,9 @@ export function injectFault({ faults, replaces, atUs }: MapFaultOption, minUs: n
     getRunCacheKey(before) === getRunCacheKey(parent.spec)
       ? finishedRunCache.start(spec, { parent: parent.id, event, change })
       : runStore.start(spec)
-  void started.then(() => seekWhenRecorded(spec, Math.max(atUs, minUs)))
+  void started.then(() => seekWhenRecorded(spec, Math.max(atUs, figureUs ?? 0)))
+  // A figure shows the fault and an Undo button itself, and a notice would cover its scrubber.
+  if (figureUs !== null) return
   showNotice(t('mapFaults.injected', { change }), {
     isPersistent: false,
     topic: labNoticeTopic,
@@ -71,9 +77,11 @@ function seekWithinRun(atUs: number): void {
   runStore.seekExactTime(Math.min(atUs, reader.time(reader.count)))
 }
 
-/** Returns whether the last change to the faults was an injection. */
-export const useHasInjectedFault = (): boolean =>
-  useStore(runSettingsStore, ({ faults }) => injectedFaultLists.has(faults))
+/** Describes the last fault if it was injected, and otherwise returns null. */
+export const useInjectedFault = (): string | null =>
+  useStore(runSettingsStore, ({ faults }) =>
+    injectedFaultLists.has(faults) ? formatFaultDescription(faults.at(-1)!) : null,
+  )
 
 /** Undoes the last change to the faults. If that change started a run, the earlier run returns. */
 export function undoFaultChange(): void {
