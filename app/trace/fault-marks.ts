@@ -31,14 +31,17 @@ const maxNamedFaults = 2
 /** The codes of a call without a response, and of a broken or refused database connection. */
 const unavailableCode = /^(refused|timeout|lost|08...|57P0.)$/
 
+export const isDuring = (
+  faults: readonly FaultMark[],
+  { event, endEvent }: FailedRequest,
+): boolean => faults.some(({ from, to }) => from <= endEvent && event < to)
+
 export function collectFaultMarks(trace: TraceReader): FaultMarks {
   const faults = [...listLastingFaults(trace), ...listInstantFaults(trace)].sort(
     (a, b) => a.from - b.from,
   )
   if (faults.length === 0) return { faults, failures: [] }
-  const failures = listFailedRequests(trace).filter(({ event, endEvent }) =>
-    faults.some(({ from, to }) => from <= endEvent && event < to),
-  )
+  const failures = listFailedRequests(trace).filter((request) => isDuring(faults, request))
   return { faults, failures }
 }
 

@@ -22,7 +22,8 @@ test('a machine in the figure fails on a click, and a request shows its history'
   await test.step('an unanswered prediction cannot be spoiled', async () => {
     await panes.note.getByRole('link', { name: 'has ended' }).click()
     await expect(panes.bar).toContainText('The run continues when you answer.')
-    await expect(parts).toHaveCount(0)
+    await expect(figure).toContainText('Click a request')
+    await expect(figure.getByRole('button', { name: 'Inject a fault' })).toHaveCount(0)
     await page.keyboard.press('u')
     await expect(figure).toContainText('Click a machine')
   })
@@ -31,11 +32,9 @@ test('a machine in the figure fails on a click, and a request shows its history'
     await scrubber.press('End')
     const time = (await scrubber.getAttribute('aria-valuetext'))!
     await clickMark(figure.locator('[data-machine=gateway]'))
-    await page.screenshot({ path: 'out/w1.png' })
     await item(/^Crash and restart/).click()
     await expect(faults).toContainText(/gateway down.*requests? failed/)
     await expect(scrubber).toHaveAttribute('aria-valuetext', time)
-    await page.screenshot({ path: 'out/w2.png' })
     await figure.getByRole('button', { name: 'Undo the fault' }).click()
     await expect(faults).toHaveCount(0)
     await expect(scrubber).toHaveAttribute('aria-valuetext', time)
@@ -48,7 +47,6 @@ test('a machine in the figure fails on a click, and a request shows its history'
     await item(/^Slow down/).press('Enter')
     await expect(faults).toContainText('api slow')
     await expect(parts).toBeFocused()
-    await page.screenshot({ path: 'out/w3.png' })
     await page.keyboard.press('ControlOrMeta+z')
     await expect(faults).toHaveCount(0)
     await page.keyboard.press('End')
@@ -61,7 +59,6 @@ test('a machine in the figure fails on a click, and a request shows its history'
 
   await test.step('a request leads to its code', async () => {
     await clickMark(figure.locator('g[data-event]').last())
-    await page.screenshot({ path: 'out/w4.png' })
     await history.getByText(/:\d+$/).first().click()
     await expect(panes.bar.locator('[data-pictured=code]')).toBeVisible()
   })
@@ -74,9 +71,6 @@ test('a machine in the figure fails on a click, and a request shows its history'
     await clickMark(figure.locator('[data-machine=api]'))
     await item(/^Partition/).click()
     await expect(faults).toContainText('api cut off')
-    await page.getByRole('tab', { name: 'Trace' }).click() // shot
-    await page.waitForTimeout(1500) // shot
-    await page.screenshot({ path: 'out/w5.png' })
     await expect(figure.locator('.figure-drawing')).toBeInViewport({ ratio: 0.99 })
     const button = panes.bar.getByRole('button', { name: 'Inject a fault' }).first()
     const { x } = (await button.boundingBox())!

@@ -19,7 +19,7 @@ interface FigureContentProps {
   readonly name: ReactNode
   /** Omits the play control, beside a timeline of the whole run. */
   readonly isOverview?: boolean
-  /** Lies above the drawing, unless an unanswered prediction hides part of the run. */
+  /** Lies above the drawing. */
   readonly Overlay?: ComponentType<{ frame: Frame }> | undefined
 }
 
@@ -65,7 +65,7 @@ export function FigureContent({ figure, name, isOverview = false, Overlay }: Fig
                 caption={caption}
                 scale={scale}
               />
-              {Overlay && frame.coverRow === null && <Overlay frame={frame} />}
+              {Overlay && <Overlay frame={frame} />}
             </div>
           </ErrorBoundary>
         )}

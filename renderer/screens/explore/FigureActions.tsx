@@ -11,6 +11,7 @@ import { useStore } from '../../create-store.ts'
 import type { Frame } from '../../panes/figure/frame.ts'
 import type { Point } from '../../panes/figure/parts/shapes.tsx'
 import { FigureTouch } from '../../panes/figure/touch/FigureTouch.tsx'
+import type { FigureTarget } from '../../panes/figure/touch/figure-targets.ts'
 import { EventStory } from '../../panes/story/RunStory.tsx'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
@@ -26,7 +27,14 @@ import { findNamedTarget } from './map-fault-targets.ts'
 /** Lies above a drawing. A machine opens the fault menu, and any other target its history. */
 export function FigureActions({ frame }: { frame: Frame }) {
   const { reader } = frame.run
-  const [opened, setOpened] = useState<{ reader: TraceReader; event: number; at: Point }>()
+  // A run with another fault would reveal the answer to a prediction.
+  const allowsFaults = frame.coverRow === null
+  const [opened, setOpened] = useState<{
+    reader: TraceReader
+    event: number
+    key?: string
+    at: Point
+  }>()
   const isCurrent = useRun((run) => run.reader === reader)
   const isInRead = useStore(labLayoutStore, ({ layout }) => layout === 'read')
   const change = useInjectedFault()
@@ -39,8 +47,8 @@ export function FigureActions({ frame }: { frame: Frame }) {
   const exists = (subject: string | number): boolean =>
     isCurrent &&
     (typeof subject === 'string'
-      ? findNamedTarget(reader, subject) !== null
-      : subject > 0 && subject <= reader.count)
+      ? allowsFaults && findNamedTarget(reader, subject) !== null
+      : subject > 0 && subject <= (frame.coverRow ?? reader.count))
   const describe = (subject: string | number): string =>
     typeof subject === 'string'
       ? t('figureTouch.machine', { name: subject.replace('#', ' ') })
@@ -48,9 +56,9 @@ export function FigureActions({ frame }: { frame: Frame }) {
           name: reader.lane(reader.instance(subject)).name.replace('#', ' '),
           time: formatTime(reader.time(subject)),
         })
-  function select(subject: string | number, at: Point): void {
+  function select({ subject, key }: FigureTarget, at: Point): void {
     runStore.pause()
-    if (typeof subject === 'number') setOpened({ reader, event: subject, at })
+    if (typeof subject === 'number') setOpened({ reader, event: subject, key, at })
     else openMapFaultMenu({ at, target: findNamedTarget(reader, subject) })
   }
   return (
@@ -58,17 +66,19 @@ export function FigureActions({ frame }: { frame: Frame }) {
       <FigureTouch {...{ frame, exists, describe }} selected={history?.event} onSelect={select} />
       <div className="figure-actions" data-picture="none" data-text>
         <div>
-          <Button
-            weight="quiet"
-            icon="bolt"
-            aria-haspopup="menu"
-            tooltip={t('figureTouch.allMachines')}
-            keys={formatShortcut('inject-fault')}
-            data-fault-button
-            onClick={({ currentTarget }) => openFaultTargetMenu(currentTarget)}
-          >
-            <span className="cut">{t('mapFaults.title')}</span>
-          </Button>
+          {allowsFaults && (
+            <Button
+              weight="quiet"
+              icon="bolt"
+              aria-haspopup="menu"
+              tooltip={t('figureTouch.allMachines')}
+              keys={formatShortcut('inject-fault')}
+              data-fault-button
+              onClick={({ currentTarget }) => openFaultTargetMenu(currentTarget)}
+            >
+              <span className="cut">{t('mapFaults.title')}</span>
+            </Button>
+          )}
           {change && (
             <IconButton
               icon="undo"
@@ -82,13 +92,13 @@ export function FigureActions({ frame }: { frame: Frame }) {
           )}
         </div>
         <span className="cut">
-          <span className="machine-hint">{t('figureTouch.machineHint')} </span>
+          {allowsFaults && <span className="machine-hint">{t('figureTouch.machineHint')} </span>}
           {t('figureTouch.hint')}
         </span>
+        <span className="hidden-text" aria-live="polite">
+          {change && t('mapFaults.injected', { change })}
+        </span>
       </div>
-      <span className="hidden-text" aria-live="polite">
-        {change && t('mapFaults.injected', { change })}
-      </span>
       <PointPopover
         at={history?.at ?? null}
         title={t('figureTouch.history')}
@@ -98,14 +108,15 @@ export function FigureActions({ frame }: { frame: Frame }) {
         {history && (
           <EventStory
             event={history.event}
+            subject={history.key}
             onShowCode={(location) => {
               setOpened(undefined)
-              revealSourceLocation(location)
+              revealSourceLocation(location, true)
             }}
           />
         )}
       </PointPopover>
-      {isInRead && <FaultCommands />}
+      {isInRead && allowsFaults && <FaultCommands />}
     </>
   )
 }

@@ -44,7 +44,7 @@ export type SimulationPaneCount = 'one' | 'two' | 'grid' | 'all'
 const widePx = 2_500
 
 /** The size at which a figure and its caption are legible without scrolling. */
-const figurePx = { width: 760, height: 540 }
+const figurePx = { width: 760, height: 510 }
 
 const gridCodeViews: readonly RunView[] = ['code', 'sequence', 'tables', 'trace']
 const sideViews: readonly RunView[] = ['tables', 'checks']
@@ -248,7 +248,7 @@ function TwoPanes({ mapViews }: { mapViews: readonly RunView[] }) {
 function FigureColumns() {
   const label = t('stage.codeWidth')
   const views = (
-    <div className="col">
+    <div className="col beside-figure">
       <div className="rest">
         <LowerArea>
           <RunViewTabs ids={tabbedViews.one} />

@@ -1,11 +1,16 @@
-import { type FaultMark, summarizeFaults } from '../../../../app/trace/fault-marks.ts'
+import {
+  type FaultMark,
+  type FaultMarks,
+  isDuring,
+  summarizeFaults,
+} from '../../../../app/trace/fault-marks.ts'
 import { regionTargetPrefix } from '../../../../app/trace/fault-target-names.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from '../frame.ts'
 import { Cell, RequestDot } from './shapes.tsx'
 import { formatMs } from './TimeAxis.tsx'
 import { Label, measureText, shortenText } from './text.tsx'
-import { getElapsedSpan } from './tracks.tsx'
+import { getElapsedSpan, TrackLine } from './tracks.tsx'
 
 /** Every figure reserves this height, so that a fault does not move the drawing. */
 export const faultTrackPx = 32
@@ -26,9 +31,10 @@ function describeFault({ kind, target, peer, from, to }: FaultMark, frame: Frame
 }
 
 /** A drawing often counts only one method, so the most frequent method has its own number. */
-function describeFailures({ run }: Frame, total: number): string {
+function describeFailures({ run }: Frame, failures: FaultMarks['failures']): string {
+  const total = failures.length
   const counts = new Map<string, number>()
-  for (const { event } of run.faultMarks.failures.slice(0, total))
+  for (const { event } of failures)
     counts.set(run.reader.name(event), (counts.get(run.reader.name(event)) ?? 0) + 1)
   const [name, count] = [...counts].sort(([, a], [, b]) => b - a)[0]!
   if (count === total || count === 1) return t('faultTrack.failed', { count: total })
@@ -55,14 +61,20 @@ export function FaultTrack({ frame }: { frame: Frame }) {
       .map((failure) => [Math.round(getX(failure.endEvent) / crossPitchPx), failure]),
   )
   const names = named.map((fault) => describeFault(fault, frame)).join(', ')
-  const others = otherCount > 0 ? `, ${t('faultTrack.others', { count: otherCount })}` : ''
-  const failed = failedCount > 0 ? ` · ${describeFailures(frame, failedCount)}` : ''
+  const own = failures.slice(0, failedCount).filter((request) => isDuring(named, request))
+  const failed = own.length > 0 ? ` · ${describeFailures(frame, own)}` : ''
+  const counts = { count: otherCount, failed: failedCount - own.length }
+  const others = otherCount > 0 ? ` · ${t('faultTrack.others', counts)}` : ''
   const right = frame.width - marginPx
-  const text =
-    shortenText(names, right - axisLeftPx - measureText(others + failed)) + others + failed
+  const maxWidth = right - axisLeftPx
+  const text = shortenText(
+    shortenText(names, maxWidth - measureText(failed)) + failed + others,
+    maxWidth,
+  )
   const y = frame.height + 2
   return (
     <g className="figure-faults">
+      <TrackLine frame={frame} y={y + barPx / 2} />
       {faults
         .filter(({ from, to }) => isShown(from, to))
         .map(({ from, to }) => {

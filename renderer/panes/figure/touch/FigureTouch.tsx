@@ -23,7 +23,7 @@ interface FigureTouchProps {
   /** Says what a click does. */
   describe(subject: Subject): string
   /** `at` is in window pixels. */
-  onSelect(subject: Subject, at: Point): void
+  onSelect(target: FigureTarget, at: Point): void
 }
 
 const keySteps: Readonly<Record<string, number>> = {
@@ -79,7 +79,7 @@ export function FigureTouch({ frame, selected, exists, describe, onSelect }: Fig
     if (target === undefined) return
     event.preventDefault()
     setPointer(null)
-    onSelect(target.subject, { x: event.clientX, y: event.clientY })
+    onSelect(target, { x: event.clientX, y: event.clientY })
   }
   const handleKeyDown = (event: KeyboardEvent) => {
     const step = keySteps[event.key]
@@ -113,7 +113,7 @@ export function FigureTouch({ frame, selected, exists, describe, onSelect }: Fig
         onKeyDown={handleKeyDown}
         onClick={({ currentTarget }) => {
           const { left, bottom } = currentTarget.getBoundingClientRect()
-          if (focused) onSelect(focused.subject, { x: left, y: bottom })
+          if (focused) onSelect(focused, { x: left, y: bottom })
         }}
       />
       <span id={helpId} className="hidden-text" aria-live="polite">

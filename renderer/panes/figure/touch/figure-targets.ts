@@ -4,6 +4,8 @@ import type { Box, Point } from '../parts/shapes.tsx'
 /** A machine's name or an event's number, with its box in pixels from the drawing's corner. */
 export interface FigureTarget extends Box {
   readonly subject: string | number
+  /** The key of a row, because one event can concern several rows. */
+  readonly key?: string
 }
 
 /** Dots are small, so a pointer this close still selects one. */
@@ -24,7 +26,15 @@ export function listTargets(svg: SVGSVGElement): FigureTarget[] {
       })
     const { x, y, width, height } = element.getBoundingClientRect()
     if (width + height === 0) return []
-    return { subject: machine ?? Number(event), x: x - origin.x, y: y - origin.y, width, height }
+    const key = element.closest<SVGElement>('[data-key]')?.dataset.key
+    return {
+      subject: machine ?? Number(event),
+      key,
+      x: x - origin.x,
+      y: y - origin.y,
+      width,
+      height,
+    }
   })
 }
 

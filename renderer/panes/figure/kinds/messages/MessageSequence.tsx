@@ -6,7 +6,7 @@ import { tones } from '../../parts/colors.ts'
 import { ArrowHead, Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { measureHistory } from './MessageHistory.tsx'
-import { type Board, hops, listPresent, type PlaceProps } from './MessagePlaces.tsx'
+import { type Board, getOwnEvent, hops, listPresent, type PlaceProps } from './MessagePlaces.tsx'
 import { getTone } from './MessageTables.tsx'
 
 /** Follows the newest item until the one in focus, or else the featured one, has started. */
@@ -166,7 +166,7 @@ export function Tally(props: PlaceProps) {
               return (
                 <g key={stay.event}>
                   <Cell
-                    event={stay.event}
+                    event={getOwnEvent(props, stay)}
                     {...{ x, tone, height }}
                     y={y - height / 2}
                     width={width - 4}

@@ -3,7 +3,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { clamp } from '../../frame.ts'
 import { Cell, InstanceBox } from '../../parts/shapes.tsx'
 import { centerText, Label, measureText } from '../../parts/text.tsx'
-import { findNote, listPresent, type PlaceProps } from './MessagePlaces.tsx'
+import { findNote, getOwnEvent, listPresent, type PlaceProps } from './MessagePlaces.tsx'
 import { getTone } from './MessageTables.tsx'
 
 const headerHeight = 30
@@ -33,7 +33,7 @@ export function MessageSlots(props: PlaceProps) {
     return (
       <g key={id}>
         <Cell
-          event={stay.event}
+          event={getOwnEvent(props, stay)}
           {...box}
           {...{ tone, radius }}
           state={stay.status === 'missing' ? 'missing' : 'normal'}

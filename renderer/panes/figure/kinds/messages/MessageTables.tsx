@@ -5,7 +5,7 @@ import { type Tone, tones } from '../../parts/colors.ts'
 import { ArrowHead, Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import type { Stay } from './follow-messages.ts'
-import { type Board, hops, type PlacedBox } from './MessagePlaces.tsx'
+import { type Board, getOwnEvent, hops, type PlacedBox } from './MessagePlaces.tsx'
 
 export const isTable = (place: PlacedBox | undefined): boolean =>
   place?.shape === 'table' || place?.shape === 'topic'
@@ -54,10 +54,14 @@ export function MessageTables(board: Board) {
           const stay = own.findLast(({ event }) => frame.has(event))
           const next = own.find(({ event }) => !frame.has(event))
           return (
-            <g key={`${id} ${place.name}`}>
+            <g key={`${id} ${place.name}`} data-key={id}>
               <Link {...board} {...{ place, stay, next, y }} />
               {stay && !frame.has(stay.endEvent) && (
-                <Entry {...{ place, stay, y, height }} isFocus={id === focus} />
+                <Entry
+                  event={getOwnEvent(board, stay)}
+                  {...{ place, stay, y, height }}
+                  isFocus={id === focus}
+                />
               )}
             </g>
           )
@@ -73,6 +77,7 @@ export function MessageTables(board: Board) {
 }
 
 function Entry(props: {
+  event: number
   place: PlacedBox
   stay: Stay
   y: number
@@ -89,7 +94,7 @@ function Entry(props: {
   return (
     <>
       <Cell
-        event={stay.event}
+        event={props.event}
         {...box}
         {...{ tone, radius }}
         state={status === 'missing' ? 'missing' : 'normal'}

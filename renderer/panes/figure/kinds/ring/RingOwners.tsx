@@ -154,7 +154,7 @@ function StoredKeys(props: RingProps) {
         const { stay, color, box } = item
         return (
           <g key={`${stay.owner} ${stay.slot}`}>
-            <rect {...box} rx={2} fill={color} data-event={stay.event} />
+            <rect {...box} rx={2} fill={color} data-event={stay.event} data-key={stay.key} />
             {labeled.includes(item) && box.width >= 24 && box.height >= 16 && (
               <Label {...centerText(box)} ink="inverse" isMono isBold maxWidth={box.width}>
                 {stay.key}
