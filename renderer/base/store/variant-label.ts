@@ -6,7 +6,7 @@ import { labStore } from './lab.ts'
 import { runSettingsStore } from './run-settings.ts'
 import { userVariant } from './variant-files.ts'
 
-/** Prefers the label from a figure of the scenario, which names the difference that matters there. */
+/** Prefers the label from a figure of the scenario, which names the difference that matters. */
 export function getVariantLabel(
   variant: string,
   scenario: string = runSettingsStore.get().scenario,

@@ -53,7 +53,7 @@ export function findCardTarget(indexes: IndexedTrace, element: Element): MapFaul
   return listDatabases(indexes, node.lanes)[0] ?? node
 }
 
-/** Returns the instance, service, place, database, or broker that a figure names, if the run has it. */
+/** Returns the instance, service, place, database, or broker that a figure names, if any. */
 export function findNamedTarget(
   { lanes }: IndexedTrace['trace'],
   name: string,

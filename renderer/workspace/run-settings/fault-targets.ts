@@ -129,7 +129,7 @@ export interface FigureMoment {
   readonly period: { readonly fromMs: number; readonly toMs: number }
 }
 
-/** Times a fault so that a figure shows its effect. Near the end of the period, it starts earlier. */
+/** Times a fault so that a figure shows its effect. Near the period's end, it starts earlier. */
 export function chooseFigureFaultTiming(
   trace: TraceReader,
   { nowMs, period }: FigureMoment,

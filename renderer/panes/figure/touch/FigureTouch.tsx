@@ -42,7 +42,7 @@ function getOutline(target: FigureTarget) {
   return { left, top, width, height }
 }
 
-/** Covers the drawing beside it, and handles the pointer and the keyboard for all of its targets. */
+/** Covers the drawing beside it, and handles the pointer and the keyboard for its targets. */
 export function FigureTouch({ frame, selected, exists, describe, onSelect }: FigureTouchProps) {
   const layer = useRef<HTMLDivElement>(null)
   const helpId = useId()

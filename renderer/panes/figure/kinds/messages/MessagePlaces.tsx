@@ -32,7 +32,7 @@ const isFailing = ({ data, frame }: Board, stay: Stay): boolean =>
     ({ id, event, endEvent }) => id === stay.id && frame.has(event) && !frame.has(endEvent),
   ) ?? false
 
-/** An item can be found missing at another item's event, so its history starts at its first stay. */
+/** An item can be found missing at another item's event, so it leads to its first stay. */
 export const getOwnEvent = ({ stays }: Board, stay: Stay): number =>
   (stay.status === 'missing' ? stays.find(({ id }) => id === stay.id)! : stay).event
 
