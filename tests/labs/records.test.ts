@@ -15,6 +15,14 @@ test('every lab has a current verification record', () => {
   expect(stale.length, message.join('\n')).toBe(0)
 })
 
+test('the labs have at most 1,200 wrong answers, each of which is recorded as failed', () => {
+  const wrong = Object.values(readLabRecords())
+    .flatMap(({ exercises = {} }) => Object.values(exercises).flatMap(({ answers }) => answers))
+    .filter(({ answer }) => answer.startsWith('wrong answer'))
+  expect(wrong.length, 'Keep about one for each requirement.').toBeLessThanOrEqual(1_200)
+  expect(new Set(wrong.map(({ verdict }) => verdict))).toEqual(new Set(['failed']))
+})
+
 test('every record belongs to a lab', () => {
   const orphans = Object.keys(readLabRecords()).filter((id) => !allLabIds.includes(id))
   expect(orphans, 'Delete these files from tests/labs/records.').toEqual([])

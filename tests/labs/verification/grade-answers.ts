@@ -1,6 +1,7 @@
 /** Grades the answers that a lab's exercises declare, in the same way as a learner's answer. */
 import { isExerciseTargetReached } from '../../../app/exercise/metric-targets.ts'
 import type { ExerciseVerdict } from '../../../app/protocol/exercise-types.ts'
+import { listStoryGaps } from '../../../app/story/list-story-gaps.ts'
 import { collectExercises } from '../../../app/verify/exercises/exercise-answers.ts'
 import type { VerificationExecutor } from '../../../app/verify/verification-part.ts'
 import type { AnswerResult } from './lab-records.mjs'
@@ -25,14 +26,21 @@ export async function gradeAnswers(
   const wrapExecutor = (executor: VerificationExecutor): VerificationExecutor => ({
     ...executor,
     async grade(requests) {
-      const results = await executor.grade(requests)
-      if (results.error !== null) return results
-      const codes = requests.map(({ code }) => JSON.stringify(code))
-      const findVerdict = (code: object) => results.verdicts[codes.indexOf(JSON.stringify(code))]!
       const context = { ...session.verificationOptions, ...executor, exercise }
-      for (const { spec, solutions, start, wrong } of collectExercises(context).exercises) {
+      const { exercises } = collectExercises(context)
+      const codes = requests.map(({ code }) => JSON.stringify(code))
+      const startIndex = codes.indexOf(JSON.stringify(exercises[0]?.start.code))
+      const results = await executor.grade(
+        requests.map((request, index) => ({ ...request, explain: index === startIndex })),
+      )
+      if (results.error !== null) return results
+      const findVerdict = (code: object) => results.verdicts[codes.indexOf(JSON.stringify(code))]!
+      for (const { spec, solutions, start, wrong } of exercises) {
         for (const { name, code } of [...solutions, start, ...wrong])
           answers.push(summarizeVerdict(name, findVerdict(code)))
+        const { failed, context: failure } = findVerdict(start.code)
+        const gaps = failure?.story ? listStoryGaps(failure.story) : ['Its failure has no story.']
+        if (failed) problems.push(...gaps.map((gap) => `The starting code of ${exercise}: ${gap}`))
         const reached = findVerdict(start.code).measured.filter(isExerciseTargetReached)
         if (reached.length > 0 && reached.length === spec.targets?.length)
           problems.push(`The starting code of ${exercise} reaches every target.`)
