@@ -75,7 +75,7 @@ function describeCause({ candidate: { settings } }: ConflictingRun): string {
   return [settings.scenario, ...new Set(faults)].join()
 }
 
-/** Keeps the best run for each of a few causes of each guard, with the best of every guard first. */
+/** Keeps the best run for a few causes of each guard, with the best of every guard first. */
 function rankByConflicts(candidates: readonly RaceCandidate[]): ConflictingRun[] {
   const sorted = candidates
     .flatMap((candidate) => (candidate.conflicting ?? []).map((one) => ({ ...one, candidate })))

@@ -1,4 +1,4 @@
-/** Warnings about SQL whose result depends on a difference between a read replica and a hot standby. */
+/** Warnings about SQL that behaves differently on a read replica than on a hot standby. */
 import type { DatabaseJob } from '../session-types.ts'
 import { splitSqlScript } from '../sql/tokenizer.ts'
 import { replicationFunctionPattern } from './standby-sql.ts'

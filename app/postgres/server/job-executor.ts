@@ -170,7 +170,7 @@ export class PgServerJobExecutor {
     }
   }
 
-  /** Waits while a fault holds a commit. If the database crashes meanwhile, the job has an error. */
+  /** Waits while a fault holds a commit. If the database crashes meanwhile, the job fails. */
   *#holdCommit(job: DatabaseJob): PgRequestResponseGenerator<void> {
     const holdUs = this.#context.holdCommit(job)
     if (holdUs > 0) yield holdUs
