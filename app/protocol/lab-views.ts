@@ -16,6 +16,24 @@ export interface HistoryViewData extends Omit<HistoryData, 'operations' | 'viola
 
 export type DrawnDataByKind = Omit<ViewDataByKind, 'history'> & { history: HistoryViewData }
 
+/** Something that a view needs or omits, which the runtime has noticed. The UI words it. */
+export interface ViewNote {
+  readonly code:
+    | 'renamed'
+    | 'removedTable'
+    | 'replacedTable'
+    | 'unknownTable'
+    | 'removedColumn'
+    | 'removedField'
+    | 'changedSetting'
+    | 'unknownSetting'
+    | 'failedRequests'
+  /** The table, column, field, or parameter. */
+  readonly name?: string
+  /** The name in the edited code, or a count. */
+  readonly value?: string | number
+}
+
 /** A view that can be drawn. */
 export type DrawnView = {
   readonly title: string
@@ -25,6 +43,9 @@ export type DrawnView = {
   readonly dropped?: readonly string[]
   /** The number of valid records that exceeded the limits. */
   readonly omittedCount?: number
+  readonly notes?: readonly ViewNote[]
+  /** The reason why the written captions could not be computed. */
+  readonly captionProblem?: string
 } & {
   [Kind in keyof DrawnDataByKind]: { readonly kind: Kind; readonly data: DrawnDataByKind[Kind] }
 }[keyof DrawnDataByKind]
@@ -32,7 +53,13 @@ export type DrawnView = {
 export type LabView =
   | DrawnView
   /** The view's function threw an error or returned invalid data. */
-  | { readonly title: string; readonly kind: 'problem'; readonly message: string }
+  | {
+      readonly title: string
+      readonly kind: 'problem'
+      readonly message: string
+      /** Present if an edit has removed what the view needs, so that the view is not at fault. */
+      readonly notes?: readonly ViewNote[]
+    }
 
 /** What the app knows about a view before any run. */
 export interface ViewDescription {
@@ -44,6 +71,8 @@ export interface ViewDescription {
   readonly parts: readonly string[]
   readonly knob: string | null
   readonly knobLabel?: string
+  /** The reasons for which comparisons of `orrery verify` do not apply, by their IDs. */
+  readonly exceptions?: Readonly<Record<string, string>>
   /** The labels of the variants to offer. Empty if the view does not choose them. */
   readonly variants: Readonly<Record<string, string>>
 }

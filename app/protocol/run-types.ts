@@ -17,6 +17,8 @@ export interface LabFiles {
    * `lab.ts`.
    */
   readonly files: Readonly<Record<string, string>>
+  /** For a custom lab that has the views of a shipped lab, the files that those views describe. */
+  readonly original?: Readonly<Record<string, string>>
   /** The revision that a suggested command must name to select these files. */
   readonly revision?: number
   /** For an archived revision, the simulation version that it was written for. */

@@ -29,6 +29,8 @@ export interface RunInputs {
   readonly display?: {
     readonly variant: string
     readonly isEdited: boolean
+    /** For edited code, its `CodeChanges` as JSON, because host objects must not reach lab code. */
+    readonly changes?: string
     /** The definition that includes `views.ts`, if the lab has that file. */
     readonly views: LabDefinition | RunProblem | undefined
   }

@@ -352,12 +352,20 @@ export class RunSession {
     const measures = { totals: this.totals(), series: this.sim.metrics.series() }
     const { view } = this.#prepareEvaluation(tables, measures)
     const pages = this.sim.databases?.pageHistory
-    const run = createViewRun(view, { history, pages, checks, reader: this.reader() })
+    const run = createViewRun(view, {
+      history,
+      pages,
+      checks,
+      reader: this.reader(),
+      variant: display?.variant,
+    })
+    const changes = display?.changes === undefined ? undefined : JSON.parse(display.changes)
+
     const describesRun = (key: string) => isCaptionedRun(key, this.#input, this.knobs)
     const file = display?.views === undefined ? 'lab.ts' : 'views.ts'
     return specs.map((spec) => {
       onActivity?.({ what: `the view “${spec.title}”`, file })
-      return evaluateView(spec, run, describesRun)
+      return evaluateView(spec, run, describesRun, changes)
     })
   }
 

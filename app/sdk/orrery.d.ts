@@ -934,6 +934,11 @@ export type ViewSpec = {
    * parameter differs.
    */
   captions?: Record<string, (run: ViewRun) => readonly ViewAnnotation[]>
+  /**
+   * The comparisons of `orrery verify --only figures` that this view cannot pass, each with the
+   * reason, as in `{ 'parameter stock': 'The stock is a requirement.' }`.
+   */
+  exceptions?: Record<string, string>
 } & {
   [Kind in keyof ViewDataByKind]: { kind: Kind; data: (run: ViewRun) => ViewDataByKind[Kind] }
 }[keyof ViewDataByKind]

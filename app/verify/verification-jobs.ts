@@ -1,10 +1,13 @@
 /** Runs the sweeps, runs, and gradings of one verification in lab processes. */
 import { patternVariantId } from '../lab/lab-files.ts'
 import type { ExerciseVerdict } from '../protocol/exercise-types.ts'
-import type { RunProblem } from '../protocol/run-types.ts'
+import type { RunProblem, RunSpec } from '../protocol/run-types.ts'
 import { runParallelSweep } from '../supervisor/parallel-sweep.ts'
 import type { LabProcessJobHandle, Supervisor } from '../supervisor/supervisor.ts'
+import { TraceReader } from '../trace/reader.ts'
 import { listViewProblems } from './content/figure-findings.ts'
+import { type DrawnRun, summarizeRun } from './figures/drawn-run.ts'
+import { compareFigures } from './figures/figures-part.ts'
 import type {
   GradingRequest,
   GradingResults,
@@ -53,6 +56,14 @@ export class VerificationJobs {
         const { views = [] } = await this.#track(supervisor.run({ ...spec, lab, history: true }))
         return views.flatMap(listViewProblems)
       },
+      compareFigures: async () => {
+        const result = await compareFigures(this.#options, {
+          run: (spec) => this.#drawRun({ ...spec, lab, history: true }),
+          grade: (request) => this.#grade(request),
+          isStopped: () => this.#isStopped,
+        })
+        return this.#isStopped ? { ...result, error: stoppedProblem } : result
+      },
       grade: (requests) => this.#gradeAll(requests, (progress) => onProgress?.(part, progress)),
       sweep: async (spec, maxProcesses = processCount) => {
         const parts = Math.min(processCount, maxProcesses)
@@ -62,6 +73,15 @@ export class VerificationJobs {
         return (await this.#track(job)).result
       },
     }
+  }
+
+  async #drawRun(spec: RunSpec): Promise<DrawnRun> {
+    const trace = new TraceReader()
+    const job = this.#options.supervisor.run(spec, (report) => {
+      if (report.type === 'trace') trace.append(report)
+    })
+    const { result, views = [] } = await this.#track(job)
+    return summarizeRun(result, views, trace)
   }
 
   async #track<T>(job: LabProcessJobHandle<T>): Promise<T> {

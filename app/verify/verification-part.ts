@@ -97,6 +97,8 @@ export interface VerificationExecutor {
   countEvents(spec: Omit<RunSpec, 'lab'>): Promise<number>
   /** Evaluates the views of a run, and returns what is wrong with them. */
   findViewProblems(spec: Omit<RunSpec, 'lab'>): Promise<readonly string[]>
+  /** Compares the figures of pairs of runs. It is one job, because shards do not divide it. */
+  compareFigures(): Promise<PartResult>
   /** Grades answers in parallel. An answer that an earlier part graded is not graded again. */
   grade(requests: readonly GradingRequest[]): Promise<GradingResults>
   /** Runs a sweep on `variant` in up to `maxProcesses` processes. */

@@ -8,7 +8,12 @@ import type { ExerciseVerdict } from '../protocol/exercise-types.ts'
 import type { RunProblem } from '../protocol/run-types.ts'
 import type { SweepResult, SweepShare, SweepSpec } from '../protocol/sweep-types.ts'
 import { mergeSweepResults } from '../sweep/merge-sweep-results.ts'
-import type { GradingRequest, VerificationExecutor } from './verification-part.ts'
+import {
+  createSkippedResult,
+  type GradingRequest,
+  type PartResult,
+  type VerificationExecutor,
+} from './verification-part.ts'
 
 /** The raw results of one shard, keyed by a hash of their inputs. */
 export interface VerificationRecord {
@@ -16,6 +21,8 @@ export interface VerificationRecord {
   readonly verdicts: Record<string, ExerciseVerdict>
   /** Only runs whose views have problems are recorded. */
   viewProblems?: Record<string, readonly string[]>
+  /** Only the first shard compares the figures. */
+  figures?: PartResult
 }
 
 /** Each shard runs the race tests on its own candidates, so these are not part of the key. */
@@ -42,6 +49,10 @@ export function createShardExecutor(
       if (problems.length > 0)
         record.viewProblems = { ...record.viewProblems, [hashText(JSON.stringify(spec))]: problems }
       return problems
+    },
+    async compareFigures() {
+      record.figures = await executor.compareFigures()
+      return record.figures
     },
     async sweep(spec, maxProcesses) {
       const result = await executor.sweep({ ...spec, shard }, maxProcesses)
@@ -74,6 +85,8 @@ export function createMergingExecutor(
     countEvents: async () => 0,
     findViewProblems: async (spec) =>
       records.flatMap(({ viewProblems }) => viewProblems?.[hashText(JSON.stringify(spec))] ?? []),
+    compareFigures: async () =>
+      records[0]?.figures ?? createSkippedResult('The shards did not compare the figures.'),
     async sweep(spec) {
       const results = records.flatMap(({ sweeps }) => sweeps[getSweepKey(spec)] ?? [])
       if (results.length === 0) throw new Error(missingResults.message)

@@ -3,6 +3,7 @@ import { contentPart } from './content/content-part.ts'
 import { mutantsPart } from './exercises/mutants-part.ts'
 import { solutionsPart } from './exercises/solutions-part.ts'
 import { faultsPart } from './faults/faults-part.ts'
+import { figuresPart } from './figures/figures-part.ts'
 import { type VerificationJobOptions, VerificationJobs } from './verification-jobs.ts'
 import {
   createSkippedResult,
@@ -16,6 +17,7 @@ export const verificationParts: readonly VerificationPart[] = [
   solutionsPart,
   mutantsPart,
   contentPart,
+  figuresPart,
 ]
 
 export interface VerificationOptions extends VerificationJobOptions {
@@ -38,7 +40,7 @@ export async function verifyLab(options: VerificationOptions): Promise<PartRepor
     const { id, title } = part
     let result: PartResult
     if ((options.only ?? id) !== id) result = createSkippedResult('This part was not selected.')
-    else if (part === contentPart && (options.shard?.index ?? 0) > 0)
+    else if ([contentPart, figuresPart].includes(part) && (options.shard?.index ?? 0) > 0)
       result = createSkippedResult('This part runs in the first shard.')
     else if (reports.some(({ error }) => error?.code === 'stopped'))
       result = createSkippedResult('The verification was stopped before this part.')

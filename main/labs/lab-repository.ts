@@ -57,6 +57,7 @@ export class LabRepository {
   /** The content hash of the last description of each custom lab. */
   readonly #lastHashByLab = new Map<string, string>()
   readonly #releasedIds = new Map<string, ReleasedIdTable>()
+  #labsByViews: ReadonlyMap<string | undefined, LoadedLab> | undefined
   /** The parsed glossary, which is reused until the file changes. */
   #glossary: { readonly text: string; readonly terms: readonly GlossaryTerm[] } | undefined
   /** Archives never change while the app runs, so each is read once. */
@@ -180,6 +181,15 @@ export class LabRepository {
   findOriginal(id: string): LoadedLab | null {
     const name = id.replace(/^my-+/, '')
     return this.shipped(name) ?? this.shipped(name.replace(/-+\d+$/, ''))
+  }
+
+  /** Returns the shipped lab whose `views.ts` has this text. */
+  findLabWithViews(text: string | undefined): LoadedLab | undefined {
+    if (text === undefined) return undefined
+    this.#labsByViews ??= new Map(
+      this.#shippedLabs.readAll().map((lab) => [lab.files.files['views.ts'], lab]),
+    )
+    return this.#labsByViews.get(text)
   }
 
   /** Returns the table that maps the released text of a shipped lab to stable IDs. */

@@ -91,7 +91,7 @@ export default lab({
   },
   scenarios: {
     'last-seats': scenario({
-      title: 'Ten buyers for five seats',
+      title: 'Concurrent buyers for five seats',
       about:
         'Ten buyers request a ticket at the same time, and each purchase runs in a transaction. Compare the tickets sold with the seats left.',
       endMs: 1_000,

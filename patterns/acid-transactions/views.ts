@@ -39,6 +39,7 @@ const errorNames: Record<string, string> = {
 }
 
 const capitalize = (name: string) => name.charAt(0).toUpperCase() + name.slice(1)
+const isUpdate = (sql: string) => /(^|[()] ?)update /.test(sql)
 const isEnd = ({ sql }: Statement) => /^(commit|rollback)$/.test(sql)
 const listChanges = (run: ViewRun, service: string, table: string): readonly RowChange[] =>
   run.hasTable(service, table) ? run.rowChanges(service, table) : []
@@ -62,7 +63,7 @@ function listClients(run: ViewRun, getName: (call: CallView, index: number) => s
         const isLate = execution && result && result.atMs - execution.atMs >= deadlockTimeoutMs
         const effect = isLate ? result : (execution ?? result)
         return {
-          sql: query.name.trim().toLowerCase(),
+          sql: query.name.replace(/--.*/g, '').replace(/\s+/g, ' ').trim().toLowerCase(),
           params: toArray(query.payload),
           sentEvent: query.event,
           event: effect?.event,
@@ -86,7 +87,8 @@ function listPhases(run: ViewRun, { name: client, call, statements }: Client): H
     const { sql, event, rowCount } = statement
     if (sql.startsWith('begin')) state = 'open'
     if (isEnd(statement)) state = 'outside'
-    const isLocking = /^update|\bfor (no key )?(update|share)\b/.test(sql) && rowCount > 0
+    const isLocking =
+      (isUpdate(sql) || /\bfor (no key )?(update|share)\b/.test(sql)) && rowCount > 0
     if (state !== 'open' || !isLocking || event === undefined) continue
     state = 'locked'
     const endMs = getMs(statements.slice(index).find(isEnd)?.event)
@@ -181,7 +183,7 @@ function describeTickets(run: ViewRun): HistoryData {
   const describe: Describe = ({ sql, params, rows, rowCount, event = 0 }, { statements }) => {
     if (!/\bshows\b/.test(sql)) return undefined
     const returned = rows[0]?.seats
-    if (!sql.startsWith('update')) {
+    if (!isUpdate(sql)) {
       const label = returned === undefined ? 'read' : `read ${returned}`
       return { label, from: hasArrows ? track : undefined }
     }
@@ -223,7 +225,7 @@ function describeTickets(run: ViewRun): HistoryData {
       event,
       value: `${sold} sold + ${left} left`,
       label: `in a show with ${capacity} seats`,
-      isFailure: sold + left !== capacity,
+      isFailure: sold + left !== capacity || left < 0,
     })),
     annotations: counts.map(({ event, sold, left }) => ({
       event,
@@ -253,7 +255,7 @@ function describeTransfers(run: ViewRun): HistoryData {
     const account = params.find((param) => parties.includes(param))
     if (!/\baccounts\b/.test(sql) || account === undefined || isWhole) return undefined
     const name = capitalize(String(account))
-    if (sql.startsWith('update'))
+    if (isUpdate(sql))
       return { label: `${account === call.payload.from ? 'debit' : 'credit'} ${name}` }
     if (rows.length > 1) return { label: 'lock both' }
     return { label: `read ${rows[0]?.balance ?? name}` }
@@ -342,8 +344,7 @@ function describeRota(run: ViewRun): HistoryData {
   const describe: Describe = ({ sql, rowCount }) => {
     if (sql === 'commit') return { label: 'commit' }
     if (!/\bdoctors\b/.test(sql)) return undefined
-    if (!sql.startsWith('update'))
-      return { label: `sees ${rowCount}${clients.length > 2 ? '' : ' on call'}` }
+    if (!isUpdate(sql)) return { label: `sees ${rowCount}${clients.length > 2 ? '' : ' on call'}` }
     return rowCount > 0 ? { label: 'leaves' } : { label: 'no row', status: 'rejected' }
   }
   const emptied = values.find(({ isFailure }) => isFailure)

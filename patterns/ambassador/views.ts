@@ -10,7 +10,8 @@ import type {
 import { listAttempts, listRequests } from './checks.ts'
 
 const shards = ['shard#1', 'shard#2', 'shard#3']
-const partitions = ['even', 'odd']
+const namePartition = (index: number, count: number) =>
+  count === 2 ? `${index === 0 ? 'even' : 'odd'} IDs` : `entry ${index}`
 const byEvent = (a: { event: number }, b: { event: number }) => a.event - b.event
 
 /** Lists the versions of the shard map that an instance records in `state.shardMap`. */
@@ -20,10 +21,15 @@ function listMap(run: ViewRun, router: string): SplitRoute[] {
     .filter(({ instance, name }) => instance === router && name === 'shardMap')
     .flatMap(({ event, payload }) => {
       const owners = String(payload).split(' ')
-      return partitions.map((key, i) => {
-        const owner = owners[i] ?? 'unknown'
-        const label = `${key} IDs → ${owner.replace('#', ' ')}`
-        return { event, router, key, label, targets: [owner] }
+      return owners.map((owner, i) => {
+        const key = namePartition(i, owners.length)
+        return {
+          event,
+          router,
+          key,
+          label: `${key} → ${owner.replace('#', ' ')}`,
+          targets: [owner],
+        }
       })
     })
 }
@@ -66,19 +72,24 @@ function findDoubleStamps(run: ViewRun): Set<CallView> {
   return new Set(stamps.filter(isDouble))
 }
 
-function describeError({ outcome, error }: CallView): string | undefined {
+function describeError(
+  { outcome, to, payload, endEvent }: CallView,
+  targets: readonly SplitTarget[],
+): string | undefined {
   if (outcome === 'ok' || outcome === 'pending') return undefined
-  return error?.includes('is not on this shard') ? 'WrongShard' : outcome
+  const rows = targets.findLast(({ name, event }) => name === to && event < endEvent)?.rows
+  return outcome === 'failed' && !rows?.includes(String(payload?.id)) ? 'WrongShard' : outcome
 }
 
 function listCalls(run: ViewRun): SplitRequest[] {
   const attemptsByRequest = Map.groupBy(listAttempts(run), ({ request }) => request)
+  const targets = listShards(run)
   const doubles = new Set([...findDoubleStamps(run)].map(({ request }) => request))
   return listRequests(run).flatMap((call): SplitRequest[] => {
     const { request, event, endEvent, failed, payload } = call
     const outcome = failed ? 'failed' : doubles.has(request) ? 'wrong' : undefined
     const ending: Partial<SplitRequest> = endEvent < 0 ? {} : { endEvent, outcome }
-    const route = partitions[payload.id % 2]
+    const route = namePartition(payload.id % 2, 2)
     const attempts = attemptsByRequest.get(request)
     if (!attempts) return [{ event, route, target: 'no shard', ...ending }]
     return attempts.map((attempt, i) => ({
@@ -86,7 +97,7 @@ function listCalls(run: ViewRun): SplitRequest[] {
       route,
       target: attempt.to,
       previous: attempts[i - 1]?.to,
-      error: describeError(attempt),
+      error: describeError(attempt, targets),
       ...(i < attempts.length - 1
         ? { endEvent: attempt.lastEvent, outcome: 'retried' }
         : outcome
@@ -105,7 +116,14 @@ function describePod(run: ViewRun): SplitData {
   const losses = run
     .events('crash')
     .filter(({ instance }) => instance === holder)
-    .flatMap(({ event }) => partitions.map((key) => ({ event, router: holder, key, targets: [] })))
+    .flatMap(({ event }) =>
+      [...new Set(map.map(({ key }) => key))].map((key) => ({
+        event,
+        router: holder,
+        key,
+        targets: [],
+      })),
+    )
   return {
     layout: 'pod',
     tally: run.scenario === 'bad-line' ? 'requests failed or counted twice' : 'requests failed',

@@ -4,9 +4,15 @@ import { listScalingActions, slowPageMs } from './checks.ts'
 const sampleMs = 200
 const demandWindowMs = 1_000
 
+function getTarget(run: ViewRun): number | undefined {
+  const percent = run.setting('target')
+  return percent && percent / 100
+}
+
 /** Measures the CPU time that the readers ask for, whether or not a server provides it. */
 function listDemand(run: ViewRun): NonNullable<TiersData['demand']> {
   const requests = run.requests()
+  const target = getTarget(run) ?? 1
   const lastMs = requests.at(-1)?.sentMs ?? 0
   return Array.from({ length: Math.floor(lastMs / sampleMs) + 1 }, (_, i) => {
     const atMs = (i + 1) * sampleMs
@@ -19,18 +25,19 @@ function listDemand(run: ViewRun): NonNullable<TiersData['demand']> {
     return {
       event: run.eventAt(atMs),
       rate: (1_000 * sent.length) / windowMs,
-      servers: cpuMs / windowMs / (run.knobs.target / 100),
+      servers: cpuMs / windowMs / target,
     }
   })
 }
 
-/** Lists what the autoscaler knows after each round of probes. */
+/** Lists what the servers report in each round of probes, whatever the autoscaler makes of it. */
 function listNotes(run: ViewRun): NonNullable<TiersData['notes']> {
   const probes = run.calls('server', 'worked').filter(({ endEvent }) => endEvent > 0)
   const rounds = [...Map.groupBy(probes, ({ sentMs }) => Math.round(sentMs)).values()]
-  const percents = rounds.map((round) => {
+  const percents = rounds.map((round, i) => {
+    const elapsedMs = i === 0 ? sampleMs : round[0]!.sentMs - rounds[i - 1]![0]!.sentMs
     const cpuMs = round.reduce((sum, { result }) => sum + (Number(result) || 0), 0)
-    return (100 * cpuMs) / sampleMs / round.length
+    return (100 * cpuMs) / elapsedMs / round.length
   })
   return rounds.map((round, i) => {
     const failed = round.filter((probe) => probe.failed).length
@@ -39,13 +46,13 @@ function listNotes(run: ViewRun): NonNullable<TiersData['notes']> {
     return {
       event: Math.max(...round.map(({ endEvent }) => endEvent)),
       pool: 'scaler',
-      text: failed > 0 ? `${failed} of ${round.length} silent` : `sees ${percent}% CPU`,
+      text: failed > 0 ? `${failed} of ${round.length} silent` : `probes: ${percent}%`,
       isFailure: failed > 0,
     }
   })
 }
 
-const isFixed = ({ knobs }: ViewRun) => knobs.minServers >= knobs.maxServers
+const isFixed = (run: ViewRun) => (run.setting('minServers') ?? 0) >= run.knobs.maxServers
 
 const describeFleet = (run: ViewRun): TiersData => ({
   layout: 'fleet',
@@ -60,7 +67,8 @@ const describeFleet = (run: ViewRun): TiersData => ({
     ...(endEvent > 0 && { endEvent, isFailure: failed }),
   })),
   scale: run.scenario === 'day' ? 10 : 8,
-  target: run.knobs.target / 100,
+  target: getTarget(run),
+  omissions: getTarget(run) ? [] : ['The demand is drawn for fully used servers.'],
   latency: { maxMs: 2 * slowPageMs, limitMs: slowPageMs },
   demand: listDemand(run),
   notes: listNotes(run),

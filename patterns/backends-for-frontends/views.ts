@@ -24,7 +24,8 @@ function listLanes(run: ViewRun): SpanLane[] {
   const hasBff = run.calls('phone-api').length > 0
   const screens = new Set(listScreens(run).map(({ request }) => request))
   const sharesApi = run.calls('web-api').some(({ request }) => screens.has(request))
-  const backends = hasBff ? [2, 3] : [3]
+  const listCallers = (service: string) =>
+    run.calls(service).some(({ from }) => from === 'phone-api') ? [2, 3] : [3]
   return [
     { name: 'App' },
     { name: 'Website', place: { column: 0, row: 1 } },
@@ -39,8 +40,18 @@ function listLanes(run: ViewRun): SpanLane[] {
       place: { column: 1, row: 1 },
       callers: sharesApi ? [0, 1] : [1],
     },
-    { name: names[2]!, instance: services[2], place: { column: 2, row: 0 }, callers: backends },
-    { name: names[3]!, instance: services[3], place: { column: 2, row: 1 }, callers: backends },
+    {
+      name: names[2]!,
+      instance: services[2],
+      place: { column: 2, row: 0 },
+      callers: listCallers('catalogue'),
+    },
+    {
+      name: names[3]!,
+      instance: services[3],
+      place: { column: 2, row: 1 },
+      callers: listCallers('reviews'),
+    },
   ]
 }
 
@@ -140,7 +151,9 @@ function describeScreens(run: ViewRun): SpansData {
       parts: toList(screen.result?.products).map((product, index) => ({
         event: screen.endEvent,
         key: String(product?.name ?? `Product ${index + 1}`),
-        value: `$${(product?.priceCents / 100).toFixed(2)}`,
+        value: Number.isFinite(product?.priceCents)
+          ? `$${(product.priceCents / 100).toFixed(2)}`
+          : '?',
         note: typeof product?.rating === 'number' ? `★ ${product.rating}` : '',
         state: 'done',
       })),

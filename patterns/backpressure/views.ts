@@ -1,9 +1,9 @@
-import type { CallView, QueuePool, QueuesData, QueueVisit, ViewRun, ViewSpec } from 'orrery'
-import { getDependency, listQueries } from './checks.ts'
-import { queryMs } from './lab.ts'
+import type { CallView, QueuePool, QueuesData, QueueVisit, ViewRun, ViewSpec, Visit } from 'orrery'
+import { getDependency, listInFlightChanges, listQueries } from './checks.ts'
 
-function describeOutcome({ endEvent, failed, error }: CallView) {
-  const isRejected = error?.includes('overloaded') === true
+/** A request is rejected if the shop returns an error without having queried the dependency. */
+function describeOutcome({ endEvent, failed, outcome }: CallView, hasQuery: boolean) {
+  const isRejected = outcome === 'failed' && !hasQuery
   return endEvent < 0 ? {} : { endEvent, isRejected, isFailure: failed && !isRejected }
 }
 
@@ -11,12 +11,26 @@ function describeOutcome({ endEvent, failed, error }: CallView) {
 function listVisits(run: ViewRun): QueueVisit[] {
   const atShop = new Map(run.visits('shop').map((visit) => [visit.call.event, visit]))
   const queries = new Map(listQueries(run).map((call) => [call.payload?.requestId, call]))
-  const starts = new Map(run.events('log').map((start) => [start.payload, start]))
+  const work = Map.groupBy(run.events('work'), ({ instance, request }) => `${instance} ${request}`)
+  const atDependency = new Map(
+    [...run.visits('catalog'), ...run.visits('reviews')].map((it) => [
+      it.call.payload?.requestId,
+      it,
+    ]),
+  )
+  const findStart = (visit: Visit | undefined) => {
+    const own = work.get(`${visit?.call.to} ${visit?.call.request}`) ?? []
+    // The attempts of one request start in order, so each takes the first work that is left.
+    const index = own.findIndex(
+      ({ event }) => event > visit!.event && event < (visit!.endEvent ?? Infinity),
+    )
+    return index < 0 ? undefined : own.splice(index, 1)[0]
+  }
   const stops = [...run.events('worked'), ...run.events('crash')].sort((a, b) => a.event - b.event)
   return run.calls('shop').map((call) => {
     const { requestId } = call.payload
     const visit = atShop.get(call.event)
-    const start = starts.get(`Started query ${requestId}`)
+    const start = findStart(atDependency.get(requestId))
     const stop =
       start &&
       stops.find(({ event, instance }) => event > start.event && instance === start.instance)
@@ -28,7 +42,7 @@ function listVisits(run: ViewRun): QueueVisit[] {
       workedEvent: stop?.event,
       // A call that never arrives does not join the queue.
       finishedEvent: visit === undefined ? call.event : visit.endEvent,
-      ...describeOutcome(call),
+      ...describeOutcome(call, queries.has(requestId)),
     }
   })
 }
@@ -63,11 +77,22 @@ function describePool(run: ViewRun): QueuesData {
   const hasReviews = run.requests('getReviews').length > 0
   const used = hasReviews ? ['catalog', 'reviews'] : ['catalog']
   const pools = listPools(run, visits, used)
-  const { connections, timeoutMs, attempts } = run.knobs
+  const connections = Math.max(
+    1,
+    ...listInFlightChanges(run, listQueries(run)).map(({ count }) => count),
+  )
+  const expired = run.calls('shop').find(({ outcome }) => outcome === 'timeout')
+  const timeoutMs = expired ? Math.round(expired.waitedMs) : run.setting('timeoutMs', 'gateway.ts')
+  const attempts = run.setting('attempts')
+  const queryMs = run.mean(
+    run
+      .events('work')
+      .flatMap(({ instance, value }) => (used.includes(instance) ? value / 1_000 : [])),
+  )
   const describeSpeed = (event: number, name: string, factor = 1) => ({
     event,
     name,
-    detail: `${Math.round(queryMs * factor)} ms per query`,
+    detail: queryMs > 0 ? `${Math.round(queryMs * factor)} ms per query` : '',
   })
   const listChanges = (kind: string) =>
     run.events(kind).filter(({ instance }) => used.includes(instance))
@@ -78,7 +103,12 @@ function describePool(run: ViewRun): QueuesData {
     dispatcher: {
       name: 'gateway',
       inflow: { rush: '100 requests/s', 'batch-job': '8 workers' }[run.scenario] ?? '',
-      policy: `${timeoutMs} ms timeout\n${attempts === 1 ? 'no retries' : `${attempts} attempts`}`,
+      policy: [
+        timeoutMs && `${timeoutMs} ms timeout`,
+        attempts && (attempts === 1 ? 'no retries' : `${attempts} attempts`),
+      ]
+        .filter(Boolean)
+        .join('\n'),
     },
     stations: [
       ...used.map((name) => describeSpeed(0, name)),
@@ -101,7 +131,9 @@ function describePool(run: ViewRun): QueuesData {
     omissions:
       pools.length > 0 || visits.length === 0
         ? []
-        : ['The shop does not record its pools in `state`, so the figure draws them as one.'],
+        : [
+            'The shop does not record its pools in `state`, so the figure draws them as one, with the most connections that were in use.',
+          ],
   }
 }
 

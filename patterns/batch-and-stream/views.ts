@@ -51,6 +51,13 @@ const listBatchRuns = (run: ViewRun) =>
     .filter(({ from }) => from.startsWith('batch'))
     .filter(({ sentMs }, i, all) => i === 0 || sentMs - all[i - 1]!.sentMs > 200)
 
+function describeSchedule(run: ViewRun): string {
+  const times = listBatchRuns(run).map(({ sentMs }) => sentMs)
+  const gapsMs = times.slice(1).map((ms, i) => ms - times[i]!)
+  const intervalMs = gapsMs.length > 0 ? Math.min(...gapsMs) : run.setting('batchMs')
+  return intervalMs ? `every ${Math.round(intervalMs / 100) / 10} s` : ''
+}
+
 function describeVotes(run: ViewRun): WindowsData {
   const events = listVotes(run)
   const closing = findClosing(run)
@@ -71,8 +78,12 @@ function describeVotes(run: ViewRun): WindowsData {
       lanes: ['Song A', 'Song B'],
       windowName: 'Round',
       boards: [
-        { instance: 'stream', title: 'Stream processor', detail: 'after each vote' },
-        { instance: 'batch', title: 'Batch job', detail: `every ${run.knobs.batchMs / 1_000} s` },
+        {
+          instance: 'stream',
+          title: 'Stream processor',
+          detail: run.isEdited('stream.ts') ? 'edited code' : 'after each vote',
+        },
+        { instance: 'batch', title: 'Batch job', detail: describeSchedule(run) },
       ],
       scores: listScores(run),
       marks: marks.filter(({ event }) => run.timeOf(event) <= toMs),

@@ -5,14 +5,13 @@ import {
   getVersion,
   listFailed,
   listForwarded,
-  listRoutes,
   listUnreadable,
 } from './checks.ts'
 
 const initialInstances = ['shop#1', 'shop#2', 'shop#3']
 const getGroup = (version: string) => (version === 'v2' ? 'Green' : 'Blue')
 const findPhase = (run: ViewRun, phase: string) =>
-  run.events('state').find(({ name, payload }) => name === 'phase' && payload === phase)
+  run.stateChanges('phase').find(({ payload }) => payload === phase)
 
 /** A request is lost when its instance stops, just before the router learns of it. */
 function getEndEvent(run: ViewRun, { event, endEvent, outcome, to }: CallView): number {
@@ -70,7 +69,7 @@ function listStatuses(run: ViewRun): SplitField[] {
 
 function describeEnvironments(run: ViewRun): SplitData {
   const commands = run.calls('router', 'setRoute')
-  const routes = listRoutes(run).map(({ event, payload: color }) => ({
+  const routes = run.stateChanges('live').map(({ event, payload: color }) => ({
     event,
     router: 'router',
     key: 'live',

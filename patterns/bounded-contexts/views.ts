@@ -118,9 +118,12 @@ function describePrices(run: ViewRun): BoundariesData {
     title: 'The stored order',
     box: [66, 6, 31, 44],
   } as const
-  const lines = items.map(({ productId, quantity, priceCents }) => ({
+  const lines = items.map(({ productId, quantity, priceCents, ...others }) => ({
     key: `${quantity} × ${productId}`,
-    value: priceCents === undefined ? 'no price' : formatCents(priceCents),
+    value:
+      priceCents === undefined
+        ? Object.values(others).join(', ') || 'no price'
+        : formatCents(priceCents),
   }))
   if (details?.discountPercent > 0)
     lines.push({ key: 'discount', value: `${details.discountPercent}%` })

@@ -81,18 +81,28 @@ function listCopies(run: ViewRun): CopyChange[] {
   return [...stored, ...pending.map(({ copy }) => copy)]
 }
 
+/** Returns the lifetimes with which the cache has stored products. */
+function describeTtl(copies: readonly CopyChange[] = []): string | undefined {
+  const seconds = copies.flatMap(({ version, ttlMs }) =>
+    version && ttlMs ? Number((ttlMs / 1_000).toPrecision(2)) : [],
+  )
+  if (seconds.length === 0) return undefined
+  return `TTL ${[...new Set([Math.min(...seconds), Math.max(...seconds)])].join(' to ')} s`
+}
+
 function describeEntries(run: ViewRun): CopiesData {
   const requests = listRequests(run, 'getProduct')
   const ids = [...new Set(requests.map(({ payload }) => payload.id))].sort((a, b) => a - b)
   const keys = ids.map(formatKey)
-  const { ttlMs, capacity } = run.knobs
+
   const hasCache = run.calls('cache').length > 0
   const isRecorded = listLruRecords(run).length > 0
+  const copies = isRecorded ? listCopies(run) : undefined
   const rows = run.hasTable('catalog', 'products') ? run.rowChanges('catalog', 'products') : []
   return {
     client: 'shop',
     source: { name: 'catalog', capacity: `${Math.round(1_000 / run.knobs.queryMs)} queries/s` },
-    cache: hasCache ? { name: 'cache', note: `TTL ${ttlMs / 1_000} s`, capacity } : undefined,
+    cache: hasCache ? { name: 'cache', note: describeTtl(copies) } : undefined,
     keys,
     originals: rows
       .filter(({ row }) => ids.includes(Number(row.id)))
@@ -101,7 +111,7 @@ function describeEntries(run: ViewRun): CopiesData {
         key: formatKey(row.id),
         ...describeProduct({ priceCents: row.price_cents, version: row.version }),
       })),
-    copies: isRecorded ? listCopies(run) : undefined,
+    copies,
     reads: listReads(run),
     queries: run
       .visits('catalog')
@@ -166,6 +176,13 @@ function describeVersions(run: ViewRun): CopiesData {
   return { ...data, layout: 'versions', updates, steps, period: { fromMs: 0, toMs: 1_750 } }
 }
 
+/** A cache that evicts an entry is full. */
+function findCapacity(run: ViewRun): number | undefined {
+  const eviction = listLruRecords(run).find(({ payload }) => payload.change === 'evicted')
+  const next = eviction && listLruRecords(run).findLast(({ atMs }) => atMs === eviction.atMs)
+  return next?.payload.order.length || run.setting('capacity', 'lib/lru.ts')
+}
+
 /** The narrow slots of this layout show the IDs without a prefix. */
 function describeEviction(run: ViewRun): CopiesData {
   const data = describeEntries(run)
@@ -176,6 +193,7 @@ function describeEviction(run: ViewRun): CopiesData {
   return {
     ...data,
     layout: 'eviction',
+    cache: data.cache && { ...data.cache, capacity: findCapacity(run) },
     // The scenario gives the lowest ID the highest popularity.
     keys: data.keys.map((key) => key.slice(1)),
     originals: data.originals?.map(shorten),

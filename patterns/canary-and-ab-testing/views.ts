@@ -2,7 +2,7 @@ import type { CallView, SplitData, SplitRoute, SplitScore, ViewRun, ViewSpec } f
 import { computeZ, getReport, hasWinner, listVisits } from './checks.ts'
 import { countPlannedVisitors } from './lab.ts'
 
-const listPhases = (run: ViewRun) => run.events('state').filter(({ name }) => name === 'phase')
+const listPhases = (run: ViewRun) => run.stateChanges('phase')
 const findPhase = (run: ViewRun, phase: string) =>
   listPhases(run).find(({ payload }) => payload === phase)!.event
 
@@ -46,24 +46,35 @@ function describeRelease(run: ViewRun): SplitData {
   }
   const marks = listPhases(run).map(({ event, payload }) => ({
     event,
-    text: steps[payload] ?? 'The controller compares the error rates',
+    text:
+      steps[payload] ??
+      (/^canary-/.test(payload) ? 'The controller observes the canary' : `Phase: ${payload}`),
   }))
   const verdict = listPhases(run).find(({ payload }) => payload in steps)
   const lastMs = purchases.at(-1)?.sentMs ?? run.endMs
   const afterMs = verdict?.payload === 'rollback' ? 300 : 2_000
   const clients = [...new Set(purchases.map(({ payload }) => String(payload.customer)))]
-  const isHealthy = run.knobs.bug <= run.knobs.baseErrors && run.knobs.crashes === 'no'
-  const isSticky = !run.failures.some(({ check }) => check === 'sticky-assignment')
+  const hasDefect =
+    (run.setting('bug') ?? 0) > (run.setting('baseErrors') ?? 100) ||
+    (run.setting<string>('crashes') ?? 'no') !== 'no'
+  const policy = run.variant === 'naive' ? 'splits by request' : 'splits by customer'
   return {
     layout: 'clients',
     tally: 'customers have reached v2',
     // About ten customers are in the first step. A defect should reach no later one.
-    tallyLimit: isHealthy ? clients.length : 22,
+    tallyLimit: hasDefect ? 22 : clients.length,
     groups: [
       { name: 'v1', color: 'subject', detail: 'stable' },
       { name: 'v2', color: 'other', detail: 'canary' },
     ],
-    routers: [{ name: 'router', detail: isSticky ? 'splits by customer' : 'splits by request' }],
+    routers: [
+      {
+        name: 'router',
+        detail: run.isEdited('router.ts', 'lib/assignment.ts', 'lib/routing.ts')
+          ? 'edited code'
+          : policy,
+      },
+    ],
     routes: listRoutes(run),
     targets: [
       ...['shop#1', 'shop#2'].map((name) => ({ event: 0, name, group: 'v1' })),
@@ -95,9 +106,16 @@ function describeTests(run: ViewRun): SplitData {
   return {
     layout: 'tests',
     tally: 'tests of identical designs have reported a winner',
-    tallyLimit: 0.12 * run.knobs.aaTests,
+    tallyLimit: 0.12 * Math.max(0, getReport(run).length - 1),
     scores,
-    omissions: scores.length > 0 ? [] : ['The analyst returned no report, so no test is drawn.'],
+    omissions: [
+      ...(scores.length > 0 ? [] : ['The analyst returned no report, so no test is drawn.']),
+      ...(run.isEdited('analyst.ts', 'lib/statistics.ts')
+        ? [
+            'The lines are the standard z-scores of the visits. Only their ends and the winners come from the edited code.',
+          ]
+        : []),
+    ],
   }
 }
 

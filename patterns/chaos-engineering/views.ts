@@ -33,23 +33,23 @@ function listMarks(run: ViewRun): SplitMark[] {
     const label = `${isSeries ? '' : `${kind} `}${numbers.join('+')}`
     return { event, text: `Injected: ${kind} of ${names}`, label }
   })
-  const results = ['completed', 'aborted', 'skipped']
+
   return [
     ...injections,
     ...run
-      .events('state')
-      .filter(({ name, payload }) => name === 'experiment' && results.includes(payload))
+      .stateChanges('experiment')
+      .filter(({ payload }) => typeof payload === 'string' && payload !== 'running')
       .map(({ event, payload }) => ({ event, text: `Experiment ${payload}`, label: payload })),
   ]
 }
 
 function describeExperiment(run: ViewRun): SplitData {
   const requests = listPageRequests(run)
-  const { guard, rate } = run.knobs
-  const hasGuard = run.scenario === 'guarded' && guard > 0
+  const guard = run.scenario === 'guarded' && run.setting('guard', 'controller.ts')
+  const policy = run.isEdited('balancer.ts', 'lib/routing.ts') ? 'edited code' : 'round robin'
   return {
     tally: 'requests failed',
-    routers: [{ name: 'balancer', detail: `${rate} requests/s round robin` }],
+    routers: [{ name: 'balancer', detail: `${run.knobs.rate} requests/s ${policy}` }],
     routes: [{ event: 0, router: 'balancer', key: 'servers', targets: servers }],
     targets: servers.map((name) => ({ event: 0, name })),
     requests: listAttempts(run),
@@ -61,7 +61,7 @@ function describeExperiment(run: ViewRun): SplitData {
       ),
       limits: [
         { label: 'steady state: 95%', value: 95 },
-        ...(hasGuard ? [{ label: `abort below ${guard}%`, value: guard }] : []),
+        ...(guard ? [{ label: `abort below ${guard}%`, value: guard }] : []),
       ],
     },
     period: { fromMs: 0, toMs: requests.at(-1)?.sentMs ?? run.endMs },
@@ -69,8 +69,7 @@ function describeExperiment(run: ViewRun): SplitData {
 }
 
 const findResult = (run: ViewRun, result: string) =>
-  run.events('state').find(({ name, payload }) => name === 'experiment' && payload === result)!
-    .event
+  run.stateChanges('experiment').find(({ payload }) => payload === result)!.event
 const findFailure = (run: ViewRun) => listPageRequests(run).find(({ failed }) => failed)!.endEvent
 const listOpening = (run: ViewRun) => [
   { event: 0, text: 'Four servers share the requests, and every request succeeds.' },

@@ -154,7 +154,12 @@ function layOut(run: ViewRun) {
         shape: 'hub',
         tone: 'other',
         box: [hubs[i]![0]!, 15.5, hubs[i]![1]!, 10],
-        detail: hasBroker ? 'event' : 'direct call',
+        detail:
+          run.published(name).length > 0
+            ? 'event'
+            : listEmitted(run, name).length > 0
+              ? 'direct call'
+              : 'never sent',
       }),
     ),
     ...services.flatMap((name, i): MessagePlace[] => [
@@ -164,7 +169,7 @@ function layOut(run: ViewRun) {
   ]
   const routes: MessageRoute[] = topics.flatMap((topic, i) => [
     ...(listEmitted(run, topic).length > 0 ? [{ from: services[i]!, to: topic }] : []),
-    { from: topic, to: services[i + 1]! },
+    ...(isReceiver(run, topic, services[i + 1]!) ? [{ from: topic, to: services[i + 1]! }] : []),
     ...(isReceiver(run, topic, 'coach') ? [{ from: topic, to: 'coach' }] : []),
   ])
   return { places, routes: routes.map((route) => ({ ...route, isVertical: true })) }

@@ -3,15 +3,41 @@ import { findOutage, listAttempts } from './checks.ts'
 
 const listModes = (run: ViewRun): GateBreaker['modes'] =>
   run
-    .events('state')
-    .filter(({ name }) => name === 'breaker')
+    .stateChanges('breaker')
     .filter(({ payload }) => ['closed', 'open', 'half-open'].includes(payload))
     .map(({ event, payload }) => ({ event, mode: payload }))
 
 const orUndefined = (event: number) => (event > 0 ? event : undefined)
 
+const isEdited = (run: ViewRun) => run.isEdited('checkout.ts', 'lib/circuit-breaker.ts')
+
+/** For edited code, a value is known only if all changes of state in the run agree on it. */
+function describePolicy(run: ViewRun, modes: GateBreaker['modes'], calls: GateBreaker['calls']) {
+  if (!isEdited(run)) return { threshold: run.knobs.failures, openMs: run.knobs.openMs }
+  const measure = (mode: string, getValue: (from: number, to: number) => number) => {
+    const values = new Set(
+      modes.flatMap((it, i) =>
+        it.mode === mode && modes[i + 1] ? getValue(it.event, modes[i + 1]!.event) : [],
+      ),
+    )
+    return (values.size === 1 && [...values][0]) || undefined
+  }
+  const threshold = measure('closed', (from, to) => {
+    const ended = calls
+      .filter(({ event, endEvent = to }) => event > from && endEvent < to)
+      .sort((a, b) => a.endEvent! - b.endEvent!)
+    return ended.length - 1 - ended.findLastIndex(({ isFailure }) => !isFailure)
+  })
+  // A breaker stays open until the next request arrives, so the duration is rounded down.
+  const openMs = measure(
+    'open',
+    (from, to) => 100 * Math.floor((run.timeOf(to) - run.timeOf(from)) / 100),
+  )
+  return { threshold, openMs }
+}
+
 function describeBreaker(run: ViewRun, backlog: GateBreaker['backlog']): GateData {
-  const { failures, openMs, timeoutMs, rate } = run.knobs
+  const { openMs, timeoutMs, rate } = run.knobs
   const modes = listModes(run)
   const attempts = listAttempts(run)
   const visits = new Map(run.visits('payments').map((visit) => [visit.call.event, visit]))
@@ -42,24 +68,25 @@ function describeBreaker(run: ViewRun, backlog: GateBreaker['backlog']): GateDat
   })
   const { startMs, endMs } = findOutage(run)
   const tailMs = backlog === 'server' ? 3_500 : Math.max(1_700, openMs + 500)
-  const isUnrecorded = modes.length === 0 && requests.some(({ rejectedWith }) => rejectedWith)
   return {
     gate: 'checkout',
-    algorithm: modes.length > 0 ? 'circuit breaker' : isUnrecorded ? '' : 'no circuit breaker',
+    algorithm: modes.length > 0 ? 'circuit breaker' : isEdited(run) ? '' : 'no circuit breaker',
     server: { name: 'payments', capacity: `${run.knobs.chargeMs} ms per call` },
     clients: { subject: 'shoppers' },
     requests,
     breaker: {
       modes,
       calls,
-      threshold: failures,
-      openMs,
+      ...describePolicy(run, modes, calls),
       usualWaiting: rate / 4,
       backlog,
       scale: backlog === 'server' ? 300 : (rate * timeoutMs) / 270,
     },
     period: { fromMs: startMs - 700, toMs: endMs + tailMs },
-    omissions: isUnrecorded ? ['This code does not set state.breaker, so no switch is drawn.'] : [],
+    omissions:
+      modes.length === 0 && isEdited(run)
+        ? ['No switch is drawn unless state.breaker is closed, open, or half-open.']
+        : [],
   }
 }
 

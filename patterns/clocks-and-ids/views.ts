@@ -118,6 +118,11 @@ function describeLeases(run: ViewRun): HistoryData {
         text: 'Each bar is a lease, under which a worker reads the list and writes it back.',
       },
     ],
+    omissions: run.isEdited('lock.ts')
+      ? [
+          'The lock service is edited. A lease that is not released is drawn with the length of the parameter leaseMs.',
+        ]
+      : [],
     period: {
       fromMs: 580,
       toMs: run.scenario === 'worker-pause' ? run.knobs.leaseMs + 1_060 : 920,

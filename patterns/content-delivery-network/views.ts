@@ -118,6 +118,11 @@ function describeEdges(run: ViewRun): CopiesData {
       const sent = { edge: from, sentEvent: event, endEvent: orUndefined(endEvent) }
       return { event: visit.event, finishedEvent: visit.endEvent, ...sent }
     }),
+    omissions: run.isEdited('edge.ts', 'lib/http-cache.ts')
+      ? [
+          'The hits and misses are measured. The copies show what the origin’s Cache-Control header permits, because the edited edge server does not record what it stores.',
+        ]
+      : [],
     latencyScaleMs: run.scenario === 'release' ? ttlMs / 10 : 2 * distanceMs + 20,
     period: { fromMs: 0, toMs: lastMs + 2 * distanceMs + (run.scenario === 'release' ? 800 : 50) },
   }

@@ -133,7 +133,11 @@ function listLinks(run: ViewRun, hasView: boolean): ReplicaLink[] {
 
 function describeJoin(run: ViewRun): ReplicasData {
   const keys = chooseCourses(run)
-  const hasView = run.hasTable('search', 'course_view')
+  const hasView = run.tableNames('search').length > 0
+  const isComposed = run.calls('courses', 'listByTopic').length > 0
+  const emptyView = run.hasTable('search', 'course_view')
+    ? 'The view is empty.'
+    : 'The rows are unknown.'
   const incorrect = new Set(findIncorrectSearches(run).map(({ event }) => event))
   const harmed = run
     .requests('search')
@@ -141,7 +145,10 @@ function describeJoin(run: ViewRun): ReplicasData {
     .map(({ endEvent }) => endEvent)
   // The figure names a course by its number.
   const shorten = (id: string) => id.replace('course-', '#')
-  const tableRows = [...listTableRows(run, keys), ...(hasView ? [] : listComposedRows(run, keys))]
+  const tableRows = [
+    ...listTableRows(run, keys),
+    ...(hasView || !isComposed ? [] : listComposedRows(run, keys)),
+  ]
   const table = { keys: keys.map(shorten) }
   return {
     layout: 'placed',
@@ -150,8 +157,8 @@ function describeJoin(run: ViewRun): ReplicasData {
       {
         name: 'search',
         title: 'Search',
-        note: hasView ? 'materialized view' : 'joins on every search',
-        emptyText: hasView ? 'The view is empty.' : 'No data is stored here.',
+        note: hasView ? 'materialized view' : isComposed ? 'joins on every search' : '',
+        emptyText: hasView ? emptyView : 'This service has no table.',
         box: [32, 0, 33, 70],
         ...table,
       },
@@ -167,7 +174,7 @@ function describeJoin(run: ViewRun): ReplicasData {
     ],
     links: [
       ...listLinks(run, hasView),
-      { event: 0, from: 'search', to: 'results', text: 'sorts by rating' },
+      { event: 0, from: 'search', to: 'results', text: 'response' },
     ],
     legend: [
       { text: 'course' },

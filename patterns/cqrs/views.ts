@@ -14,7 +14,7 @@ import { findStalePages, listCommands } from './checks.ts'
 import { firstNewOrder, products } from './lab.ts'
 
 const getGroup = ({ method }: CallView) => (method.endsWith('Review') ? 'commands' : 'queries')
-const hasReadModel = (run: ViewRun) => run.hasTable('products', 'product_reviews')
+const hasReadModel = (run: ViewRun) => run.tableNames('products').length > 0
 const listChanges = (run: ViewRun, service: string, table: string) =>
   run.hasTable(service, table) ? run.rowChanges(service, table) : []
 
@@ -58,7 +58,11 @@ function listStatements(run: ViewRun, isShared: boolean): (TierVisit & { isPage:
 
 function listDatabases(run: ViewRun, isShared: boolean): TierPool[] {
   const write = { name: 'database/reviews', tier: 0, contents: ['users', 'orders', 'reviews'] }
-  const read = { name: 'database/products', tier: 0, contents: ['ratings', 'product_reviews'] }
+  const read = {
+    name: 'database/products',
+    tier: 0,
+    contents: run.tableNames('products').toReversed().slice(0, 3),
+  }
   if (!hasReadModel(run))
     return [
       { ...write, title: 'One model', detail: 'joins and averages for each page' },
@@ -180,7 +184,7 @@ const describeModels = (run: ViewRun, query: string): ReplicasData => ({
     {
       name: 'products',
       title: 'Read model',
-      emptyText: 'no new review',
+      emptyText: run.hasTable('products', 'product_reviews') ? 'no new review' : '',
       isMissing: !hasReadModel(run),
     },
   ],

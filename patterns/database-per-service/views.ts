@@ -17,9 +17,12 @@ function findQuery(run: ViewRun, report: CallView) {
   const query = run
     .events('query')
     .findLast(({ request, name }) => request === report.request && !name.includes('initial_load'))
-  const table = /\bfrom\s+([\w.]+)/i.exec(query?.name ?? '')?.[1]
+  const table = /\bfrom\s+([\w.]+)/i.exec(query?.name ?? '')?.[1]?.toLowerCase()
   return query && table ? { sql: query.name, table } : undefined
 }
+
+const listInserts = (run: ViewRun): number[] =>
+  run.rowChanges('checkout', 'orders').flatMap(({ op, event }) => (op === 'insert' ? event : []))
 
 function listServers(run: ViewRun): BoundaryCard[] {
   const frame = { event: 0, shape: 'frame' } as const
@@ -46,15 +49,16 @@ function listCheckoutCards(run: ViewRun): BoundaryCard[] {
     ],
   })
   const rename = findRename(run)
-  const stored = run.calls('checkout', 'buy').filter(({ outcome }) => outcome === 'ok')
-  const services = [0, ...stored.map(({ endEvent }) => endEvent).sort((a, b) => a - b)].map(
+  const inserts = listInserts(run)
+  const stored = inserts.filter((event) => event > 0)
+  const services = [0, ...stored].map(
     (event, count): BoundaryCard => ({
       event,
       id: 'checkout',
       shape: 'service',
       title: 'checkout',
       box: [3, 0, 28, 19],
-      lines: [{ key: 'orders stored', value: String(run.knobs.orders + count) }],
+      lines: [{ key: 'orders stored', value: String(inserts.length - stored.length + count) }],
     }),
   )
   return [table(0, false), ...(rename ? [table(rename.endEvent, true)] : []), ...services]
@@ -95,15 +99,9 @@ function listReportCards(run: ViewRun, reports: readonly CallView[]): BoundaryCa
 }
 
 function listCrossings(run: ViewRun, reports: readonly CallView[]): BoundaryCrossing[] {
-  const writes = run
-    .calls('checkout', 'buy')
-    .filter(({ outcome }) => outcome === 'ok')
-    .map(({ endEvent }) => ({
-      event: endEvent,
-      from: 'checkout',
-      to: 'checkout.orders',
-      label: 'insert',
-    }))
+  const writes = listInserts(run)
+    .filter((event) => event > 0)
+    .map((event) => ({ event, from: 'checkout', to: 'checkout.orders', label: 'insert' }))
   const reads = reports.flatMap((report) => {
     const query = findQuery(run, report)
     if (!query) return []
@@ -118,7 +116,7 @@ function listCrossings(run: ViewRun, reports: readonly CallView[]): BoundaryCros
     from: 'checkout',
     to: 'reports',
     label: Object.keys(payload ?? {}).join(', '),
-    note: 'event for each order',
+    note: 'event',
     isFailure: rejected.has(event),
   }))
   const pages = (run.scenario === 'initial-load' ? run.calls('checkout', 'listOrders') : []).map(

@@ -74,7 +74,9 @@ function describeOrders(run: ViewRun): MessagesData {
     routes: [
       { from: 'shop', to: 'orders' },
       { from: 'orders', to: 'fulfilment' },
-      { from: 'fulfilment', to: 'orders', label: 'retry' },
+      ...(run.deliveries('orders').some(({ attempt }) => attempt > 1)
+        ? [{ from: 'fulfilment', to: 'orders', label: 'retry' }]
+        : []),
       { from: 'fulfilment', to: 'carrier' },
       { from: 'fulfilment', to: 'parcels' },
       { from: 'fulfilment', to: 'dead', label: 'last attempt' },

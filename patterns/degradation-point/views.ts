@@ -75,7 +75,7 @@ function describeCurve(run: ViewRun): QueuesData {
     requests: [],
     samples: listSamples(run),
     readings: listEstimates(run),
-    alarmMs: run.scenario === 'evening' ? run.knobs.alarmMs : undefined,
+    alarmMs: run.scenario === 'evening' ? run.setting('alarmMs') : undefined,
     chartMax: 100,
     period: { fromMs: 0, toMs: getLoadEndMs(run) },
   }

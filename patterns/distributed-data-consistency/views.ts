@@ -34,6 +34,10 @@ function compareCopies(run: ViewRun, getHolder: (service: string) => string, sen
   const lost = new Set<string>()
   const stale = new Set<string>()
   const rows: ReplicaRow[] = []
+  // An update can still be pending at the end only if an outage lasts until then.
+  const isSettled = sender === 'broker' && run.outages().every(({ untilMs }) => untilMs < run.endMs)
+  const isNeverUpdated = (copy: string, key: string, after: number) =>
+    isSettled && !changes.some((it) => it.service === copy && it.key === key && it.event > after)
   const totals = steps.map((step) => {
     const { event, service, key } = step
     const id = service + key
@@ -50,6 +54,8 @@ function compareCopies(run: ViewRun, getHolder: (service: string) => string, sen
       const isCurrent = mobile === current?.mobile
       if (isCurrent) for (const set of [lost, stale]) set.delete(copy + key)
       else stale.add(copy + key)
+      if (!isCurrent && mobile !== undefined && isNeverUpdated(copy, key, event))
+        lost.add(copy + key)
       const problem = mobile === undefined ? 'missing' : lost.has(copy + key) ? 'wrong' : 'stale'
       rows.push({
         event,
@@ -118,7 +124,7 @@ function describeNumbers(run: ViewRun): ReplicasData {
           ? { title: 'Event bus', note: 'events that a subscriber has not received yet' }
           : {
               title: 'Direct calls',
-              note: 'failed updates are only logged',
+              note: 'calls that failed',
               isMissing: true,
             }),
       },

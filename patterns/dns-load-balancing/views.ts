@@ -7,6 +7,9 @@ const byEvent = (a: { event: number }, b: { event: number }) => a.event - b.even
 const listAnswers = (run: ViewRun) =>
   run.calls('dns', 'lookup').filter(({ from, outcome }) => from === 'browser' && outcome === 'ok')
 
+const hasBalancers = (run: ViewRun) =>
+  listAnswers(run).some(({ result }) => String(result?.addresses).includes('balancer'))
+
 /** Lists the records of the public name. */
 function listRecords(run: ViewRun): SplitRoute[] {
   const toRoute = (event: number, key: string, isListed: boolean) => ({
@@ -16,8 +19,7 @@ function listRecords(run: ViewRun): SplitRoute[] {
     label: formatName(key),
     targets: isListed ? [key] : [],
   })
-  if (run.knobs.front === 'balancer')
-    return ['balancer#1', 'balancer#2'].map((name) => toRoute(0, name, true))
+  if (hasBalancers(run)) return ['balancer#1', 'balancer#2'].map((name) => toRoute(0, name, true))
   if (!run.hasTable('dns', 'a_records')) return []
   return run
     .rowChanges('dns', 'a_records')
@@ -61,7 +63,7 @@ function listRequests(run: ViewRun): SplitRequest[] {
 }
 
 function describeCaches(run: ViewRun): SplitData {
-  const service = run.knobs.front === 'balancer' ? 'balancer' : 'server'
+  const service = hasBalancers(run) ? 'balancer' : 'server'
   const mark = (kind: string, text: string) =>
     run.events(kind).map(({ event }) => ({ event, text }))
   return {

@@ -53,7 +53,7 @@ const listResults = (run: ViewRun, request: CallView, statement: RegExp) =>
 
 /** Returns the versions that each query for a request's stream returned. */
 const listReplays = (run: ViewRun, request: CallView) =>
-  listResults(run, request, /type, amount.* from events where entity/).map(
+  listResults(run, request, /(\btype\b|\*\s).*\bfrom\s+events\s+where\s+entity/is).map(
     ({ event, payload }) => ({
       event,
       from: payload?.[0]?.version ?? 1,
@@ -73,7 +73,10 @@ function describeStream(
     tracks: {
       changes: hasLog
         ? { title: 'Event store', detail: entity }
-        : { title: 'Account row', detail: 'updated in place' },
+        : {
+            title: 'Account row',
+            detail: run.hasTable('ledger', 'balances') ? 'updated in place' : 'unknown',
+          },
       totals: { title, detail: hasLog ? 'sum of the events' : 'as stored' },
       cards,
     },
@@ -84,6 +87,28 @@ function describeStream(
     replays: [],
     cards: [],
     summaries: [],
+  }
+}
+
+/** Replaces the sums with the amounts in the ledger's responses, if any of them differs. */
+function withReportedTotals(
+  run: ViewRun,
+  stream: TapeLedger,
+  commands: readonly CallView[],
+): TapeLedger {
+  const amounts = stream.changes.map(
+    ({ event }) => commands.find(({ request }) => request === run.requestOf(event))?.result?.amount,
+  )
+  if (stream.changes.every(({ total }, i) => (amounts[i] ?? total) === total)) return stream
+  if (!amounts.every(Number.isFinite))
+    return {
+      ...stream,
+      omissions: ['The bars are sums of the events. The ledger reports other amounts.'],
+    }
+  return {
+    ...stream,
+    tracks: { ...stream.tracks, totals: { ...stream.tracks.totals, detail: 'as reported' } },
+    changes: stream.changes.map((change, i) => ({ ...change, total: amounts[i] })),
   }
 }
 
@@ -111,10 +136,11 @@ function describeAudit(run: ViewRun): TapeLedger {
       },
     ]
   })
+  const reported = withReportedTotals(run, stream, commands)
   return {
-    ...stream,
+    ...reported,
     columns: 4,
-    changes: stream.changes.map((change) => {
+    changes: reported.changes.map((change) => {
       const command = commands.findLast(({ event }) => event < change.event)
       return { ...change, command: command && describeCommand(command) }
     }),
@@ -126,17 +152,22 @@ function describeAudit(run: ViewRun): TapeLedger {
 
 function describeSnapshots(run: ViewRun): TapeLedger {
   const entity = 'stock:lens'
-  const detail = `every ${run.knobs.snapshotEvery} events`
+  const interval = run.setting('snapshotEvery')
+  const detail = interval ? `every ${interval} events` : undefined
   const commands = listRequests(run, entity, 'change')
   const replays = commands.flatMap((command) => listReplays(run, command))
   let longest = 0
   return {
-    ...describeStream(run, entity, { title: 'Snapshot', detail }),
+    ...withReportedTotals(
+      run,
+      describeStream(run, entity, { title: 'Snapshot', detail }),
+      commands,
+    ),
     columns: 20,
     scale: 125,
     replays,
     cards: commands
-      .flatMap((command) => listResults(run, command, /^select .* from snapshots/))
+      .flatMap((command) => listResults(run, command, /^\s*select\b.*\bfrom\s+snapshots/is))
       .map(({ event, payload }): Card => {
         const state = payload?.[0]?.state
         if (!state)
@@ -203,6 +234,9 @@ function describeCommands(run: ViewRun): TapeLedger {
   return {
     ...stream,
     cards: commands.flatMap((request) => listCommandCards(run, request, stream.changes)),
+    omissions: run.isEdited('lib/aggregate.ts', 'lib/events.ts')
+      ? ['The totals are sums of the stored events. The edited code might compute others.']
+      : [],
     summaries: stream.changes.map(({ event, total }) => ({
       event,
       numbers: [

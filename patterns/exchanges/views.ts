@@ -41,6 +41,16 @@ function findDeletion(run: ViewRun, queue: string, after: number): number {
   )
 }
 
+/** Returns the queue that accounting binds to the exchange, whatever its name is. */
+const findInvoiceQueue = (run: ViewRun): string =>
+  getBaseName(
+    run
+      .events('declare')
+      .find(
+        ({ instance, payload }) => instance.startsWith('accounting') && payload.bind === 'events',
+      )?.name ?? 'invoices',
+  )
+
 /** Lists the bindings of a queue at the time of a message. */
 function listBindings(run: ViewRun, queue: string, { event, exchange }: Message): string[] {
   const bindings = new Set<string>()
@@ -79,7 +89,7 @@ function describeRouting(run: ViewRun, message: Message, queues: string[]): Mess
     queues: queues.flatMap((place): MessageRouting['queues'] => {
       const bindings = listBindings(run, place, message).map(split)
       const isCopied = copies.some(({ name }) => getBaseName(name) === place)
-      const isNeeded = place === 'invoices' && message.isNewOrder
+      const isNeeded = place === findInvoiceQueue(run) && message.isNewOrder
       return bindings.length === 0
         ? []
         : [{ place, bindings, result: isCopied ? 'copied' : isNeeded ? 'missed' : 'skipped' }]
@@ -111,12 +121,14 @@ function listStays(run: ViewRun, { event, id, copies, isNewOrder }: Message): Me
     // Only accounting needs the messages that a deleted queue held.
     return [
       { ...waiting, endEvent: lost },
-      ...(place === 'invoices' ? [{ event: lost, id, place, status: 'missing' as const }] : []),
+      ...(place === findInvoiceQueue(run)
+        ? [{ event: lost, id, place, status: 'missing' as const }]
+        : []),
     ]
   })
   const routed = copies.at(-1)?.event ?? event
-  if (isNewOrder && !copies.some(({ name }) => name === 'invoices'))
-    stays.push({ event: routed, id, place: 'invoices', status: 'missing' })
+  if (isNewOrder && !copies.some(({ name }) => name === findInvoiceQueue(run)))
+    stays.push({ event: routed, id, place: findInvoiceQueue(run), status: 'missing' })
   if (copies.length === 0) stays.push({ event, id, place: 'discarded', status: 'done' })
   return stays
 }
@@ -134,7 +146,7 @@ function describeMessages(run: ViewRun): MessagesData {
   const isTest = run.scenario === 'exchange-types'
   const queues = isTest
     ? ['matches']
-    : ['invoices', 'board', 'tail'].filter(
+    : [findInvoiceQueue(run), 'board', 'tail'].filter(
         (queue) => queue !== 'tail' || bound.some(({ name }) => name === queue),
       )
   const stays = messages.flatMap((message) => listStays(run, message))
@@ -158,7 +170,7 @@ function describeMessages(run: ViewRun): MessagesData {
     places: [
       {
         name: 'exchange',
-        title: 'Topic exchange “events”',
+        title: 'Exchange “events”',
         shape: 'exchange',
         box: [0, 0, 46, 100],
       },

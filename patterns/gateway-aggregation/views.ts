@@ -28,12 +28,9 @@ function formatValue(field: Backend, value: unknown): string {
 }
 
 /** Lists the phone, the services that compose the page, and the three backends. */
-function listLanes({ knobs: { where, how } }: ViewRun): SpanLane[] {
-  const composers = ['gateway', 'aggregator'].slice(
-    0,
-    ['phone', 'gateway', 'aggregator'].indexOf(String(where)),
-  )
-  const isChain = String(how) === 'chain'
+function listLanes(run: ViewRun): SpanLane[] {
+  const composers = ['gateway', 'aggregator'].filter((name) => run.calls(name).length > 0)
+  const isChain = backends.some((name) => run.calls(name).some(({ from }) => isBackend(from)))
   const count = composers.length
   return [
     { name: 'Phone', instance: 'phone' },
@@ -48,7 +45,7 @@ function listLanes({ knobs: { where, how } }: ViewRun): SpanLane[] {
       name: capitalize(instance),
       instance,
       place: { column: isChain ? count + index : Math.max(1, count), row: index / 2 },
-      callers: [isChain ? count + index : count],
+      callers: run.calls(instance).length > 0 ? [isChain ? count + index : count] : [],
     })),
   ]
 }
@@ -95,12 +92,15 @@ function describeOutcome(page: CallView, calls: CallView[], parts: SpanPart[]) {
       : 'The page fails without a price.'
     return { text, isFailure: true }
   }
-  const wrong = parts.find(({ state }) => state === 'failed')
+  const wrong = parts.find(({ state, value }) => state === 'failed' && value !== 'unavailable')
   if (wrong)
     return { text: `The page shows a value that ${wrong.key} never returned.`, isFailure: true }
   const missing = backends.filter((field) => (page.result?.[field] ?? null) === null)
   if (missing.length === 0) return { text: 'The page is complete.' }
-  return { text: `The page appears without ${missing.join(' and ')}.` }
+  return {
+    text: `The page appears without ${missing.join(' and ')}.`,
+    isFailure: missing.includes('price'),
+  }
 }
 
 function describePages(run: ViewRun): SpansData {

@@ -90,8 +90,9 @@ function listChecks(run: ViewRun) {
   })
 }
 
+/** Returns the first verdict that differs from the initial one. */
 const findDetection = (run: ViewRun, region: string) =>
-  listVerdicts(run, region).find(({ payload }) => payload === 'unhealthy')
+  listVerdicts(run, region).find(({ payload }, _, all) => payload !== all[0]!.payload)
 
 function describeRegions(run: ViewRun): SplitData {
   const checks = listChecks(run)
@@ -110,11 +111,17 @@ function describeRegions(run: ViewRun): SplitData {
     targets: listRegions(run),
     requests: listRequests(run),
     messages: checks.sort(byEvent),
+    omissions:
+      checks.length > 0 && checks.every(({ text }) => text === undefined)
+        ? [
+            'This code does not set state[region], so the verdicts of the health checks are not drawn.',
+          ]
+        : [],
     marks: [
       ...(fault ? [{ event: fault.event, text: 'Fault' }] : []),
       ...places.flatMap(({ region }) => {
-        const event = findDetection(run, region)?.event
-        return event === undefined ? [] : { event, text: `${capitalize(region)} marked unhealthy` }
+        const { event, payload } = findDetection(run, region) ?? {}
+        return event === undefined ? [] : { event, text: `${capitalize(region)} marked ${payload}` }
       }),
     ].sort(byEvent),
   }

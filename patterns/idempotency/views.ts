@@ -148,11 +148,13 @@ function listTotals(run: ViewRun, credits: readonly Credit[]): TapeTotal[] {
   return [...changed, ...unchanged]
 }
 
-function describeOutcome({ outcome, result, error = '' }: CallView) {
+function describeOutcome(run: ViewRun, { event, outcome, result }: CallView) {
   if (outcome === 'ok') return { text: result === null ? 'canceled' : `balance ${result?.balance}` }
   if (outcome === 'timeout') return { text: 'timeout', isFailure: true }
   if (outcome !== 'failed') return { text: 'disconnected', isFailure: true }
-  const isRejection = /The (key|amount|account) /.test(error)
+  const isRejection = run
+    .events('fail')
+    .some(({ value, payload }) => value === event && payload?.name === 'RejectedError')
   return isRejection ? { text: 'rejected' } : { text: 'error', isFailure: true }
 }
 
@@ -164,7 +166,7 @@ function listReplies(run: ViewRun): TapeReply[] {
       event: call.endEvent,
       entry: call.event,
       lossEvent: findLoss(run, ends.get(call.event)),
-      ...describeOutcome(call),
+      ...describeOutcome(run, call),
     }))
 }
 
@@ -202,7 +204,10 @@ function describeTape(run: ViewRun): TapeData {
     instance: 'account',
     tracks: {
       entries: { title: 'Top-up requests', detail: `from the ${caller}` },
-      rows: { title: 'Stored keys', detail: hasKeys ? 'in PostgreSQL' : 'none' },
+      rows: {
+        title: 'Stored keys',
+        detail: hasKeys ? 'in PostgreSQL' : run.isEdited('account.ts') ? 'unknown' : 'none',
+      },
       totals: { title: 'Account balance' },
       replies: { title: 'Outcome', detail: `as the ${caller} sees it` },
     },

@@ -75,7 +75,7 @@ function listStatements(run: ViewRun): PagesStatement[] {
     const { call, endEvent } = visit
     const common = { event: call.event, startEvent: event, endEvent, relations }
     const text = query.name.replace(/\s+/g, ' ').trim()
-    if (text.startsWith('insert')) {
+    if (/^insert/i.test(text)) {
       const { id } = call.payload
       const sql = `insert into sales values (${id}, …)`
       const matches = findRows(run, 'id = $1', [id])
@@ -90,7 +90,7 @@ function listStatements(run: ViewRun): PagesStatement[] {
     const isFailure =
       isWasteful(relations, matches) || run.failures.some(({ event }) => event === call.endEvent)
     const keyPositions = estimateKeyPositions(relations, where, params, run.knobs.rows)
-    const sql = `select … where ${condition}${/ order by .* limit .*/.exec(text)?.[0] ?? ''}`
+    const sql = `select … where ${condition}${/ order by .* limit .*/i.exec(text)?.[0] ?? ''}`
     return [{ ...common, sql, label, matches, keyPositions, isFailure }]
   })
 }

@@ -79,7 +79,13 @@ function describeQueues(run: ViewRun): QueuesData {
   const probes = run
     .calls('server')
     .filter(({ method, endEvent }) => method !== 'get' && endEvent > 0)
-  const policy = policies[run.knobs.algorithm]
+  const policy = run.isEdited('lib/algorithms.ts', 'balancer.ts')
+    ? 'edited code'
+    : policies[run.knobs.algorithm]
+  const isRecorded = listRotationChanges(run).some(({ payload }) =>
+    ['up', 'down'].includes(payload),
+  )
+  const expired = run.calls('server', 'get').find(({ outcome }) => outcome === 'timeout')
   return {
     dispatcher: {
       name: 'balancer',
@@ -101,7 +107,15 @@ function describeQueues(run: ViewRun): QueuesData {
       isFailure: failed,
     })),
     marks: listMarks(run),
-    timeoutMs: 1_000,
+    timeoutMs: expired
+      ? Math.round(expired.waitedMs)
+      : run.isEdited('balancer.ts')
+        ? undefined
+        : 1_000,
+    omissions:
+      isRecorded || probes.length === 0
+        ? []
+        : ['No server is marked up or down in state, so the rotation is not drawn.'],
   }
 }
 

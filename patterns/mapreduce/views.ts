@@ -31,7 +31,7 @@ const formatValues = (values: unknown[]) =>
 /** Returns the output of each map attempt by partition, which the worker records in `state`. */
 function readOutputs(run: ViewRun, maps: CallView[]): Map<CallView, unknown[] | undefined> {
   const records = Map.groupBy(
-    run.events('state').filter(({ name }) => name === 'lastOutput'),
+    run.stateChanges('lastOutput'),
     ({ instance, payload }) => `${instance} ${payload?.job} ${payload?.n}`,
   )
   return new Map(
@@ -45,7 +45,12 @@ function readOutputs(run: ViewRun, maps: CallView[]): Map<CallView, unknown[] | 
 /** Follows the first three partitions, or the first and those whose attempt was interrupted. */
 function choosePartitions(run: ViewRun, reduces: CallView[], outputs: (unknown[] | undefined)[]) {
   const interrupted = reduces.filter(({ failed }) => failed).map(({ payload }) => payload.n)
-  const all = Array.from({ length: run.knobs.partitions }, (_, number) => number)
+  const length = Math.max(
+    0,
+    ...outputs.map((output) => output?.length ?? 0),
+    ...reduces.map(({ payload }) => payload.n + 1),
+  )
+  const all = Array.from({ length }, (_, number) => number)
   const partitions = [...new Set<number>([0, ...interrupted, ...all])].map((number) => {
     const results = reduces.filter(({ payload }) => payload.n === number)
     const pairs = [
@@ -139,28 +144,38 @@ function describeJob(run: ViewRun): ShuffleData {
     }
   }
 
-  const countSplits = (text: string) => Math.ceil(text.split(' ').length / run.knobs.chunkWords)
+  // A job that is interrupted never assigns its last splits.
+  const chunkWords = reduces.length === 0 && run.setting('chunkWords')
+  const splitCount = chunkWords
+    ? input.documents.reduce(
+        (sum, { text }) => sum + Math.ceil(text.split(' ').length / chunkWords),
+        0,
+      )
+    : Math.max(1, ...maps.map(({ payload }) => payload.n + 1))
   const shownKeys = new Set(partitions.map(({ key }) => key)).size
   const subject = run.requests().length > 1 ? "job 1's" : 'the'
   const share = totals.size > 4 ? `${shownKeys} of ${subject} ${totals.size} keys are shown. ` : ''
-  const scope = run.knobs.combiner === 'off' ? '×5 means five pairs. ' : share
+  const scope = maps.some((call) => describeMap(call).values?.some((text) => text.startsWith('×')))
+    ? '×5 means five pairs. '
+    : share
   const lastTask = [...maps, ...reduces.filter((it) => describeReduce(it).result !== undefined)]
   const lastMs = Math.max(request.sentMs, ...lastTask.map((it) => it.endMs ?? it.sentMs))
   const toMs = request.failed ? lastMs + (masterCrashes.length > 0 ? 200 : 120) : request.endMs!
-  const isRecorded = maps.every((call) => call.failed || outputs.get(call))
+
   return {
-    titles: titles[input.program]!,
+    titles: run.isEdited('lib/programs.ts')
+      ? { map: 'runs the edited code', reduce: 'runs the edited code' }
+      : titles[input.program]!,
     note: `${scope}A reducer has one slot per split, and – means no value.`,
     workers: Array.from({ length: run.knobs.workers }, (_, index) =>
       run.knobs.workers === 1 ? 'worker' : `worker#${index + 1}`,
     ),
-    splitCount: input.documents.reduce((count, { text }) => count + countSplits(text), 0),
+    splitCount,
     partitions,
     maps: maps.map(describeMap),
     reduces: reduces.map(describeReduce),
     statuses: listStatuses(run, request, reduces),
     period: { fromMs: request.sentMs, toMs: toMs + (toMs - request.sentMs) / 30 },
-    omissions: isRecorded ? [] : ['The workers do not record their output in state.lastOutput.'],
   }
 }
 

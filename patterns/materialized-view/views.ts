@@ -99,7 +99,11 @@ function describeStores(run: ViewRun): PagesData {
         samples: listReviewSamples(run),
       },
       copy: {
-        title: sizes.has('course_ratings') ? storedTitle : 'Ordinary view',
+        title: sizes.has('course_ratings')
+          ? storedTitle
+          : source.some(({ isTransfer }) => !isTransfer)
+            ? 'Ordinary view'
+            : 'Unknown store',
         tables: [{ name: 'course_ratings', pages }],
         reads: copy,
         samples: listRankingSamples(run),

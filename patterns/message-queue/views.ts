@@ -1,5 +1,7 @@
 import type { MessagePlace, MessageStay, MessagesData, ViewRun, ViewSpec } from 'orrery'
 
+const maxConsumers = 6
+
 /** An order is labeled with its position among the requests, because its ID is long. */
 function createLabeler(run: ViewRun): (request: number) => string {
   const labels = new Map(run.requests().map(({ request }, index) => [request, `#${index + 1}`]))
@@ -23,6 +25,7 @@ function listCallStays(run: ViewRun): MessageStay[] {
 }
 
 function listPlaces(run: ViewRun, lines: string[], consumers: string[]): MessagePlace[] {
+  const hasCalls = run.calls('reservation').length > 0
   const linePitch = 100 / lines.length
   const pitch = Math.min(40, 96 / consumers.length)
   return [
@@ -30,12 +33,17 @@ function listPlaces(run: ViewRun, lines: string[], consumers: string[]): Message
       name: 'front',
       shape: 'service',
       box: [0, 38, 18, 30],
-      detail: lines[0] === 'calls' ? 'waits for results' : 'producer',
+      detail: lines[0] !== 'calls' ? 'producer' : hasCalls ? 'caller' : '',
     },
     ...lines.map(
       (name, i): MessagePlace => ({
         name,
-        title: name === 'calls' ? 'Direct calls' : `Message queue “${name}”`,
+        title:
+          name === 'calls'
+            ? hasCalls
+              ? 'Direct calls'
+              : 'No messages or calls'
+            : `Message queue “${name}”`,
         detail: name === 'calls' ? 'already timed out' : undefined,
         shape: name === 'calls' ? 'line' : 'queue',
         box: [23, 9 + i * linePitch, 46, linePitch - 12],
@@ -58,7 +66,8 @@ function describeOrders(run: ViewRun): MessagesData {
   const queues = [...new Set(accepts.map(({ name }) => name))].slice(0, 3)
   const lines = queues.length > 0 ? queues : ['calls']
   const instances = run.events('ready').map(({ instance }) => instance)
-  const consumers = [...new Set(instances.filter((name) => name.startsWith('reservation')))].sort()
+  const all = [...new Set(instances.filter((name) => name.startsWith('reservation')))]
+  const consumers = all.slice(0, maxConsumers).sort()
   const ended = run.requests().filter(({ endEvent }) => endEvent > 0)
   const failed = ended.filter((request) => request.failed)
   const charges = run.hasTable('billing', 'charges') ? run.rowChanges('billing', 'charges') : []
@@ -111,6 +120,10 @@ function describeOrders(run: ViewRun): MessagesData {
       { title: 'Waiting orders', backlog: lines[0], instance: consumers[0] },
     ],
     period: { fromMs: 0, toMs },
+    omissions:
+      all.length > maxConsumers
+        ? [`The figure shows ${maxConsumers} of the ${all.length} consumers.`]
+        : [],
   }
 }
 

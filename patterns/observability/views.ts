@@ -113,11 +113,11 @@ function describeCpu(run: ViewRun, service: string): SpanSeries {
 
 /** Shows the state of the alert after each round of scrapes. */
 function describeAlert(run: ViewRun): SpanSeries {
-  const changes = run.events('state').filter(({ name }) => name === 'alert')
+  const changes = run.stateChanges('alert')
   let previous = ''
   const samples = run.calls('gateway', 'metrics').map(({ sentMs, lastEvent }) => {
     const change = changes.findLast(({ atMs }) => atMs < sentMs + 5_000)
-    const summary = String(change?.payload ?? 'quiet')
+    const summary = String(change?.payload ?? 'unknown')
     const label = summary === previous || summary === 'quiet' ? undefined : summary
     previous = summary
     const value = Math.max(0, alertLevels.indexOf(summary))

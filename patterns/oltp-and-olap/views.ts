@@ -109,6 +109,12 @@ function listColumnSamples(
   getOriginal: GetValue,
 ): PageSample[] {
   const getValue = readColumnStore(run)
+  const isAccessed = (call: CallView | undefined, column: string) =>
+    reads.some(
+      (read) =>
+        read.call === call &&
+        read.tables.some(({ name, accesses }) => name === column && accesses > 0),
+    )
   return listMoments(reads, loads).map(({ event, call }) => ({
     event,
     title: 'The values of a column are stored together',
@@ -118,14 +124,8 @@ function listColumnSamples(
       columns.map((name) => {
         const text = getValue(id, name, event)
         if (text !== '' && text !== getOriginal(id, name, event)) return { text, use: 'stale' }
-        return {
-          text,
-          use: isNeeded(call, name, row)
-            ? 'needed'
-            : call?.method === 'profile'
-              ? 'read'
-              : undefined,
-        }
+        if (!isAccessed(call, name)) return { text }
+        return { text, use: isNeeded(call, name, row) ? 'needed' : 'read' }
       }),
     ),
   }))
@@ -167,7 +167,7 @@ function describeStores(run: ViewRun): PagesData {
       copy: {
         title: hasColumns
           ? 'Column store (office)'
-          : copies.length > 0
+          : run.tableNames('office').length > 0
             ? 'Copy (office)'
             : 'No second database',
         tables: hasColumns

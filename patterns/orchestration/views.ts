@@ -66,6 +66,7 @@ function listMemoryStates(
 
 function describeSignUps(run: ViewRun): StepsData {
   const hasTable = run.hasTable('signup', 'workflows')
+  const isInMemory = run.tableNames('signup').length === 0
   const signUps = listAccepted(run).map((request) => {
     const id: string = request.payload.workflowId
     const workflow = `user ${id.slice(1, id.indexOf('-'))}`
@@ -76,7 +77,11 @@ function describeSignUps(run: ViewRun): StepsData {
         step,
       })),
     )
-    const states = hasTable ? listStoredStates(run, id) : listMemoryStates(run, request, attempts)
+    const states = hasTable
+      ? listStoredStates(run, id)
+      : isInMemory
+        ? listMemoryStates(run, request, attempts)
+        : []
     const holds = run.rowChanges('bank', 'holds').filter(({ row }) => row.reference === id)
     const endEvent = Math.max(
       request.lastEvent,
@@ -107,7 +112,7 @@ function describeSignUps(run: ViewRun): StepsData {
     progress: {
       instances:
         replicas === 1 ? ['signup'] : Array.from({ length: replicas }, (_, i) => `signup#${i + 1}`),
-      store: hasTable ? 'State in a table' : 'State in memory',
+      store: hasTable ? 'State in a table' : isInMemory ? 'State in memory' : 'State unknown',
       states: signUps.flatMap(({ states }) => states),
       harms: signUps.flatMap(({ harms }) => harms),
     },

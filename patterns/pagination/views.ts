@@ -43,7 +43,9 @@ function readStatement(run: ViewRun, { request, event, endEvent }: CallView) {
       .events(kind)
       .find((it) => it.request === request && it.event > event && it.event < endEvent),
   )
-  const sql = (query?.name ?? '').replace(/\$(\d)/g, (_, n) => query?.payload?.[n - 1])
+  const sql = (query?.name ?? '')
+    .toLowerCase()
+    .replace(/\$(\d)/g, (_, n) => query?.payload?.[n - 1])
   return {
     query: /offset \d+|where .*?(?=\s+order by|$)/is.exec(sql)?.[0] ?? 'no cursor',
     readEvent: execution?.event ?? event,
@@ -76,7 +78,7 @@ function describePages(run: ViewRun): TapePaging {
     const repeated = isExport ? keys.filter((key) => received.has(key)) : []
     for (const key of keys) received.add(key)
     const offset = /^offset (\d+)/.exec(query)?.[1]
-    const cursor = /\bid [<>] (\d+)/.exec(query)?.[1]
+    const cursor = /(?<=\bid\s*[<>]=?\s*)\d+|\d+(?=\s*[<>]=?\s*id\b)/.exec(query)?.[0]
     const note = offset
       ? `The offset ${isDeep ? `skips ${offset} rows` : `stays at position ${offset}`}.`
       : cursor && `The cursor moves with payment ${cursor}.`

@@ -112,16 +112,18 @@ function describeReplicas(run: ViewRun): LogsData {
     value: shortenId(row.id),
     isRemoved: op === 'delete',
   }))
-  const replicas = run.events('state').flatMap(({ event, instance, name, payload }) => {
-    if (!instance.startsWith('replica') || payload === null || payload === undefined) return []
-    const change = { event, replica: instance }
-    if (name === 'role') {
-      const term = run.state(instance, run.timeOf(event)).epoch ?? undefined
-      return { ...change, role: payload, isLeader: payload === 'leader', term }
-    }
-    if (name === 'epoch') return { ...change, term: payload }
-    return name === 'committed' && payload > 0 ? { ...change, committed: payload - 1 } : []
-  })
+  const replicas = ['role', 'epoch', 'committed']
+    .flatMap(run.stateChanges)
+    .flatMap(({ event, instance, name, payload }) => {
+      if (!instance.startsWith('replica') || payload === null || payload === undefined) return []
+      const change = { event, replica: instance }
+      if (name === 'role') {
+        const term = run.state(instance, run.timeOf(event)).epoch ?? undefined
+        return { ...change, role: payload, isLeader: payload === 'leader', term }
+      }
+      if (name === 'epoch') return { ...change, term: payload }
+      return name === 'committed' && payload > 0 ? { ...change, committed: payload - 1 } : []
+    })
   // A leader without followers records no high watermark, but its acknowledgments reveal it.
   const commits = run
     .calls('replica', 'produce')

@@ -81,12 +81,23 @@ function layOutPipeline(run: ViewRun): Layout {
   const createFilter = (service: string, box: number[], detail: string): MessagePlace => {
     const count = listInstances(run, service).length
     const title = count > 1 ? `${service} × ${count}` : service
-    return { name: getName(service), title, shape: 'service', box, detail }
+    return {
+      name: getName(service),
+      title,
+      shape: 'service',
+      box,
+      detail: run.isEdited(`${service}.ts`) ? 'edited code' : detail,
+    }
   }
   const isSplit = run.published('transcode-1').length > 0
+  const translationMs = run.setting('translationMs', 'subtitles.ts')
   const branches = [
     { service: 'transcode', detail: 'GPU, 40 ms', next: 'video.transcoded/encode' },
-    { service: 'subtitles', detail: `${20 + run.knobs.translationMs} ms`, next: 'publisher' },
+    {
+      service: 'subtitles',
+      detail: translationMs === undefined ? '' : `${20 + translationMs} ms`,
+      next: 'publisher',
+    },
     { service: 'compliance', detail: '20 ms', next: 'publisher' },
   ].map((branch, i) => {
     const queue = isSplit && i === 0 ? 'transcode-1' : `video.chunked/${branch.service}`

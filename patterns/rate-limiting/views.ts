@@ -1,4 +1,4 @@
-import type { CallView, GateData, GateRequest, ViewRun, ViewSpec } from 'orrery'
+import type { CallView, GateData, GateLevel, GateRequest, ViewRun, ViewSpec } from 'orrery'
 
 const getItem = ({ http }: CallView) => http?.request.json?.item ?? http?.path.split(/[/?]/)[2]
 const countOf = (run: ViewRun, load: string, status: number) =>
@@ -35,51 +35,88 @@ const describeServer = ({ knobs }: ViewRun) => ({
   capacity: `${Math.round(1_000 / knobs.callMs)}/s`,
 })
 
+/** Derives the capacity and the refill rate of an edited bucket from the levels that it recorded. */
+function measureBucket(run: ViewRun, levels: readonly GateLevel[]): GateData['store'] {
+  const rejected = new Set(
+    run.requests().flatMap(({ http, request }) => (http?.status === 429 ? request : [])),
+  )
+  const isRejected = ({ event }: GateLevel) => rejected.has(run.requestOf(event))
+  const steps = levels.slice(1).map((level, i) => ({
+    isRejected: isRejected(level),
+    gain: level.value - levels[i]!.value,
+    elapsedMs: run.timeOf(level.event) - run.timeOf(levels[i]!.event),
+  }))
+  // A rejected request takes no token, so the level changes only by the refill.
+  const rates = steps.flatMap((it) =>
+    it.isRejected && it.elapsedMs > 0 ? it.gain / it.elapsedMs : [],
+  )
+  const rate = run.percentile(rates, 0.5)
+  const perMs = rates.length > 0 && rate >= 0 ? Number(rate.toPrecision(6)) : undefined
+  const costs = steps.flatMap((it) => (it.isRejected ? [] : (perMs ?? 0) * it.elapsedMs - it.gain))
+  const cost = Math.max(0, run.percentile(costs, 0.5))
+  const highest = Math.max(...levels.map((it) => it.value + (isRejected(it) ? 0 : cost)))
+  return { shape: 'bucket', max: Math.max(1, Math.round(highest)), perMs }
+}
+
 /** Reads the script's usage from `state.usage`. With several gateways, it is that of the first. */
 function describeUsage(run: ViewRun): Pick<GateData, 'algorithm' | 'store' | 'levels'> {
-  const { algorithm, burst, limit, windowMs } = run.knobs
+  const { algorithm, burst, limit } = run.knobs
   const key = listScriptRequests(run)[0]?.http?.request.headers['x-api-key']
-  const all = run
-    .events('state')
-    .filter(({ name, payload }) => name === 'usage' && payload?.user === key)
+  const all = run.stateChanges('usage').filter(({ payload }) => payload?.user === key)
   const changes = all.filter(({ instance }) => instance === all[0]?.instance)
   if (changes.length === 0) return { algorithm: '' }
+  const windowMs = changes[0]!.payload.window >= 0 && run.setting('windowMs')
   const levels = changes.map(({ event, payload: { level, window } }) => ({
     event,
     value: level,
-    window: window >= 0 ? { fromMs: window * windowMs, toMs: (window + 1) * windowMs } : undefined,
+    window: windowMs ? { fromMs: window * windowMs, toMs: (window + 1) * windowMs } : undefined,
   }))
   const store = { shape: 'counter', max: limit } as const
   if (levels[0]!.window) return { algorithm: 'fixed window', store, levels }
+  if (run.isEdited('lib/rate-limiter.ts')) {
+    // An admission lowers the level of a bucket and raises that of a counter.
+    const isBucket = levels[1] !== undefined && levels[1].value < levels[0]!.value
+    return {
+      algorithm: 'edited code',
+      store: isBucket ? measureBucket(run, levels) : store,
+      levels,
+    }
+  }
   if (algorithm !== 'bucket') return { algorithm: `sliding ${algorithm}`, store, levels }
-  const perMs = (limit - burst) / windowMs
+  if (run.isEdited('lib/token-bucket.ts'))
+    return { algorithm: 'token bucket', store: measureBucket(run, levels), levels }
+  const perMs = (limit - burst) / run.knobs.windowMs
   return { algorithm: 'token bucket', store: { shape: 'bucket', max: burst, perMs }, levels }
 }
 
 function describeLimiter(run: ViewRun): GateData {
-  const { limit, windowMs, gateways } = run.knobs
+  const { limit, windowMs, burst, gateways } = run.knobs
   const script = listScriptRequests(run)
   const [fromMs, toMs] = [script[0]?.sentMs ?? 0, script.at(-1)?.sentMs ?? run.endMs]
   const marginMs = Math.max(15, (toMs - fromMs) / 12)
   const usage = describeUsage(run)
   const hasLimiter = usage.store !== undefined || countOf(run, 'script', 429) > 0
-  const limitText =
+  const rule =
     usage.store?.shape === 'bucket'
-      ? `Limit: ${run.knobs.burst} at once, ${limit} in ${windowMs / 1_000} s`
-      : `The limit is ${limit} requests in ${windowMs / 1_000} s.`
+      ? `Set to ${burst} at once, ${limit}`
+      : `Set to ${limit} requests`
   const omissions = [
-    hasLimiter &&
-      !usage.store &&
-      'This code does not set state.usage, so only its decisions are drawn.',
+    hasLimiter && !usage.store && 'Without state.usage, only the limiter’s decisions are drawn.',
     gateways > 1 && usage.store && `The level is that of one of the ${gateways} gateways.`,
   ]
   return {
     gate: 'gateway',
     ...usage,
-    algorithm: hasLimiter ? usage.algorithm : 'no limit',
+    algorithm: hasLimiter
+      ? usage.algorithm
+      : run.isEdited('gateway.ts', 'lib/rate-limiter.ts')
+        ? 'edited code'
+        : 'no limit',
     server: describeServer(run),
     clients: { subject: 'script', others: 'other users' },
-    limit: hasLimiter ? { text: limitText, count: limit, windowMs } : undefined,
+    limit: hasLimiter
+      ? { text: `${rule} in ${windowMs / 1_000} s`, count: limit, windowMs }
+      : undefined,
     requests: listRequests(run, 'script'),
     latencyScaleMs: run.scenario === 'bursts' ? 500 : 1_000,
     period: { fromMs: fromMs - marginMs, toMs: toMs + marginMs },
@@ -89,8 +126,8 @@ function describeLimiter(run: ViewRun): GateData {
 
 function describeShedder(run: ViewRun): GateData {
   const levels = run
-    .events('state')
-    .filter(({ name, instance }) => name === 'inFlight' && /^gateway(#1)?$/.test(instance))
+    .stateChanges('inFlight')
+    .filter(({ instance }) => /^gateway(#1)?$/.test(instance))
     .map(({ event, payload }) => ({ event, value: payload }))
   return {
     gate: 'gateway',
@@ -98,7 +135,13 @@ function describeShedder(run: ViewRun): GateData {
     server: describeServer(run),
     clients: { subject: 'shoppers', others: 'buyers' },
     requests: listRequests(run, 'others'),
-    store: { shape: 'slots', max: run.knobs.inside },
+    store:
+      levels.length > 0
+        ? {
+            shape: 'slots',
+            max: run.setting('inside') ?? Math.max(1, ...levels.map(({ value }) => value)),
+          }
+        : undefined,
     levels,
     period: { fromMs: 100, toMs: run.requests().at(-1)?.sentMs ?? run.endMs },
   }

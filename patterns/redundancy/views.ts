@@ -74,7 +74,7 @@ function listLeaderships(run: ViewRun): HistoryRecord[] {
   const writes = listWrites(run)
   const ends = [
     ...run.events('crash'),
-    ...run.events('state').filter(({ name, payload }) => name === 'role' && payload !== 'leader'),
+    ...run.stateChanges('role').filter(({ payload }) => payload !== 'leader'),
   ].sort((a, b) => a.event - b.event)
   return listElections(run).map(({ from, endEvent: event, result: { term } }) => {
     const end = ends.find((one) => one.instance === from && one.event > event)
@@ -185,7 +185,11 @@ function describePrices(run: ViewRun): QueuesData {
   const getOutcome = ({ endEvent, failed }: CallView) =>
     endEvent < 0 ? {} : { endEvent, isFailure: failed }
   return {
-    dispatcher: { name: 'door', policy: 'round robin', inflow: `${run.knobs.prices} requests/s` },
+    dispatcher: {
+      name: 'door',
+      policy: run.isEdited('door.ts', 'lib/price-routing.ts') ? 'edited code' : 'round robin',
+      inflow: `${run.knobs.prices} requests/s`,
+    },
     stations: nodes.map((name) => ({ event: 0, name, detail: `${priceCpuMs} ms per price` })),
     visits: run.calls('node', 'price').flatMap((call) => {
       const { event, to: station } = call

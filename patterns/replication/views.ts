@@ -16,14 +16,17 @@ function describeStores(run: ViewRun): LogsData {
     value: row.id ? shorten(row.address) : 'start',
     isRemoved: op === 'delete',
   }))
-  const replicas = run.events('state').flatMap(({ event, instance: replica, name, payload }) => {
-    if (!replica.startsWith('store')) return []
-    if (name === 'applied' && typeof payload === 'number')
-      return { event, replica, applied: payload }
-    // A store reports its role as text, such as 'leader, epoch 2'.
-    const [, role, epoch] = (name === 'role' && /^(\w+), epoch (\d+)$/.exec(String(payload))) || []
-    return role ? { event, replica, isLeader: role === 'leader', term: Number(epoch) } : []
-  })
+  const replicas = ['applied', 'role']
+    .flatMap(run.stateChanges)
+    .flatMap(({ event, instance: replica, name, payload }) => {
+      if (!replica.startsWith('store')) return []
+      if (name === 'applied' && typeof payload === 'number')
+        return { event, replica, applied: payload }
+      // A store reports its role as text, such as 'leader, epoch 2'.
+      const [, role, epoch] =
+        (name === 'role' && /^(\w+), epoch (\d+)$/.exec(String(payload))) || []
+      return role ? { event, replica, isLeader: role === 'leader', term: Number(epoch) } : []
+    })
   return { entries, replicas, termName: 'epoch' }
 }
 

@@ -7,7 +7,7 @@ const maxReadings = 60
 
 function listVisits(run: ViewRun): QueueVisit[] {
   const visits = new Map(run.visits('server').map((visit) => [visit.call.event, visit]))
-  return run.calls('server').map(({ event, endEvent, failed, startedMs = 0, parent }) => {
+  return run.calls('server').map(({ event, endEvent, failed, startedMs = 0, parent, result }) => {
     const visit = visits.get(event)
     const recordedMs = parent?.result?.responseMs
     return {
@@ -16,6 +16,9 @@ function listVisits(run: ViewRun): QueueVisit[] {
       // An invalid request uses no CPU time, but it waits for its handler like any other.
       servedMs: visit?.servedMs === undefined ? undefined : Math.max(visit.servedMs, startedMs),
       finishedEvent: visit === undefined ? event : visit.endEvent,
+      handlerMs: Number.isFinite(result?.processingMs)
+        ? result.processingMs
+        : visit?.endEvent && run.timeOf(visit.endEvent) - startedMs,
       recordedMs: Number.isFinite(recordedMs) ? recordedMs : undefined,
       ...(endEvent < 0 ? {} : { endEvent, isFailure: failed }),
     }
@@ -44,6 +47,39 @@ function listReadings(run: ViewRun) {
   })
 }
 
+const isDashboardEdited = (run: ViewRun) =>
+  run.scenario !== 'stall' && run.isEdited('gateway.ts', 'lib/statistics.ts', 'lib/histogram.ts')
+
+/** Compares the percentile that an edited dashboard has recorded least accurately with the clients'. */
+function listRecordedReadings(run: ViewRun) {
+  const served = listServed(run)
+  const candidates = [99, 50, 75, 90, 95].map((percent) => {
+    const recorded = [
+      ...run
+        .stateChanges(`recordedP${percent}Ms`)
+        .map(({ event, payload }) => ({ event, value: payload })),
+      ...run
+        .requests('report')
+        .map(({ event, result }) => ({ event, value: result?.[`p${percent}`] })),
+    ]
+    const pairs = recorded.flatMap(({ event, value }) => {
+      const latencies = served.flatMap(({ endEvent, waitedMs }) =>
+        endEvent < event ? waitedMs : [],
+      )
+      if (latencies.length < minSamples || !Number.isFinite(value)) return []
+      const observed = run.percentile(latencies, percent / 100)
+      const error = Math.abs(value - observed) / observed
+      return { event, value, observed, error: error > 0.1 ? error : 0 }
+    })
+    return { percent, pairs, error: pairs.at(-1)?.error ?? -1 }
+  })
+  const { percent, pairs } = candidates.sort((a, b) => b.error - a.error)[0]!
+  return pairs.flatMap(({ event, value, observed, error }) => [
+    { event, name: `Dashboard’s P${percent}`, value, isFailure: error > 0 },
+    { event, name: `Clients’ P${percent}`, value: observed },
+  ])
+}
+
 function describeTimers(run: ViewRun): QueuesData {
   const { rate, serviceMs, service } = run.knobs
   const pages = listPages(run)
@@ -67,12 +103,21 @@ function describeTimers(run: ViewRun): QueuesData {
       {
         event: 0,
         name: 'server',
-        detail: service === 'fixed' ? `${serviceMs} ms per page` : `mean ${serviceMs} ms`,
+        detail: run.isEdited('server.ts', 'lib/render.ts')
+          ? 'edited code'
+          : service === 'fixed'
+            ? `${serviceMs} ms per page`
+            : `mean ${serviceMs} ms`,
       },
     ],
     visits: listVisits(run),
     requests: [],
-    readings: listReadings(run),
+    readings: isDashboardEdited(run) ? listRecordedReadings(run) : listReadings(run),
+    omissions: run
+      .calls('server')
+      .some(({ failed, result }) => !failed && !Number.isFinite(result?.processingMs))
+      ? ['The server returns no processingMs, so its stopwatch shows the time in its handler.']
+      : [],
     chartMax: isPair ? 3 * serviceMs : 20 * serviceMs,
     period: { fromMs: firstMs - marginMs, toMs: lastMs + marginMs },
   }

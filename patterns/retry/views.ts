@@ -10,10 +10,12 @@ const listInventoryEvents = (run: ViewRun, kind: string) =>
   run.events(kind).filter(({ instance }) => instance === 'inventory')
 
 function listStations(run: ViewRun): QueueStation[] {
+  const workMs = listInventoryEvents(run, 'work').map(({ value }) => value / 1_000)
+  const meanMs = run.isEdited('inventory.ts') ? run.mean(workMs) : run.knobs.reserveMs
   const describe = (event: number, factor: number) => {
-    const callMs = run.knobs.reserveMs * factor
+    const callMs = meanMs * factor
     const detail = `${Math.round(callMs)} ms per call`
-    return { event, name: 'inventory', detail, capacity: 1_000 / callMs }
+    return { event, name: 'inventory', detail, capacity: callMs > 0 ? 1_000 / callMs : undefined }
   }
   return [
     describe(0, 1),
@@ -60,7 +62,9 @@ function describePolicy(run: ViewRun): string {
 }
 
 function describeQueue(run: ViewRun): QueuesData {
-  const { rate, attempts, timeoutMs } = run.knobs
+  const { rate, attempts } = run.knobs
+  const expired = run.calls('inventory').find(({ outcome }) => outcome === 'timeout')
+  const timeoutMs = expired ? Math.round(expired.waitedMs) : run.setting('timeoutMs')
   const isBurst = run.scenario === 'in-step'
   const mark = (kind: string, text: string) =>
     listInventoryEvents(run, kind).map(({ event }) => ({ event, text }))
@@ -69,7 +73,7 @@ function describeQueue(run: ViewRun): QueuesData {
     dispatcher: {
       name: 'shop',
       inflow: isBurst ? `${run.requests().length} orders` : `${rate} orders/s`,
-      policy: `${timeoutMs} ms timeout\n${describePolicy(run)}`,
+      policy: `${timeoutMs ? `${timeoutMs} ms` : 'unknown'} timeout\n${describePolicy(run)}`,
     },
     stations: listStations(run),
     visits: listVisits(run),

@@ -3,7 +3,7 @@ import { getVersion, listStaleReads, replicas } from './checks.ts'
 
 const columns = ['name', 'full_name']
 const findPhase = (run: ViewRun, phase: string) =>
-  run.events('state').findLast(({ name, payload }) => name === 'phase' && payload === phase)
+  run.stateChanges('phase').findLast(({ payload }) => payload === phase)
 
 /** Returns the columns that the handlers of each version name in their statements. */
 function collectColumns(run: ViewRun) {
@@ -93,9 +93,9 @@ function listColumns(run: ViewRun): SplitField[] {
 
 function describeRollout(run: ViewRun): SplitData {
   const stale = new Set(listStaleReads(run).map(({ event }) => event))
-  const marks = run.events('state').flatMap(({ event, atMs, instance, name, payload }) => {
-    if (instance !== 'deployer' || name !== 'target') return []
-    const verb = run.state(instance, atMs).phase === 'rollback' ? 'Back to' : 'Rollout of'
+  const marks = run.stateChanges('target').map(({ event, atMs, instance, payload }) => {
+    const verbs: Record<string, string> = { rollback: 'Back to', rollout: 'Rollout of' }
+    const verb = verbs[run.state(instance, atMs).phase] ?? 'Target:'
     return { event, text: `${verb} ${payload}` }
   })
   const done = findPhase(run, 'done')

@@ -74,8 +74,7 @@ function describeOutcome(run: ViewRun, call: CallView): CopyMessage['outcome'] {
 }
 
 function describeTransfers(run: ViewRun): CopiesData {
-  const listStates = (name: string) => run.events('state').filter((it) => it.name === name)
-  const [definitions, records] = [listStates('idl'), listStates('message')]
+  const [definitions, records] = [run.stateChanges('idl'), run.stateChanges('message')]
   const getIdl = (instance: string) => definitions.find((it) => it.instance === instance)?.payload
   const messages = run.calls('bank', 'transfer').map((call): CopyMessage => {
     const findRecord = (instance: string): EventView | undefined =>
@@ -112,7 +111,6 @@ function describeTransfers(run: ViewRun): CopiesData {
     queries: [],
     fields: { receivers, messages, track, failureLabel: 'wrong or failed payments' },
     period: { fromMs: 0, toMs: (run.requests().at(-1)?.sentMs ?? run.endMs) + 100 },
-    omissions: banks.length > 0 ? [] : ['The bank does not record its definition in state.idl.'],
   }
 }
 

@@ -7,15 +7,15 @@ import {
 } from './checks.ts'
 
 /** The step that each event should trigger. A delivery to another service takes precedence. */
-const steps: Record<string, { to: string; title: string; isUndo?: boolean }> = {
+const steps: Record<string, { to: string; title: string; isUndo?: boolean; status?: string }> = {
   'order.created': { to: 'security', title: 'Screen' },
   'security.validated': { to: 'billing', title: 'Hold funds' },
   'terms.accepted': { to: 'billing', title: 'Hold funds' },
   'billing.authorized': { to: 'reservation', title: 'Request seat' },
-  'seat.reserved': { to: 'billing', title: 'Take payment' },
+  'seat.reserved': { to: 'billing', title: 'Take payment', status: 'captured' },
   'billing.captured': { to: 'order', title: 'Confirm order' },
   'order.confirmed': { to: 'email', title: 'Send email' },
-  'seat.unavailable': { to: 'billing', title: 'Release funds', isUndo: true },
+  'seat.unavailable': { to: 'billing', title: 'Release funds', status: 'released', isUndo: true },
   'billing.released': { to: 'order', title: 'Cancel order', isUndo: true },
   'billing.declined': { to: 'order', title: 'Cancel order', isUndo: true },
   'security.rejected': { to: 'order', title: 'Cancel order', isUndo: true },
@@ -26,11 +26,13 @@ const getService = (instance: string): string => instance.replace(/#.*/, '')
 
 function listReactions(run: ViewRun, purchase: Purchase): StepReaction[] {
   const isOwn = ({ payload }: { payload: Purchase | undefined }) => payload?.id === purchase.id
-  const published = Object.keys(steps)
+  const topics = new Set(run.events('accept').map(({ name }) => name))
+  const published = [...topics]
+    .filter((topic) => !topic.endsWith('.dead'))
     .flatMap((topic) => run.published(topic).find(isOwn) ?? [])
     .sort((a, b) => a.event - b.event)
   return published.map(({ event, name: topic, from }, i) => {
-    const step = steps[topic]!
+    const { status, ...step } = steps[topic] ?? { to: getService(from), title: 'Handle event' }
     const all = run.deliveries(topic).filter(isOwn)
     const to = getService(all[0]?.to ?? step.to)
     const deliveries = all.filter((it) => getService(it.to) === to).map((it) => it.event)
@@ -44,7 +46,10 @@ function listReactions(run: ViewRun, purchase: Purchase): StepReaction[] {
       dead !== undefined && { event: dead, text: 'dead-lettered' },
       isStalled && { event: ack, text: 'no event follows' },
     ].find((it) => it !== false)
-    const title = to === step.to ? step.title : 'Handle event'
+    // A step that has ended without storing its status did not do what its title says.
+    const payments = listChanges(run, 'billing', 'payments', 'id', purchase.id)
+    const isSkipped = status && endEvent && payments.every(({ row }) => row.status !== status)
+    const title = to === step.to && !isSkipped ? step.title : 'Handle event'
     const workflow = purchase.id
     return {
       ...step,

@@ -217,8 +217,13 @@ function describeSagas(run: ViewRun): StepsData {
   const purchases = listPurchases(run)
   const order = findOrder(run, purchases)
   const described = purchases.map((purchase) => describePurchase(run, purchase, order))
+  const methods = new Set(
+    purchases.flatMap(({ id }) => listCommands(run, id).map(({ method }) => method)),
+  )
+  const unknown = [...methods].filter((method) => !(method in commands || method in compensated))
   return {
     driver: 'orchestrator',
+    omissions: unknown.length > 0 ? [`These commands are not drawn: ${unknown.join(', ')}.`] : [],
     workflows: described.map(({ workflow }) => workflow),
     attempts: described.flatMap(({ attempts }) => attempts),
     facts: described.flatMap(({ facts }) => facts),

@@ -7,7 +7,7 @@ const colors = ['subject', 'other', 'cost'] as const
 
 /** Lists the servers with the shops that they have loaded, so the shards follow edited code. */
 function listPools(run: ViewRun, key: 'shop' | 'function'): TierPool[] {
-  const states = run.events('state').filter(({ name }) => name === 'shops')
+  const states = run.stateChanges('shops')
   const shopsByServer = new Map(states.map(({ instance, payload }) => [instance, String(payload)]))
   const pools = [...shopsByServer].map(([name, text]) => {
     const shops = namesByKey.shop.filter((shop) => text.includes(shop))
@@ -21,7 +21,12 @@ function listPools(run: ViewRun, key: 'shop' | 'function'): TierPool[] {
     const rank = isShard ? namesByKey.shop.indexOf(shops[0]!) : namesByKey.function.indexOf(service)
     return { rank, pool: { name, tier: 0, title, contents: key === 'shop' ? shops : functions } }
   })
-  return pools.sort((a, b) => a.rank - b.rank).map(({ pool }) => pool)
+  const called = new Set(listServerCalls(run).map(({ to }) => to))
+  const unknown = [...called].filter((name) => name !== '' && !shopsByServer.has(name)).sort()
+  return [
+    ...pools.sort((a, b) => a.rank - b.rank).map(({ pool }) => pool),
+    ...unknown.map((name) => ({ name, tier: 0 })),
+  ]
 }
 
 function describeServers(run: ViewRun): TiersData {

@@ -179,6 +179,7 @@ function describeReport(run: ViewRun, ids: string[], id: string): SpanTrace {
   const calls = requests.filter(({ event }) => event <= (ready?.event ?? Infinity))
   const { event } = calls[0]!
   const stored = listStoredParts(run, ids, id)
+  const deadlineMs = run.setting('reportDeadlineMs')
   const foreign = stored.find(({ state }) => state === 'failed')
   const polls = calls.map((call): Span => {
     const span = { event: call.event, lane: 0, endEvent: getEnd(call), role: 'client' } as const
@@ -215,7 +216,7 @@ function describeReport(run: ViewRun, ids: string[], id: string): SpanTrace {
     title: `Report ${ids.indexOf(id) + 1}`,
     endEvent: ready?.endEvent,
     scaleMs: run.knobs.reportDeadlineMs + 300,
-    limit: { afterMs: run.knobs.reportDeadlineMs, text: 'deadline' },
+    limit: deadlineMs ? { afterMs: deadlineMs, text: 'deadline' } : undefined,
     spans: [...polls, ...counts],
     parts: [
       ...vendors.map((vendor) => createCard(vendor, event, '…', 'pending')),

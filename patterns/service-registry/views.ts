@@ -23,17 +23,25 @@ const listLosses = (run: ViewRun, owner: string) =>
 
 /** A heartbeat renews a lease, and the registry records each removal in `state`. */
 function listLeases(run: ViewRun): SplitRoute[] {
+  const leaseMs = run.setting('leaseMs')
   const renewals = run
     .visits('registry')
     .filter(({ call }) => call.method === 'heartbeat')
     .map(({ event, call }) => ({
       ...toRoute(event, 'registry', call.from, true),
-      expiresMs: run.timeOf(event) + run.knobs.leaseMs,
+      expiresMs: leaseMs && run.timeOf(event) + leaseMs,
     }))
   const removals = listState(run, 'registry')
-    .filter(({ payload }) => payload !== 'up')
+    .filter(({ payload }) => payload === 'expired' || payload === 'deregistered')
     .map(({ event, name }) => toRoute(event, 'registry', name, false))
-  return [...renewals, ...removals, ...listLosses(run, 'registry')]
+  // A lookup also reveals the removals that edited code does not record.
+  const unlisted = run.visits('registry').flatMap(({ call: { method, result }, endEvent }) => {
+    if (method !== 'lookup' || !Array.isArray(result) || endEvent === undefined) return []
+    return getStockInstances(run)
+      .filter((name) => !result.includes(name))
+      .map((name) => toRoute(endEvent, 'registry', name, false))
+  })
+  return [...renewals, ...removals, ...unlisted, ...listLosses(run, 'registry')]
 }
 
 const listCaches = (run: ViewRun) =>

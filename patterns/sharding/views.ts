@@ -19,15 +19,38 @@ const getDivisor = (a: number, b: number): number => (b === 0 ? a : getDivisor(b
 const locateInAlphabet = (key: string) =>
   Math.max(0, ALPHABET.indexOf(key[0]!)) + Math.max(0, ALPHABET.indexOf(key[1] ?? 'a')) / 26
 
-function listSchemes({ knobs: { shards, added, places } }: ViewRun): Scheme[] {
-  const createRing = (suffixes: (string | number)[], detail: string): Scheme => ({
+/** Returns the rings that the router has recorded in `state`, with the smallest one first. */
+const listRecordedRings = (run: ViewRun): { name: string; position: number }[][] =>
+  run
+    .events('state')
+    .flatMap(({ name, payload }) =>
+      name.startsWith('ringOf') && Array.isArray(payload) ? [payload] : [],
+    )
+    .sort((a, b) => a.length - b.length)
+
+function listSchemes(run: ViewRun, maps: Shard[][]): Scheme[] {
+  const shards = maps[0]?.length ?? 1
+  const { added, places } = run.knobs
+  const rings = listRecordedRings(run)
+  const recorded: Scheme = {
+    locate: hash,
+    listTokens: (members) =>
+      (
+        rings.findLast((ring) =>
+          ring.every((node) => members.some(({ name }) => name === node.name)),
+        ) ?? []
+      ).map(({ name, position }) => ({ position, owner: name })),
+    describe: (_, column) => `hash ring\nkey: ${column}\nnext shard clockwise`,
+  }
+  if (rings.length > 0) return [recorded]
+  const virtualNodes: Scheme = {
     locate: hash,
     listTokens: (members) =>
       members.flatMap(({ name }) =>
-        suffixes.map((suffix) => ({ position: hash(`${name}/${suffix}`), owner: name })),
+        range(places).map((i) => ({ position: hash(`${name}/${i}`), owner: name })),
       ),
-    describe: (_, column) => `hash ring\nkey: ${column}\n${detail}`,
-  })
+    describe: (_, column) => `hash ring\nkey: ${column}\nnodes per shard: ${places}`,
+  }
   // The owners of all remainders repeat after the least common multiple of the shard counts.
   const slots = range(added + 1).reduce(
     (multiple, i) => (multiple * (shards + i)) / getDivisor(multiple, shards + i),
@@ -58,16 +81,16 @@ function listSchemes({ knobs: { shards, added, places } }: ViewRun): Scheme[] {
         .map(({ name }, i, all) => ({ position: all[i + 1]?.first ?? 0, owner: name })),
     describe: (_, column) => `key ranges\nkey: ${column}`,
   }
-  const virtualNodes = createRing(range(places), `nodes per shard: ${places}`)
-  return [virtualNodes, createRing(['position'], 'next shard clockwise'), modulo, ranges]
+  return [virtualNodes, modulo, ranges]
 }
 
 /**
- * The router does not record its rule. The figure therefore draws a known rule only if that rule
- * explains the shard of every order that was stored, under one of the shard maps of the run.
+ * Returns a rule only if it explains the shard of every order that was stored, under one of the
+ * shard maps of the run. An edited partitioner must also have recorded its ring.
  */
 function findScheme(run: ViewRun, maps: Shard[][], orders: { owner: string; row: Row }[]) {
-  for (const scheme of listSchemes(run)) {
+  if (run.isEdited('lib/partitioner.ts') && listRecordedRings(run).length === 0) return undefined
+  for (const scheme of listSchemes(run, maps)) {
     const rings = maps.map((map) => scheme.listTokens(map).sort((a, b) => a.position - b.position))
     const isOwner = (owner: string, position: number) =>
       rings.some((ring) => (ring.find((t) => t.position >= position) ?? ring[0])?.owner === owner)
@@ -112,8 +135,9 @@ function describePlacement(run: ViewRun): RingData {
     maxMoved: shards.reduce((sum, { event }, i) => sum + (event > 0 ? 1.6 / (i + 1) : 0), 0),
   }
   if (scheme === undefined) {
-    const text = 'The placement follows none of the lab’s rules, so the ring shows no ranges.'
-    return { ...placement, rules: [{ event: 0, text: 'hash\nof the customer' }], omissions: [text] }
+    const text =
+      'The ranges of this code are unknown. Each order has the color of the shard that stores it, and its position is schematic.'
+    return { ...placement, rules: [{ event: 0, text: 'unknown\nranges' }], omissions: [text] }
   }
   const tokens = maps.flatMap((map, i): RingToken[] =>
     scheme.listTokens(map).map((token) => ({ event: events[i]!, ...token })),

@@ -10,18 +10,22 @@ function shorten(message: string | null | undefined): string {
 /** Returns the card at the end of a line. The figure shows it if the code should mask it. */
 const getCard = (message: string | null | undefined) => /with (card .*)$/.exec(message ?? '')?.[1]
 
-/** Returns the process that reads the log, which shows in its queries. */
-const findSender = (run: ViewRun) =>
-  ['shipper', 'checkout'].find((name) =>
-    run.events('query').some((it) => it.instance === name && /from \S*log_lines/.test(it.name)),
+/** Returns the process that sends the log or, if none does, the sidecar if it does anything. */
+function findSender(run: ViewRun): string | undefined {
+  const hasSidecar =
+    run.isEdited('shipper.ts') || run.events('query').some(({ instance }) => instance === 'shipper')
+  return (
+    run.calls('collector', 'append')[0]?.from ??
+    (hasSidecar ? 'shipper' : run.variant === 'naive' ? 'checkout' : undefined)
   )
+}
 
 function describePod(run: ViewRun): TapePod {
   const written = run.rowChanges('checkout', 'log_lines')
   const stored = new Map(
     run.rowChanges('collector', 'stored_lines').map((it) => [it.row.position, it]),
   )
-  const deletedEvent = findPodDeletion(run)
+  const deletedEvent = run.stateChanges('pod')[0]?.event
   const showsCards =
     run.failures.some(({ check }) => check === 'card-numbers-are-masked') ||
     [...stored.values()].some(({ row }) => row.message?.includes('card ****'))

@@ -44,16 +44,26 @@ function addLosses(run: ViewRun, rows: ReplicaRow[], isVolatile: (holder: string
   return rows
 }
 
+/** If a cart grows although its cookie stays the same and no store is called, the instance has it. */
+function locateCarts(run: ViewRun): 'store' | 'cookies' | 'memory' | 'unknown' {
+  if (run.calls('store').length > 0) return 'store'
+  const grown = run
+    .calls('shop')
+    .filter(({ http }) => (http?.response?.json?.items?.length ?? http?.response?.json?.things) > 1)
+  const hasNewCookie = ({ http }: CallView) =>
+    http!.response!.setCookies.some(
+      (cookie) => !http!.request.headers.cookie?.includes(cookie.split(';')[0]!),
+    )
+  return grown.length === 0 ? 'unknown' : grown.some(hasNewCookie) ? 'cookies' : 'memory'
+}
+
 function describeSessions(run: ViewRun): ReplicasData {
   const shoppers = indexShoppers(run)
-  // The variants that keep sessions in memory record their number in `state`.
-  const inMemory = new Set(
-    run.events('state').flatMap(({ name, instance }) => (name === 'sessions' ? instance : [])),
-  )
-  const isStateful = instances.some((name) => inMemory.has(name))
+  const location = locateCarts(run)
+  const isStateful = location === 'memory'
   const storeCalls = run.calls('store')
   const hasStore = storeCalls.length > 0
-  const isDurable = !inMemory.has('store') && run.events('query').length > 0
+  const isDurable = run.events('query').length > 0
   const visits = [...run.visits('store'), ...(isStateful ? run.visits('shop') : [])]
   const rows = visits.flatMap(({ call, endEvent: event }): ReplicaRow[] => {
     const shopper = shoppers.find(call)
@@ -123,14 +133,15 @@ function describeSessions(run: ViewRun): ReplicasData {
       : lostCarts
   const [noun, verb] = attacks.length > 0 ? ['cookie', 'misused'] : ['cart', 'lost']
   const isSticky = attempts.some(({ http }) => http?.request.headers.cookie?.includes('instance='))
-  const emptyText = isStateful
-    ? 'no carts in memory'
-    : hasStore
-      ? 'keeps no carts'
-      : 'carts are in cookies'
+  const emptyText = {
+    memory: 'no carts in memory',
+    store: 'carts are in the store',
+    cookies: 'carts are in cookies',
+    unknown: 'contents unknown',
+  }[location]
   return {
     layout: 'separate',
-    router: `Load balancer: ${isSticky ? 'same instance for each shopper' : 'any instance for each request'}`,
+    router: `Load balancer: ${run.isEdited('balancer.ts') ? 'edited code' : isSticky ? 'same instance for each shopper' : 'any instance for each request'}`,
     holders: instances.map((name) => ({
       name,
       title: name.replace('#', ' '),

@@ -57,7 +57,7 @@ function compareStores(run: ViewRun) {
 
 /** Names what currently carries rows between the stores, from the phase and the roles. */
 function listSyncLinks(run: ViewRun): ReplicaLink[] {
-  const phases = run.events('state').filter(({ name }) => name === 'phase')
+  const phases = run.stateChanges('phase')
   const roles = stores
     .flatMap((store) => listChanges(run, store, 'ownership'))
     .sort((a, b) => a.event - b.event)
@@ -66,7 +66,11 @@ function listSyncLinks(run: ViewRun): ReplicaLink[] {
       roles.findLast(({ store, event }) => store === name && event <= at)?.row.role
     const from = getRole('addresses') === 'replica' ? 'monolith' : 'addresses'
     const isCopying = phases.findLast(({ event }) => event <= at)?.payload === 'backfill'
-    const parts = [getRole(from) === 'dual-write-owner' && 'dual write', isCopying && 'backfill']
+    const isForwarding = run.calls(peerOf(from)).some((call) => call.from === from)
+    const parts = [
+      getRole(from) === 'dual-write-owner' && isForwarding && 'dual write',
+      isCopying && 'backfill',
+    ]
     return { event: at, from, to: peerOf(from), text: parts.filter(Boolean).join(', ') }
   })
 }
@@ -118,10 +122,7 @@ function describeMigration(run: ViewRun): ReplicasData {
           },
         ],
   )
-  const routes = [
-    { event: 0, payload: 'monolith' },
-    ...run.events('state').filter(({ name }) => name === 'addressRoute'),
-  ].flatMap(({ event, payload }) => {
+  const routes = run.stateChanges('addressRoute').flatMap(({ event, payload }) => {
     const hasMoved = payload === 'addresses'
     const link = { event, from: 'gateway' }
     return [

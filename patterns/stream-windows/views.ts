@@ -47,14 +47,17 @@ const slide = (ms: number): Range => ({ fromMs: ms - sizeMs + 1, toMs: ms + 1 })
 const selectTimes = (times: number[], { fromMs, toMs }: Range): number[] =>
   times.filter((ms) => ms >= fromMs && ms < toMs)
 
-/** Lists the types of window that explain every count that the guard reported. */
-const listRules = (readings: Reading[]) =>
-  [tumble, slide].filter((rule) =>
-    readings.every(
-      ({ spike, times, count }) =>
-        count === undefined || selectTimes(times, rule(spike.atMs)).length === count,
-    ),
-  )
+/**
+ * The guard records counts but no windows. They are therefore known only for unedited code, and
+ * only if they explain every count.
+ */
+function findRule(run: ViewRun, readings: Reading[]): typeof slide | undefined {
+  if (run.isEdited('guard.ts')) return undefined
+  const rule = run.variant === 'naive' ? tumble : slide
+  const isExplained = ({ spike, times, count }: Reading) =>
+    count === undefined || selectTimes(times, rule(spike.atMs)).length === count
+  return readings.every(isExplained) ? rule : undefined
+}
 
 function describeAxis(run: ViewRun, rows: WindowResult[]) {
   const lastMs = run.timeOf(rows.at(-1)?.event ?? 0)
@@ -69,8 +72,7 @@ function describeAxis(run: ViewRun, rows: WindowResult[]) {
 
 function describeAlerts(run: ViewRun): WindowsData {
   const readings = listReadings(run)
-  const rules = listRules(readings)
-  const rule = rules.length === 1 ? rules[0] : undefined
+  const rule = findRule(run, readings)
   const expected = new Set(findSpikesOverLimit(readLog(run)).map(({ id }) => id))
   const alerted = new Set(run.published('alerts').map(({ payload }) => payload?.spikeId))
   const rows = readings.map(({ spike, event, times, count }, i): WindowResult => {
@@ -79,13 +81,13 @@ function describeAlerts(run: ViewRun): WindowsData {
     const readMs = run.timeOf(event)
     const delay = readMs - spike.atMs > 1_000 ? `read at ${Math.round(readMs / 1_000)} s` : ''
     // A rule that explains all sampled counts also supplies those between the samples.
-    const implied = rules[0] && !delay ? selectTimes(times, rules[0](spike.atMs)).length : undefined
+    const implied = window && !delay ? selectTimes(times, window).length : undefined
     const shown = count ?? implied
     const row = {
       event,
       title: `spike ${i + 1}`,
       ...(window && { window }),
-      times: window ? selectTimes(times, window) : times.slice(-(shown ?? 1)),
+      times: window ? selectTimes(times, window) : [spike.atMs],
       text: shown === undefined ? delay : `count ${shown}`,
     }
     if (alerted.has(spike.id) && expected.has(spike.id))
@@ -110,10 +112,10 @@ function describeAlerts(run: ViewRun): WindowsData {
     ...describeAxis(run, rows),
     results: {
       noun: 'vibration spikes',
-      rule: `Rule: alert if more than ${limit} spikes occur within 10 s`,
+      rule: `Required: an alert if more than ${limit} spikes occur within 10 s`,
       rows,
       headlines: [{ event: 0, value: 0, label: 'alerts' }, ...headlines],
-      ...(rules.includes(tumble) && { boundaryMs: sizeMs }),
+      ...(rule === tumble && { boundaryMs: sizeMs }),
     },
     annotations: rows.flatMap(({ event, message }) =>
       message
@@ -122,7 +124,9 @@ function describeAlerts(run: ViewRun): WindowsData {
     ),
     omissions: rule
       ? []
-      : ["The guard's counts do not reveal its windows, so each row shows only the spikes."],
+      : [
+          'The windows of this code are unknown, so each row shows a spike and the count that the guard recorded.',
+        ],
   }
 }
 

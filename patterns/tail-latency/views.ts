@@ -38,7 +38,7 @@ function describeRead(part: number, calls: CallView[]): Span[] {
 function describePage(run: ViewRun, page: CallView, index: number, isCloseUp: boolean): SpanTrace {
   const reads = listPageReads(run, page).filter(([part]) => Number.isInteger(part) && part >= 0)
   const endEvent = getEnd(page)
-  const { parts, deadlineMs } = run.knobs
+  const { deadlineMs } = run.knobs
   const arrivals = reads.flatMap(([, calls]) => findWinner(calls) ?? [])
   const stragglers = arrivals.filter(({ waitedMs }) => waitedMs >= slowMs).length
   const hedges = reads.flatMap(([, calls]) => listHedges(calls).map((call) => [calls[0]!, call]))
@@ -59,7 +59,7 @@ function describePage(run: ViewRun, page: CallView, index: number, isCloseUp: bo
   const isFailure = page.failed || page.waitedMs >= slowMs
   const showsDelay = isCloseUp && Number.isFinite(delayMs) && delayMs > 0
   const closeUpMs = missing === undefined ? 130 : 1.2 * deadlineMs
-  const deadline = { afterMs: deadlineMs, text: `${deadlineMs} ms deadline` }
+  const deadline = { afterMs: deadlineMs, text: `deadline set to ${deadlineMs} ms` }
   const hedgeDelay = { afterMs: delayMs, text: `hedge after ${formatMs(delayMs)}` }
   return {
     event: page.event,
@@ -74,7 +74,7 @@ function describePage(run: ViewRun, page: CallView, index: number, isCloseUp: bo
     ],
     parts: [],
     statuses: [
-      { event: page.event, text: `The visitor waits for all ${parts} parts.` },
+      { event: page.event, text: `The visitor waits for ${formatCount(reads.length, 'part')}.` },
       ...(endEvent === undefined ? [] : [{ event: endEvent, text: describeOutcome(), isFailure }]),
     ],
   }
@@ -85,9 +85,20 @@ function describeOnePage(run: ViewRun, isCloseUp: boolean): SpansData {
     run.failures.some((failure) => event <= failure.event && failure.event <= lastEvent)
   return {
     layout: 'fan-out',
-    lanes: Array.from({ length: run.knobs.parts + 1 }, (_, lane) => ({
-      name: lane === 0 ? 'Page' : `Part ${lane - 1}`,
-    })),
+    lanes: Array.from(
+      {
+        length:
+          Math.max(
+            0,
+            ...listPages(run).flatMap((page) =>
+              listPageReads(run, page).map(([part]) => part + 1 || 0),
+            ),
+          ) + 1,
+      },
+      (_, lane) => ({
+        name: lane === 0 ? 'Page' : `Part ${lane - 1}`,
+      }),
+    ),
     traces: listPages(run).flatMap((page, index) =>
       index < maxPages || isNearFailure(page) ? describePage(run, page, index, isCloseUp) : [],
     ),
@@ -104,6 +115,7 @@ function describeAllPages(run: ViewRun): SpansData {
   const maxHedges = Math.max(20, ...hedgeCounts)
   let slowCount = 0
   let hedgeCount = 0
+  let readCount = 0
   const latencies = pages.map(({ endEvent, sentMs, waitedMs, failed }, index) => {
     const isFailure = failed || waitedMs >= slowMs
     slowCount += Number(isFailure)
@@ -113,7 +125,8 @@ function describeAllPages(run: ViewRun): SpansData {
   const hedges = pages.map(({ endEvent, sentMs }, index) => {
     const value = hedgeCounts[index]!
     hedgeCount += value
-    const percent = (100 * hedgeCount) / ((index + 1) * run.knobs.parts)
+    readCount += listPageReads(run, pages[index]!).length
+    const percent = (100 * hedgeCount) / Math.max(1, readCount)
     return { event: endEvent, atMs: sentMs, value, summary: `+${percent.toFixed(1)}%` }
   })
   return {

@@ -25,7 +25,7 @@ function listOutboxRows(run: ViewRun): MessageStay[] {
 }
 
 function listStays(run: ViewRun) {
-  const from = run.hasTable('order', 'outbox') ? 'outbox' : 'orders'
+  const from = listInserts(run, 'order', 'outbox').length > 0 ? 'outbox' : 'orders'
   const orders = listInserts(run, 'order', 'orders').map(({ event, row }) => ({
     event,
     id: String(row.id),
@@ -57,8 +57,11 @@ function listMissing(run: ViewRun, sources: MessageStay[], targets: MessageStay[
     })
 }
 
-function listPlaces(hasOutbox: boolean): MessagePlace[] {
-  const title = hasOutbox ? 'Order database: one transaction writes both' : 'Order database'
+function listPlaces(run: ViewRun, hasOutbox: boolean): MessagePlace[] {
+  const commits = new Set(listInserts(run, 'order', 'outbox').map(({ event }) => event))
+  const orders = listInserts(run, 'order', 'orders')
+  const isAtomic = orders.length > 0 && orders.every(({ event }) => commits.has(event))
+  const title = isAtomic ? 'Order database: one transaction writes both' : 'Order database'
   const outbox = { name: 'outbox', shape: 'table', box: [22, 23, 18, 75], tone: 'other' } as const
   return [
     {
@@ -108,7 +111,7 @@ function describeOrders(run: ViewRun): MessagesData {
     { label: 'shipped again', events: toMarks(shipped.filter(({ status }) => status === 'wrong')) },
   ]
   return {
-    places: listPlaces(from === 'outbox'),
+    places: listPlaces(run, run.hasTable('order', 'outbox')),
     routes: from === 'outbox' ? [{ from, to: 'events', label: 'relay' }] : [],
     stays: [
       ...orders,

@@ -14,7 +14,8 @@ const listRows = (run: ViewRun, service: string, table: string) =>
   run.hasTable(service, table) ? run.rowChanges(service, table) : []
 /** A refund has the ID of its transfer, with a suffix. */
 const getTransferId = (id: unknown) => String(id).replace(/:refund$/, '')
-const formatDecision = (status: unknown) => (status === 'committed' ? 'commit' : 'abort')
+const formatDecision = (status: unknown) =>
+  ({ committed: 'commit', aborted: 'abort' })[String(status)] ?? String(status)
 
 /** Returns the texts of a call and of its response. An acknowledgment is not drawn. */
 function describeCall(
@@ -118,7 +119,8 @@ function describeTransfers(run: ViewRun): StepsData {
     const isFeatured = first === featured
     return { event: first.event, name: first.payload.id, endEvent, isFeatured, steps: [] }
   })
-  const table = ['decisions', 'sagas'].find((name) => run.hasTable('coordinator', name))
+  const tables = run.tableNames('coordinator')
+  const table = tables.find((name) => ['decisions', 'sagas'].includes(name)) ?? tables[0]
   const transfers = {
     participants: banks,
     unit: '$',
@@ -129,8 +131,8 @@ function describeTransfers(run: ViewRun): StepsData {
         ? undefined
         : run.rowChanges('coordinator', table).map(({ event, row }) => ({
             event,
-            workflow: String(row.id),
-            text: String(row.status),
+            workflow: String(row.id ?? Object.values(row)[0]),
+            text: String(row.status ?? Object.values(row)[1] ?? 'logged'),
           })),
     requests: run
       .requests('apply')

@@ -39,7 +39,8 @@ function listCopies(run: ViewRun, key: string) {
   writes.sort((a, b) => a.request.event - b.request.event)
   const changes = run.rowChanges('leader', 'objects').filter(({ row }) => row.key === key)
   const values = run.events('state').filter(({ name }) => name === key)
-  const copies = changes.map(({ event, owner, row }) => {
+  // Without the recorded values, every write would be drawn as lost.
+  const copies = (values.length > 0 ? changes : []).map(({ event, owner, row }) => {
     const next = changes.find((other) => other.owner === owner && other.event > event)
     const recorded = values.findLast(
       (value) => value.instance === owner && value.event < (next?.event ?? Infinity),
@@ -197,6 +198,10 @@ function describeCopies(run: ViewRun): ReplicasData {
       title: `${name} leader`,
       note: key,
     })),
+    omissions:
+      copies.length > 0
+        ? []
+        : [`No leader has recorded a value of ${key} in state, so no copy is drawn.`],
     clients: leaders.map(({ name }) => `${name} user`),
     rows,
     summaries: copies.map((copy) => summarize(type, copy)),

@@ -56,6 +56,9 @@ for (const id of selectedLabIds) {
     ])
     testLab('passes orrery verify', [robustness.checkCompleteVerification])
   } else {
+    testLab('has figures that stay true after edits', [
+      (session) => session.verify({ only: 'figures' }),
+    ])
     testLab('passes a sample of orrery verify', [robustness.checkVerificationSample])
   }
 }

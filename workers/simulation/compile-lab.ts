@@ -2,6 +2,8 @@
  * Compiles a lab's files into a definition and service modules. Errors in the lab are returned as
  * problems.
  */
+
+import { describeCodeChanges } from '../../app/lab/code-changes.ts'
 import {
   isModuleFile,
   type LabFileMap,
@@ -215,7 +217,12 @@ export function buildRunInputs(realm: SimulationRealm, spec: RunSpec): RunInputs
     makeFunction,
   }
   if (!spec.history) return inputs
-  const shipped = resolveVariantFiles(lab.files, variant)!
-  const isEdited = Object.entries(files).some(([name, text]) => shipped[name] !== text)
-  return { ...inputs, display: { variant, isEdited, views: loadViewDefinition(realm, lab) } }
+  const original = lab.original ?? lab.files
+  const shipped = resolveVariantFiles(original, variant) ?? {}
+  const isEdited =
+    original['lab.ts'] !== lab.files['lab.ts'] ||
+    Object.entries(files).some(([name, text]) => shipped[name] !== text)
+  const changes = isEdited && { changes: JSON.stringify(describeCodeChanges(shipped, files)) }
+  const views = loadViewDefinition(realm, lab)
+  return { ...inputs, display: { variant, isEdited, ...changes, views } }
 }

@@ -1,5 +1,6 @@
 /** Extends the run that checks receive with what figures need. */
 import type { PageHistoryApi } from '../../engine/database-interface.ts'
+import { patternVariantId } from '../../lab/lab-files.ts'
 import { type CheckResult, isCheckViolated } from '../../protocol/run-types.ts'
 import type { RowChange, Run, ViewRun } from '../../sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../trace/fault-target-names.ts'
@@ -17,6 +18,7 @@ interface ViewRunInput {
   readonly pages?: PageHistoryApi | undefined
   readonly checks: readonly CheckResult[]
   readonly reader: TraceReader
+  readonly variant?: string | undefined
 }
 
 export function createViewRun(run: Run, input: ViewRunInput): ViewRun {
@@ -31,6 +33,17 @@ export function createViewRun(run: Run, input: ViewRunInput): ViewRun {
   return {
     ...run,
     failures,
+    variant: input.variant ?? patternVariantId,
+    isEdited: () => false,
+    setting: (id) => run.knobs[id],
+    stateChanges: (field) => run.events('state').filter(({ name }) => name === field),
+    tableNames(service) {
+      const names = new Set<string>()
+      for (const definition of history.tableDefinitions)
+        if (isTable(definition, service, definition.table)) names.add(definition.table)
+      return [...names]
+    },
+    requestOf: (event) => (isEvent(event) ? reader.request(event) : 0),
     rowChanges: (service, table) => listRowChanges(history, service, table),
     hasTable(service, table) {
       for (const definition of history.tableDefinitions)

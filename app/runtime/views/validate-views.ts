@@ -4,7 +4,17 @@ import { parseCaptionKey } from './caption-keys.ts'
 import { viewKinds } from './view-kinds.ts'
 
 const kinds: readonly unknown[] = Object.keys(viewKinds)
-const keys = ['kind', 'title', 'scenarios', 'knob', 'knobLabel', 'variants', 'captions', 'data']
+const keys = [
+  'kind',
+  'title',
+  'scenarios',
+  'knob',
+  'knobLabel',
+  'variants',
+  'captions',
+  'exceptions',
+  'data',
+]
 
 type DeclaredNames = Pick<LabSpec, 'scenarios' | 'knobs'>
 
@@ -33,6 +43,9 @@ function findProblem(view: Record<string, unknown>, lab: DeclaredNames): string 
   if (!Array.isArray(scenarios)) return 'has scenarios that are not an array of scenario IDs'
   if (typeof (view.knobLabel ?? '') !== 'string') return 'has a knobLabel that is not a string'
   if (!isRecordOf(variants, 'string')) return "needs variants such as { naive: 'No cache' }"
+  const { exceptions = {} } = view
+  if (!isRecordOf(exceptions, 'string') || Object.values(exceptions).includes(''))
+    return "needs exceptions with reasons, such as { 'parameter stock': 'The stock is a requirement.' }"
   if (!isRecordOf(captions, 'function'))
     return "needs captions such as { 'edge/naive': (run) => [] }"
   const badKey = Object.keys(captions).find((key) => parseCaptionKey(key) === null)
@@ -61,7 +74,16 @@ function findUnknown(noun: string, names: readonly unknown[], declared: object):
 }
 
 export function describeView(view: ViewSpec): ViewDescription {
-  const { title, kind, scenarios = null, knob = null, knobLabel, variants = {} } = view
+  const { title, kind, scenarios = null, knob = null, knobLabel, variants = {}, exceptions } = view
   const { parts } = viewKinds[kind]
-  return { title, kind, scenarios, parts, knob, ...(knobLabel && { knobLabel }), variants }
+  return {
+    title,
+    kind,
+    scenarios,
+    parts,
+    knob,
+    ...(knobLabel && { knobLabel }),
+    variants,
+    ...(exceptions && { exceptions }),
+  }
 }

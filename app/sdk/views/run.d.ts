@@ -1,9 +1,27 @@
-import type { CallView, MissingRow, Run } from '../orrery.d.ts'
+import type { CallView, EventView, MissingRow, Run } from '../orrery.d.ts'
 
 /** A finished run, which is passed to the `data` function of a view. */
 export interface ViewRun extends Run {
   /** The checks that failed, each with its first counterexample. */
   readonly failures: readonly ViewFailure[]
+  /** The variant whose files the run uses, apart from any edits. */
+  readonly variant: string
+  /**
+   * Returns whether the learner has changed one of these service files, such as `lib/policy.ts`.
+   * Comments and whitespace do not count.
+   */
+  isEdited(...files: string[]): boolean
+  /**
+   * Returns a parameter for a label that describes the code. If a file that reads it or one of
+   * `files` is edited, it returns undefined, and the figure says that the value is unknown.
+   */
+  setting<Value = number>(id: string, ...files: string[]): Value | undefined
+  /** Returns the assignments to a field of `state`. If an edit removed them, the figure says so. */
+  stateChanges(field: string): readonly EventView[]
+  /** Returns the names of a service's tables. */
+  tableNames(service: string): readonly string[]
+  /** Returns the ID of the end-to-end request to which an event belongs, or 0. */
+  requestOf(event: number): number
   /**
    * Returns the committed changes to a table, in order. Rows that a migration created come first,
    * as inserts at event 0. If each instance has its own database, pass the service to get the

@@ -12,10 +12,11 @@ interface FigureCase {
 }
 
 /** Returns what is wrong with a view of shipped code, or an empty list. */
-export const listViewProblems = (view: LabView): string[] =>
-  (view.kind === 'problem' ? [view.message] : (view.dropped ?? [])).map(
-    (message) => `"${view.title}": ${message}`,
-  )
+export function listViewProblems(view: LabView): string[] {
+  const messages =
+    view.kind === 'problem' ? [view.message] : [...(view.dropped ?? []), view.captionProblem]
+  return messages.flatMap((message) => (message ? `"${view.title}": ${message}` : []))
+}
 
 /** Returns one sentence for each problem, and the number of runs. */
 export async function verifyFigures(

@@ -4,7 +4,7 @@ import type { LabFileMap } from '../../lab/lab-files.ts'
 import type { ExerciseSolution, ExerciseVerdict } from '../../protocol/exercise-types.ts'
 import type { LabDescription } from '../../protocol/lab-description.ts'
 import type { Edit } from '../../sdk/orrery.d.ts'
-import type { Finding, VerificationContext } from '../verification-part.ts'
+import type { Finding, VerificationSubject } from '../verification-part.ts'
 
 export interface Answer {
   /** A noun phrase, such as `the solution "Use a sliding window"`. */
@@ -30,7 +30,7 @@ export function createExerciseFinding(exercise: string, code: string, message: s
 }
 
 /** An exercise whose patches do not apply yields a finding instead. */
-export function collectExercises(context: VerificationContext): {
+export function collectExercises(context: VerificationSubject): {
   exercises: VerifiedExercise[]
   findings: Finding[]
 } {

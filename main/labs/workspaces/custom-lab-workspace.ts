@@ -7,11 +7,11 @@ import type { RunParams } from './workspace.ts'
 /** The user's edits of a custom lab, whose own files the user can also read and change. */
 export class CustomLabWorkspace extends LabWorkspace {
   /** Applies the editor's unsaved changes to the lab's files. */
-  override getFilesToRun({ definition }: RunParams): LabFiles {
-    const { files } = this.lab
-    if (definition === undefined) return files
+  override getFilesToRun({ definition = {} }: RunParams): LabFiles {
     const paths = [...labDefinitionFiles, ...Object.keys(definition).filter(isServiceCode)]
-    return { ...files, files: { ...files.files, ...pickFiles(definition, paths) } }
+    const files = { ...this.lab.files.files, ...pickFiles(definition, paths) }
+    const original = this.context.catalogue.findLabWithViews(files['views.ts'])?.files.files
+    return { ...this.lab.files, files, ...(original && { original }) }
   }
 
   override getContents(): Pick<LabContents, 'definition'> {

@@ -19,12 +19,17 @@ export interface FigurePlan {
 
 /** A run without a view, or whose view has a problem, shows the flow of its requests. */
 export function planFigure(view: LabView | null, run: FigureRun): FigurePlan {
+  const explanations = (view?.notes ?? []).map(({ code, name = '', value = 0 }) =>
+    t(`figure.notes.${code}`, { name, value }),
+  )
   if (view === null || view.kind === 'problem') {
-    const notes = view ? [t('figure.problem', { title: view.title, message: view.message })] : []
+    const message = view?.message || explanations.join(' ')
+    const notes = view ? [t('figure.problem', { title: view.title, message })] : []
     return { view: null, kind: flow as FigureKind<unknown>, data: collectFlow(run.reader), notes }
   }
   const { data, dropped = [], omittedCount = 0 } = view
   const notes = [
+    ...explanations,
     ...(data.omissions ?? []),
     ...dropped.map((message) => t('figure.dropped', { message })),
     ...(omittedCount > 0 ? [t('figure.omitted', { count: omittedCount })] : []),

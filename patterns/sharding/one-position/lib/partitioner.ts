@@ -1,3 +1,4 @@
+import { recordRing } from './record-ring.ts'
 import type { Shard } from './shard-map.ts'
 
 /** Computes FNV-1a and mixes it, so that similar keys spread out. */
@@ -19,7 +20,7 @@ function buildRing(shards: Shard[]) {
 }
 
 export function ownerOf(key: string, shards: Shard[]): string {
-  const ring = buildRing(shards)
+  const ring = recordRing(buildRing(shards))
   const position = hash(key)
   const next = ring.find((node) => node.position >= position)
   return (next ?? ring[0]!).name
