@@ -936,7 +936,7 @@ export type ViewSpec = {
   captions?: Record<string, (run: ViewRun) => readonly ViewAnnotation[]>
   /**
    * The comparisons of `orrery verify --only figures` that this view cannot pass, each with the
-   * reason, as in `{ 'parameter stock': 'The stock is a requirement.' }`.
+   * reason, as in `{ 'exercise add-logs': 'Logs are not drawn.' }`.
    */
   exceptions?: Record<string, string>
 } & {

@@ -12,7 +12,8 @@ function getTarget(run: ViewRun): number | undefined {
 /** Measures the CPU time that the readers ask for, whether or not a server provides it. */
 function listDemand(run: ViewRun): NonNullable<TiersData['demand']> {
   const requests = run.requests()
-  const target = getTarget(run) ?? 1
+  const target = getTarget(run)
+  if (target === undefined) return []
   const lastMs = requests.at(-1)?.sentMs ?? 0
   return Array.from({ length: Math.floor(lastMs / sampleMs) + 1 }, (_, i) => {
     const atMs = (i + 1) * sampleMs
@@ -68,7 +69,9 @@ const describeFleet = (run: ViewRun): TiersData => ({
   })),
   scale: run.scenario === 'day' ? 10 : 8,
   target: getTarget(run),
-  omissions: getTarget(run) ? [] : ['The demand is drawn for fully used servers.'],
+  omissions: getTarget(run)
+    ? []
+    : ['Without the target, the number of needed servers is not drawn.'],
   latency: { maxMs: 2 * slowPageMs, limitMs: slowPageMs },
   demand: listDemand(run),
   notes: listNotes(run),

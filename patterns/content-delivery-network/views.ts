@@ -54,7 +54,8 @@ function describeEdges(run: ViewRun): CopiesData {
     return [
       ...stored.flatMap(({ event, atMs, headers }): CopyChange[] => {
         const ttlMs = readTtl(headers['cache-control']) * 1_000
-        if (!(ttlMs > 0) || !/\bpublic\b/.test(headers['cache-control'] ?? '')) return []
+        if (!(ttlMs > 0) || /private|no-store|no-cache/.test(headers['cache-control'] ?? ''))
+          return []
         // A 304 response has no body, so its ETag identifies the version.
         const body = stored.find((it) => it.body && it.headers.etag === headers.etag)?.body
         return [{ event, edge, key, ...findVersion(key, body), expiresMs: atMs + ttlMs, ttlMs }]

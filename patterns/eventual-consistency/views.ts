@@ -30,7 +30,8 @@ function listRows(run: ViewRun): ReplicaRow[] {
   return changes.map(({ event, owner: holder, op, row }) => {
     const key = String(row.id)
     if (op === 'delete') return { event, holder, key, text: 'row removed', state: 'deleted' }
-    if (row.deleted === 't' || row.text === null) deleted.add(`${holder} ${key}`)
+    if ((Object.hasOwn(row, 'deleted') && row.deleted === 't') || row.text === null)
+      deleted.add(`${holder} ${key}`)
     if (deleted.has(`${holder} ${key}`))
       return { event, holder, key, text: 'tombstone', state: 'tombstone' }
     if (isSimple(run))

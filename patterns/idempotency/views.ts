@@ -101,7 +101,9 @@ function listKeys(run: ViewRun, credits: readonly Credit[]): TapeRow[] {
   const findAttempt = createAttemptFinder(run)
   const changes = run.rowChanges('account', 'idempotency_keys')
   const owners = new Map<string, number>()
-  const stored = changes.flatMap(({ event, op, row }) => {
+  const stored = changes.flatMap(({ event, op, row: cells }) => {
+    // Only the key is required, and a copy lacks the other columns without an error.
+    const row: RowChange['row'] = { ...cells, key: cells.key! }
     const id = `${row.account}/${row.key}`
     const writer = findAttempt(event)
     if (op === 'insert' && writer) owners.set(id, writer.event)

@@ -43,7 +43,7 @@ function readOutputs(run: ViewRun, maps: CallView[]): Map<CallView, unknown[] | 
 }
 
 /** Follows the first three partitions, or the first and those whose attempt was interrupted. */
-function choosePartitions(run: ViewRun, reduces: CallView[], outputs: (unknown[] | undefined)[]) {
+function choosePartitions(reduces: CallView[], outputs: (unknown[] | undefined)[]) {
   const interrupted = reduces.filter(({ failed }) => failed).map(({ payload }) => payload.n)
   const length = Math.max(
     0,
@@ -103,7 +103,7 @@ function describeJob(run: ViewRun): ShuffleData {
   const [maps, reduces] = [listCalls('map'), listCalls('reduce')]
   const fetches = Map.groupBy(listCalls('fetch'), ({ parent }) => parent?.event)
   const outputs = readOutputs(run, maps)
-  const partitions = choosePartitions(run, reduces, [...outputs.values()])
+  const partitions = choosePartitions(reduces, [...outputs.values()])
   const totals = computeSequentially(input)
   const masterCrashes = run.events('crash').filter(({ instance }) => instance === 'master')
 

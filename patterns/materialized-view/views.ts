@@ -82,7 +82,7 @@ function describeStores(run: ViewRun): PagesData {
   const storedTitle = run.hasTable('courses', 'course_ratings')
     ? 'Summary table'
     : 'Materialized view'
-  const showsWrites = run.knobs.refresh === 'on write'
+  const showsWrites = run.scenario === 'on-write' || run.setting<string>('refresh') === 'on write'
   const requests = showsWrites ? listWrites(run) : run.calls('courses', 'top')
   return {
     statements: [],

@@ -53,7 +53,7 @@ const isDashboardEdited = (run: ViewRun) =>
 /** Compares the percentile that an edited dashboard has recorded least accurately with the clients'. */
 function listRecordedReadings(run: ViewRun) {
   const served = listServed(run)
-  const candidates = [99, 50, 75, 90, 95].map((percent) => {
+  const candidates = [99, 50, 95, 75, 90].map((percent) => {
     const recorded = [
       ...run
         .stateChanges(`recordedP${percent}Ms`)

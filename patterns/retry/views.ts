@@ -11,7 +11,8 @@ const listInventoryEvents = (run: ViewRun, kind: string) =>
 
 function listStations(run: ViewRun): QueueStation[] {
   const workMs = listInventoryEvents(run, 'work').map(({ value }) => value / 1_000)
-  const meanMs = run.isEdited('inventory.ts') ? run.mean(workMs) : run.knobs.reserveMs
+  // Each call takes a random time, so the mean is rounded.
+  const meanMs = Math.round(run.mean(workMs)) || run.mean(workMs)
   const describe = (event: number, factor: number) => {
     const callMs = meanMs * factor
     const detail = `${Math.round(callMs)} ms per call`

@@ -152,7 +152,7 @@ function describeReports(run: ViewRun): WindowsData {
   const annotations = [
     { event: 0, text: 'A report appears when the watermark reaches the end of its window.' },
   ]
-  const rule = `A window of 10 s should start every ${run.knobs.hop}`
+  const rule = `Windows of 10 s are set to start every ${run.knobs.hop}`
   return {
     ...describeAxis(run, rows),
     results: { noun: 'vibration spikes', rule, rows, headlines },

@@ -273,6 +273,68 @@ describe('faults', () => {
   })
 })
 
+describe('figures', () => {
+  const shipped = readLabFiles(path.join(repositoryRoot, 'patterns'), 'rate-limiting')
+  /** This view draws a parameter, guesses from a private name, and ignores what the code does. */
+  const views = `export default [{
+  kind: 'gate',
+  title: 'Limiter',
+  exceptions: { 'exercise hold-them': 'Waits are not drawn.', obsolete: 'It once applied.' },
+  data(run) {
+    if (run.events('crash').length > 0) throw new Error('No crash was expected.')
+    const isRecorded = run.events('state').some(({ name }) => name === 'usage')
+    return {
+      gate: 'gateway',
+      algorithm: isRecorded ? 'token bucket' : 'none',
+      server: { name: 'api', capacity: '' },
+      clients: { subject: 'script' },
+      requests: [],
+      store: { shape: 'bucket', max: run.knobs.burst },
+    }
+  },
+}]`
+  const files = { ...shipped.files, 'views.ts': views }
+
+  test('each comparison finds its kind of false figure, unless the view declares an exception', async () => {
+    const { findings } = await verifyPart('figures', files, { lab: { ...shipped, files } })
+    const ids = findings.map(({ code, message }) => /\[([^[]*)\]$/.exec(message)?.[1] ?? code)
+    expect(ids).toEqual(
+      expect.arrayContaining([
+        'state in algorithm',
+        'parameter burst in store',
+        'suggested edit',
+        expect.stringMatching(/^exercise /),
+        'crashes',
+        'unused-exception',
+      ]),
+    )
+    expect(ids).not.toContain('exercise hold-them')
+  })
+
+  test('the findings of a custom lab are advice', async () => {
+    const report = await verifyPart('figures', files, { sample: { size: 2, seed: 1 } })
+    expect(report).toMatchObject({ findings: [], advice: [{ code: 'harmless-edit' }] })
+  })
+
+  test('a copy of a lab keeps the written captions only until its code changes', async () => {
+    const draw = async (addition: string) => {
+      const files = { ...shipped.files, 'lab.ts': shipped.files['lab.ts'] + addition }
+      const lab = { id: 'copy', files, original: shipped.files }
+      const spec = {
+        lab,
+        variant: 'pattern',
+        scenario: 'bursts',
+        seed: 1,
+        knobs: {},
+        history: true,
+      }
+      return (await supervisor.run(spec).done).views![0]
+    }
+    expect(await draw('')).toHaveProperty('captions')
+    expect(Object.keys((await draw('export const added = 1'))!)).toEqual(['kind', 'title', 'data'])
+  })
+})
+
 describe('content', () => {
   const findContent = async (files: LabFileTexts) =>
     summarize(await verifyPart('content', { ...completeLab, ...files }))
@@ -363,6 +425,7 @@ describe('command line', () => {
         { id: 'solutions', skipped: true },
         { id: 'mutants', skipped: true },
         { id: 'content', skipped: false, findings: [] },
+        { id: 'figures', skipped: true },
       ],
     })
     const unknown = await orrery('./complete', '--only', 'fault')

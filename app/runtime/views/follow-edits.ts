@@ -35,11 +35,12 @@ export function followEdits(
   function restoreColumns<Row>(table: string, row: Row): Row {
     const own = columns.filter((it) => it.table === table && !Object.hasOwn(row!, it.name))
     if (own.length === 0) return row
-    const copy = { ...row } as Record<string, unknown>
+    const removed = {}
+    const copy: Record<string, unknown> = Object.assign(Object.create(removed), row)
     for (const { name, newName } of own) {
-      const get = () =>
-        newName ? copy[newName] : void addNote({ code: 'removedColumn', name: `${table}.${name}` })
-      Object.defineProperty(copy, name, { get })
+      const get = () => addNote({ code: 'removedColumn', name: `${table}.${name}` })
+      if (newName) copy[name] = copy[newName]
+      else Object.defineProperty(removed, name, { get })
     }
     return copy as Row
   }

@@ -45,7 +45,7 @@ function findProblem(view: Record<string, unknown>, lab: DeclaredNames): string 
   if (!isRecordOf(variants, 'string')) return "needs variants such as { naive: 'No cache' }"
   const { exceptions = {} } = view
   if (!isRecordOf(exceptions, 'string') || Object.values(exceptions).includes(''))
-    return "needs exceptions with reasons, such as { 'parameter stock': 'The stock is a requirement.' }"
+    return "needs exceptions with reasons, such as { 'exercise add-logs': 'Logs are not drawn.' }"
   if (!isRecordOf(captions, 'function'))
     return "needs captions such as { 'edge/naive': (run) => [] }"
   const badKey = Object.keys(captions).find((key) => parseCaptionKey(key) === null)

@@ -15,7 +15,7 @@ export interface CopiesData extends ViewData {
   source: { name: string; capacity?: string }
   /** The instance that holds the copies, and loses them in a crash. Omit it if there is none. */
   cache?: { name: string; title?: string; note?: string; capacity?: number }
-  /** The keys in the order in which they are drawn. About four characters of each are visible. */
+  /** The keys in the order in which they are drawn. Long keys are shortened. */
   keys: readonly string[]
   /** The source's values. Without them, no copy is drawn as stale. */
   originals?: readonly SourceValue[]

@@ -30,10 +30,10 @@ export interface GateBreaker {
   modes: readonly (ViewRecord & { mode: 'closed' | 'open' | 'half-open' })[]
   /** The calls to the dependency, each at the event at which it was sent. */
   calls: readonly GateCall[]
-  /** The configured number of consecutive failures that opens the breaker. */
-  threshold: number
-  /** The configured open duration. */
-  openMs: number
+  /** The number of consecutive failures that opens the breaker. Omit it if it is unknown. */
+  threshold?: number
+  /** The open duration. Omit it if it is unknown. */
+  openMs?: number
   /** The number of waiting requests above which they are drawn as harm. */
   usualWaiting: number
   /** Whether the history shows the requests that wait in the caller or the dependency's queue. */

@@ -95,4 +95,6 @@ export interface QueueVisit extends ViewRecord {
   workedEvent?: number
   /** For `timers`: the response time that the dispatcher recorded. */
   recordedMs?: number
+  /** For `timers`: the time that the handler measured. Defaults to its time on the CPU. */
+  handlerMs?: number
 }

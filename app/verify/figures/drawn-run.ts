@@ -21,18 +21,26 @@ export interface DrawnRun {
   readonly marks: FaultMarks
 }
 
-export function summarizeRun(result: RunResult, views: readonly LabView[], trace: TraceReader): DrawnRun {
+export function summarizeRun(
+  result: RunResult,
+  views: readonly LabView[],
+  trace: TraceReader,
+): DrawnRun {
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
   const isRefusal = (row: number) =>
     trace.kind(row) === EventKind.reject &&
     trace.lane(trace.instance(row)).kind === 'load' &&
     (trace.payload(row) as { code?: string } | undefined)?.code === 'refused'
-  const started = rows.filter((row) => trace.kind(row) === EventKind.ready).map((row) => trace.lane(trace.instance(row)).name)
+  const started = rows
+    .filter((row) => trace.kind(row) === EventKind.ready)
+    .map((row) => trace.lane(trace.instance(row)).name)
   return {
     views,
     knobs: result.knobs,
     hasError: result.error !== null,
-    failures: result.checks.filter(isCheckViolated).map(({ name, witness }) => ({ check: name, event: witness?.event || trace.count })),
+    failures: result.checks
+      .filter(isCheckViolated)
+      .map(({ name, witness }) => ({ check: name, event: witness?.event || trace.count })),
     timesMs: [0, ...rows.map((row) => trace.time(row) / 1_000)],
     requests: [0, ...rows.map((row) => trace.request(row))],
     instances: [...new Set(started)].filter((name) => /^[^#]+(#1)?$/.test(name)),

@@ -6,11 +6,14 @@ import type { LabFileMap } from '../../lab/lab-files.ts'
 export const rewordingMarker = 'reworded'
 
 const sqlLiteral = /(['`])\s*(select|insert|update|delete|with)\s(?:(?!\1)[\s\S])*\1/g
-const sqlKeyword = /\$\{[^}]*\}|'[^'\s]*'|\b(select|from|where|insert|into|update|delete|order by|limit|offset)\b/g
+const sqlKeyword =
+  /\$\{[^}]*\}|'[^'\s]*'|\b(select|from|where|insert|into|update|delete|order by|limit|offset)\b/g
 const message = /(\bnew \w*Error|\blog|\bsuper)\((\s*)('[^'\n]*'|`[^`]*`)/g
 
 const capitalizeSql = (text: string): string =>
-  text.replace(sqlLiteral, (sql) => sql.replace(sqlKeyword, (all, word?: string) => word?.toUpperCase() ?? all))
+  text.replace(sqlLiteral, (sql) =>
+    sql.replace(sqlKeyword, (all, word?: string) => word?.toUpperCase() ?? all),
+  )
 
 function rewordMessages(text: string): string {
   return text.replace(message, (_, callee: string, space: string, literal: string) => {
@@ -21,7 +24,9 @@ function rewordMessages(text: string): string {
 
 /** The runtime follows a plain renaming, so this edit uses a form that it cannot follow. */
 const hideStateFields = (text: string): string =>
-  /import \{[^}]*\bstate\s*[,}][^;]*?from 'orrery'/.test(text) ? text.replace(stateFieldPattern, "state['$1Renamed']") : text
+  /import \{[^}]*\bstate\s*[,}][^;]*?from 'orrery'/.test(text)
+    ? text.replace(stateFieldPattern, "state['$1Renamed']")
+    : text
 
 export const harmlessEdits = [
   { id: 'sql', effect: 'writing SQL keywords in upper case', apply: capitalizeSql },

@@ -183,6 +183,8 @@ export interface FigureKind<Data> {
   chooseSubject?(data: Data, run: FigureRun, event: number): object | undefined
   /** If items replace each other within a period, returns when the frame's item appeared. */
   getSceneStartMs?(data: Data, frame: Frame): number
+  /** Returns the number of instances for which the drawing has no room, unless it counts them. */
+  countHidden?(data: Data): number
   /** Chooses the period to play, if it depends on the event in focus. */
   choosePeriod?(data: Data, run: FigureRun, focusEvent: number): Period | undefined
 }

@@ -28,13 +28,16 @@ export function planFigure(view: LabView | null, run: FigureRun): FigurePlan {
     return { view: null, kind: flow as FigureKind<unknown>, data: collectFlow(run.reader), notes }
   }
   const { data, dropped = [], omittedCount = 0 } = view
+  const kind = figureKinds[view.kind] as FigureKind<unknown>
+  const hiddenCount = kind.countHidden?.(data) ?? 0
   const notes = [
     ...explanations,
+    ...(hiddenCount > 0 ? [t('figure.hidden', { count: hiddenCount })] : []),
     ...(data.omissions ?? []),
     ...dropped.map((message) => t('figure.dropped', { message })),
     ...(omittedCount > 0 ? [t('figure.omitted', { count: omittedCount })] : []),
   ]
-  return { view, kind: figureKinds[view.kind] as FigureKind<unknown>, data, notes }
+  return { view, kind, data, notes }
 }
 
 export function getFigurePeriod(plan: FigurePlan, run: FigureRun, focusEvent: number): Period {

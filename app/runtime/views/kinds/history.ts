@@ -28,7 +28,9 @@ const operation = {
   key: optional(label),
   startMs: number,
   endMs: optional(number),
-  endEvent: optional(eventNumber),
+  // A call that is still pending has the end event -1.
+  endEvent: ((value, ...rest) =>
+    value === -1 ? undefined : optional(eventNumber)(value, ...rest)) satisfies Parser,
   tone,
   outcome: optional(label),
   isFailure: flag,

@@ -24,6 +24,7 @@ const visit = {
   connectedEvent: optional(eventNumber),
   workedEvent: optional(eventNumber),
   recordedMs: optional(number),
+  handlerMs: optional(number),
   ...outcome,
 }
 const station = {

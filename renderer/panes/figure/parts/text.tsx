@@ -7,6 +7,11 @@ interface TextStyle {
   readonly isMono?: boolean
 }
 
+const segmenter = new Intl.Segmenter()
+
+export const splitGraphemes = (text: string): string[] =>
+  Array.from(segmenter.segment(text), ({ segment }) => segment)
+
 /** Estimates the width of a text, generously enough to reserve space for it. */
 export function measureText(text: string, { size = 13, isBold, isMono }: TextStyle = {}): number {
   if (isMono) return text.length * size * 0.6
@@ -22,9 +27,9 @@ export function measureText(text: string, { size = 13, isBold, isMono }: TextSty
 
 export function shortenText(text: string, maxWidth: number, style: TextStyle = {}): string {
   if (measureText(text, style) <= maxWidth) return text
-  let kept = text
-  while (kept !== '' && measureText(`${kept}…`, style) > maxWidth) kept = kept.slice(0, -1)
-  return `${kept.trimEnd()}…`
+  const kept = splitGraphemes(text)
+  while (kept.length > 0 && measureText(`${kept.join('')}…`, style) > maxWidth) kept.pop()
+  return `${kept.join('').trimEnd()}…`
 }
 
 /** Breaks a text at spaces. The last of `maxLines` lines holds the rest, however long that is. */

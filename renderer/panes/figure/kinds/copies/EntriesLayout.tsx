@@ -14,7 +14,8 @@ import {
   InstanceBox,
   RequestDot,
 } from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { shortenKey } from '../../parts/shorten-key.ts'
+import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 import {
   Comparison,
   EntryCell,
@@ -66,6 +67,7 @@ export function EntriesLayout(props: LayoutProps) {
   const { cache, source, getRow, isGrid } = layout
   const counts = countReads(data, frame)
   const spans = data.keys.map((key) => getSpan(histories.get(key), frame))
+  const keyWidth = isGrid ? getRow(cache, 0).width : measureKeyColumn(data, getRow(cache, 0))
   const harm = counts.stale > 0 ? 'stale' : counts.failed > 0 ? 'failed' : 'slow'
   return (
     <>
@@ -108,15 +110,23 @@ export function EntriesLayout(props: LayoutProps) {
         const original = histories.get(key)?.originals.findLast(({ event }) => frame.has(event))
         const y = row.y + row.height / 2
         const cell = getRow(cache, i)
+        const name = shortenKey(key, data.keys, keyWidth)
         return (
           <g key={key}>
             {data.cache && data.copies && (
-              <Entry box={cell} name={key} span={span} frame={frame} isSmall={isGrid} />
+              <Entry
+                box={cell}
+                name={name}
+                keyWidth={keyWidth}
+                span={span}
+                frame={frame}
+                isSmall={isGrid}
+              />
             )}
             {original && <Cell event={original.event} {...row} tone={getTone(original.version)} />}
             {original && !isGrid && (
               <>
-                <KeyAndValue box={row} name={key} value={original.value} />
+                <KeyAndValue box={row} name={name} keyWidth={keyWidth} value={original.value} />
                 <Comparison x={source.x - 15} y={y} span={span} size={7} />
               </>
             )}
@@ -139,14 +149,26 @@ export function EntriesLayout(props: LayoutProps) {
   )
 }
 
-function KeyAndValue({ box, name, value }: { box: Box; name: string; value: string }) {
+/** The keys get the room that the values leave in the left half of a row. */
+function measureKeyColumn({ keys, copies = [], originals = [] }: CopiesData, row: Box): number {
+  const measure = (texts: readonly string[], size: number) =>
+    texts.reduce((max, text) => Math.max(max, measureText(text, { size, isMono: true })), 0)
+  const values = [...copies, ...originals].map(({ value = '' }) => value)
+  return Math.max(
+    48,
+    Math.min(measure(keys, 13), row.width / 2 - 20 - Math.min(84, measure(values, 14))),
+  )
+}
+
+function KeyAndValue(props: { box: Box; name: string; keyWidth: number; value: string }) {
+  const { box, name, keyWidth, value } = props
   const y = box.y + box.height / 2 + 4.5
   return (
     <>
-      <Label x={box.x + 8} y={y} isMono maxWidth={48}>
+      <Label x={box.x + 8} y={y} isMono>
         {name}
       </Label>
-      <Label x={box.x + 62} y={y} size={14} isMono isBold maxWidth={84}>
+      <Label x={box.x + keyWidth + 14} y={y} size={14} isMono isBold maxWidth={84}>
         {value}
       </Label>
     </>
@@ -159,6 +181,7 @@ function Entry(props: {
   span: Span | undefined
   frame: Frame
   isSmall: boolean
+  keyWidth: number
 }) {
   const { box, name, span, frame, isSmall } = props
   const y = box.y + box.height / 2
@@ -182,7 +205,12 @@ function Entry(props: {
   return (
     <>
       <EntryCell {...box} span={span} />
-      <KeyAndValue box={box} name={name} value={isHeld ? span.copy.value! : ''} />
+      <KeyAndValue
+        box={box}
+        name={name}
+        keyWidth={props.keyWidth}
+        value={isHeld ? span.copy.value! : ''}
+      />
       {hasTtl && (
         <TtlBar
           x={barX}

@@ -323,7 +323,9 @@ function Popularity(props: LayoutProps & { lookups: CopyRead[]; top: number; cap
       )}
       <rect x={right - 300} y={top + 41} width={10} height={10} rx={1.5} {...getBarStyle(true)} />
       <Label x={right - 284} y={top + 51}>
-        {t('copiesFigure.cached', { capacity })}
+        {t(data.cache?.capacity === undefined ? 'copiesFigure.inCache' : 'copiesFigure.cached', {
+          capacity,
+        })}
       </Label>
     </>
   )

@@ -163,13 +163,17 @@ function Switch({ breaker, frame, layout }: PartProps) {
   const elapsedMs = Math.max(0, frame.nowMs - frame.run.getMs(event))
   const failures = mode === 'closed' ? countFailures(breaker, event, frame) : 0
   const gauge = { x: gate.x + gate.width / 2 - 30, y: wireY + 22, width: gate.width / 2 + 16 }
-  const pitch = Math.min(18, gauge.width / breaker.threshold)
+  const { threshold = 0, openMs = 0 } = breaker
+  const pitch = Math.min(18, gauge.width / threshold)
   const details = {
-    closed: t('gateFigure.failuresOf', { count: failures, max: breaker.threshold }),
+    closed: t(threshold ? 'gateFigure.failuresOf' : 'gateFigure.failures', {
+      count: failures,
+      max: threshold,
+    }),
     'half-open': t('gateFigure.probeOnly'),
-    open: t('gateFigure.openFor', {
+    open: t(openMs ? 'gateFigure.openFor' : 'gateFigure.openSince', {
       elapsed: `${(elapsedMs / 1_000).toFixed(1)} s`,
-      total: formatMs(breaker.openMs),
+      total: formatMs(openMs),
     }),
   }
   return (
@@ -198,23 +202,21 @@ function Switch({ breaker, frame, layout }: PartProps) {
         {details[mode]}
       </Label>
       {mode === 'closed' &&
-        Array.from({ length: breaker.threshold }, (_, n) => gauge.x + (n + 0.4) * pitch).map(
-          (x, n) => (
-            <RequestDot
-              key={x}
-              x={x}
-              y={gauge.y + 4}
-              radius={pitch * 0.3}
-              state={n < failures ? 'failed' : 'hollow'}
-            />
-          ),
-        )}
-      {mode === 'open' && (
+        Array.from({ length: threshold }, (_, n) => gauge.x + (n + 0.4) * pitch).map((x, n) => (
+          <RequestDot
+            key={x}
+            x={x}
+            y={gauge.y + 4}
+            radius={pitch * 0.3}
+            state={n < failures ? 'failed' : 'hollow'}
+          />
+        ))}
+      {mode === 'open' && openMs > 0 && (
         <>
           <rect {...gauge} height={8} rx={4} fill="var(--line2)" opacity={0.35} />
           <rect
             {...gauge}
-            width={gauge.width * clamp(elapsedMs / breaker.openMs, 0, 1)}
+            width={gauge.width * clamp(elapsedMs / openMs, 0, 1)}
             height={8}
             rx={4}
             fill="var(--ink2)"

@@ -57,6 +57,7 @@ function ServersDrawing({ data, frame }: DrawingProps<QueuesData>) {
   const pitch = Math.min(92, (chartTop - 8) / Math.max(1, names.length))
   const middle = (chartTop - 8) / 2 + 8
   const box = { x: marginPx, y: middle - 38, width: dispatcherWidth, height: 76 }
+  const hidden = listNames(data, frame).slice(maxStations)
   const shares = computeShares(data, frame.row)
   const inletX = box.x + box.width / 2
   const inletTop = Math.max(28, box.y - 84)
@@ -70,6 +71,16 @@ function ServersDrawing({ data, frame }: DrawingProps<QueuesData>) {
           <Station key={name} {...{ data, frame, name, ...place }} share={shares.get(name) ?? 0} />
         )
       })}
+      {hidden.length > 0 && (
+        <Label x={marginPx} y={chartTop - 4} ink="faint" maxWidth={laneX - 80}>
+          {t('queuesFigure.hidden', {
+            count: hidden.length,
+            percent: Math.round(
+              100 * hidden.reduce((sum, name) => sum + (shares.get(name) ?? 0), 0),
+            ),
+          })}
+        </Label>
+      )}
       <Label x={inletX} y={inletTop - 9} anchor="middle" maxWidth={dispatcherWidth + 20}>
         {dispatcher.inflow}
       </Label>
@@ -133,7 +144,7 @@ function Station(props: StationProps) {
   }
   if (current === undefined) return null
   const to = { x: laneX - 50, y: y + 4 }
-  const isUsed = share > 0 && current.exclusion === undefined
+  const isUsed = share > 0
   const { served, waiting } = listPresent(data.visits, name, frame)
   const progress =
     served &&

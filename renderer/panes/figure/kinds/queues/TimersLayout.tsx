@@ -34,8 +34,8 @@ export const timersLayout: FigureKind<QueuesData> = {
   describe(data, frame) {
     const timed = findTimed(data, frame)
     if (timed === undefined) return describeLine(data, frame)
-    const { totalMs, processingMs } = measureVisit(timed, frame)
-    const times = { total: formatWhole(totalMs), processing: formatWhole(processingMs) }
+    const { totalMs, handlerMs } = measureVisit(timed, frame)
+    const times = { total: formatWhole(totalMs), processing: formatWhole(handlerMs) }
     return t('queuesFigure.timersSummary', times)
   },
   /** Plays the life of one request slowly if the event in focus is its response. */
@@ -65,7 +65,7 @@ function TimersDrawing({ data, frame }: DrawingProps<QueuesData>) {
   const name = getStationName(data)
   const { served, waiting } = computeLine(data.visits, name, frame)
   const timed = findTimed(data, frame)
-  const { totalMs = 0, processingMs = 0 } = timed ? measureVisit(timed, frame) : {}
+  const { totalMs = 0, processingMs = 0, handlerMs = 0 } = timed ? measureVisit(timed, frame) : {}
   const turnMs = data.chartMax ?? 100
   const maxMs = turnMs * Math.max(1, Math.ceil(totalMs / turnMs))
   const radius = Math.min(56, frame.height * 0.095)
@@ -94,7 +94,7 @@ function TimersDrawing({ data, frame }: DrawingProps<QueuesData>) {
       <Stopwatch
         {...watch}
         x={serverX + serverWidth - radius}
-        totalMs={processingMs}
+        totalMs={handlerMs}
         scope={handlerScope}
         tone="subject"
         title={t('queuesFigure.handlerTimer')}
@@ -161,7 +161,7 @@ function Stopwatch(
         <circle cx={x} cy={y} r={radius} fill="var(--paper)" strokeWidth={3} />
       </g>
       <path d={getSector(totalMs)} fill={tones.subject.line} />
-      <path d={getSector(totalMs - processingMs)} fill={tones.other.line} />
+      <path d={getSector(Math.max(0, totalMs - processingMs))} fill={tones.other.line} />
       <path
         d={ticks.map((ms) => `M${getPoint(ms, radius - 3)}L${getPoint(ms, radius - 7)}`).join('')}
         stroke="var(--line2)"

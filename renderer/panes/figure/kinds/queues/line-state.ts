@@ -76,8 +76,17 @@ export function listReadings({ readings = [] }: QueuesData, frame: Frame) {
 export function measureVisit(visit: QueueVisit, { run, nowMs }: Frame) {
   const endMs = Math.min(nowMs, run.getMs(visit.endEvent))
   const stoppedMs = Math.min(endMs, run.getMs(visit.finishedEvent))
+  const processingMs = Math.max(0, stoppedMs - (visit.servedMs ?? Infinity))
+  const remainingMs = run.getMs(visit.finishedEvent) - stoppedMs
+  const { handlerMs: finalMs } = visit
   return {
     totalMs: Math.max(0, endMs - run.getMs(visit.event)),
-    processingMs: Math.max(0, stoppedMs - (visit.servedMs ?? Infinity)),
+    processingMs,
+    handlerMs:
+      finalMs === undefined
+        ? processingMs
+        : remainingMs > 0
+          ? Math.max(0, finalMs - remainingMs)
+          : finalMs,
   }
 }

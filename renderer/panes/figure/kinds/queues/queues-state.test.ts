@@ -16,5 +16,6 @@ test('shares describe the routing since the last change, in whole rounds', () =>
       [...computeShares(data, row)].map(([name, share]) => [name, Math.round(share * 100)]),
     )
   expect(percents(8)).toEqual({ a: 33, b: 33, c: 33 })
+  expect(percents(9)).toEqual({ a: 50, c: 50 })
   expect(percents(18)).toEqual({ a: 50, c: 50 })
 })

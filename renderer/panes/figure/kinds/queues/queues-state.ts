@@ -7,14 +7,20 @@ import type { Frame } from '../../frame.ts'
  */
 export function computeShares(data: QueuesData, row: number): Map<string, number> {
   const changes = [...data.stations, ...(data.marks ?? [])].map(({ event }) => event)
-  const visits = data.visits.filter(({ event }) => event <= row)
-  const names = new Set(data.stations.flatMap(({ event, name }) => (event <= row ? name : [])))
+  const stations = new Map(
+    data.stations.filter(({ event }) => event <= row).map((it) => [it.name, it]),
+  )
+  // The visits that a station received before its exclusion say nothing about the current routing.
+  const visits = data.visits.filter(({ event, station }) => {
+    const current = stations.get(station)
+    return event <= row && (current?.exclusion === undefined || event > current.event)
+  })
   const since = (start: number) => visits.filter(({ event }) => event >= start)
   const recent =
     changes
       .sort((a, b) => b - a)
       .map(since)
-      .find(({ length }) => length >= names.size) ?? visits
+      .find(({ length }) => length >= stations.size) ?? visits
   const used = new Set(recent.map(({ station }) => station)).size
   const counted = recent.slice(recent.length % Math.max(1, used))
   const shares = new Map<string, number>()

@@ -20,7 +20,7 @@ const headerY = 62
 
 export function CachesLayout({ data, frame }: DrawingProps<SplitData>) {
   const { routers = [], directory = { name: '' } } = data
-  const { names, targets, lanes, top } = arrangeTargets(data, frame, 6)
+  const { names, targets, lanes, top } = arrangeTargets(data, frame)
   const height = top - headerY - 12
   const pitch = height / Math.max(1, routers.length)
   const x = 178 + (frame.width - 800) * 0.2

@@ -7,13 +7,13 @@ import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
 import { type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { measureHistory } from './SplitHistory.tsx'
-import { findLatest, getLifeLeft, type PathState } from './split-state.ts'
+import { findLatest, getLifeLeft, getMaxTargets, type PathState } from './split-state.ts'
 
 /** Returns the targets, the lanes of the history, and the position at which the history starts. */
-export function arrangeTargets(data: SplitData, frame: Frame, maxTargets: number) {
+export function arrangeTargets(data: SplitData, frame: Frame) {
   const isKnown = ({ event }: { event: number }) => event <= (frame.coverRow ?? event)
   const all = new Set(data.targets?.filter(isKnown).map(({ name }) => name))
-  const names = [...all].slice(0, maxTargets)
+  const names = [...all].slice(0, getMaxTargets(data))
   const reached = data.requests?.filter(isKnown).flatMap(({ target }) => target ?? [])
   const others = [...new Set(reached)].filter((name) => !all.has(name)).slice(0, 2)
   const lanes = [...names, ...others]

@@ -11,15 +11,14 @@ import { measureHistory, SplitHistory } from './SplitHistory.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
 import { Retries, Store } from './SplitSides.tsx'
 import { SplitTargetBox } from './SplitTargetBox.tsx'
-import { computeShares, findLatest, getTone } from './split-state.ts'
+import { computeShares, findLatest, getMaxTargets, getTone } from './split-state.ts'
 
-const maxTargets = 9
 const headerPx = 24
 
 /** A target that starts later has its place from the start, unless a prediction covers it. */
 function listSections({ targets = [], groups = [], hasFrames }: SplitData, frame: Frame) {
   const known = targets.filter(({ event }) => event <= (frame.coverRow ?? event))
-  const names = sortNames(known.map(({ name }) => name)).slice(0, maxTargets)
+  const names = sortNames(known.map(({ name }) => name)).slice(0, getMaxTargets(data))
   if (!hasFrames) return [{ group: undefined, names }]
   const current = findLatest(known, frame, ({ name }) => name)
   const getGroup = (name: string) =>

@@ -15,7 +15,7 @@ const targetWidth = 224
 export function PodLayout({ data, frame }: DrawingProps<SplitData>) {
   const { directory = { name: '' }, routers: [service = { name: '' }, proxy] = [] } = data
   const holder = proxy ?? service
-  const { names, targets, lanes, top } = arrangeTargets(data, frame, 3)
+  const { names, targets, lanes, top } = arrangeTargets(data, frame)
   const x = 222 + (frame.width - 800) * 0.25
   const source = { x, y: 50, width: tableWidth, height: 98 }
   const podY = Math.max(178, (top + 178 - 160) / 2)

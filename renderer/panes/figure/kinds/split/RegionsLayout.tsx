@@ -18,7 +18,7 @@ const maxResolvers = 8
 export function RegionsLayout({ data, frame }: DrawingProps<SplitData>) {
   const { directory = { name: '' } } = data
   const cities = data.routers?.slice(0, 4) ?? []
-  const { names, targets, lanes, top } = arrangeTargets(data, frame, 4)
+  const { names, targets, lanes, top } = arrangeTargets(data, frame)
   const strip = { x: marginPx, y: 48, width: frame.width - 2 * marginPx, height: 64 }
   const pitch = (strip.width - 4) / Math.max(1, cities.length, names.length)
   const getColumn = (i: number) => ({ x: strip.x + 10 + i * pitch, width: pitch - 16 })

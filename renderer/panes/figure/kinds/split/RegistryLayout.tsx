@@ -22,7 +22,7 @@ const rowsTop = boxTop + 52
 
 export function RegistryLayout({ data, frame }: DrawingProps<SplitData>) {
   const { directory = { name: '' }, routers: [router = { name: '' }] = [] } = data
-  const { names, targets, lanes, top } = arrangeTargets(data, frame, 6)
+  const { names, targets, lanes, top } = arrangeTargets(data, frame)
   const height = top - boxTop - 8
   const client = { x: marginPx, y: boxTop, width: 210, height }
   const registry = { ...client, x: frame.width - marginPx - 210 }

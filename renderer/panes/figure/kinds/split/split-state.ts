@@ -97,3 +97,15 @@ export function packRows(intervals: readonly (readonly [number, number])[]): num
     return row
   })
 }
+
+const maxTargets = {
+  instances: 9,
+  caches: 6,
+  registry: 6,
+  regions: 4,
+  pod: 3,
+  clients: Infinity,
+  tests: Infinity,
+}
+
+export const getMaxTargets = ({ layout = 'instances' }: SplitData): number => maxTargets[layout]

@@ -9,7 +9,7 @@ import { InstancesLayout } from './InstancesLayout.tsx'
 import { PodLayout } from './PodLayout.tsx'
 import { RegionsLayout } from './RegionsLayout.tsx'
 import { RegistryLayout } from './RegistryLayout.tsx'
-import { computeTally } from './split-state.ts'
+import { computeTally, getMaxTargets } from './split-state.ts'
 import { TestsLayout } from './TestsLayout.tsx'
 
 const layouts = {
@@ -39,6 +39,7 @@ export const split: FigureKind<SplitData> = {
       </>
     )
   },
+  countHidden: (data) => new Set(data.targets?.map(({ name }) => name)).size - getMaxTargets(data),
   describe: (data, frame) =>
     t('splitFigure.summary', { ...computeTally(data, frame), text: data.tally }),
 }
