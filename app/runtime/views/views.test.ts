@@ -150,3 +150,11 @@ test('a history keeps its violation when its operations are sorted', () => {
     { message: 'data.operations[0].endEvent must be an event number, but is undefined.' },
   ])
 })
+
+test('an error in a written caption drops only the captions', () => {
+  const captions = { 'grow/naive': () => JSON.parse('{') }
+  const spec: ViewSpec = { kind: 'windows', title: '', data: () => ({ events: [event] }), captions }
+  const view = evaluateView(spec, run, () => true)
+  expect(view).toMatchObject({ data: { events: [event] }, captionProblem: expect.any(String) })
+  expect(view).not.toHaveProperty('captions')
+})

@@ -24,6 +24,8 @@ function listJoins(data: RingData): Map<string, number> {
   return joins
 }
 
+export const countHiddenOwners = (data: RingData): number => listJoins(data).size - maxOwners
+
 export function layOutRing(data: RingData, frame: Frame) {
   const joins = listJoins(data)
   const allNames = sortNames([...joins.keys()])

@@ -4,14 +4,15 @@ import { t } from '../../../../base/i18n/translate.ts'
 import type { DrawingProps, FigureKind, Frame } from '../../frame.ts'
 import { Highlight } from '../../parts/shapes.tsx'
 import { BigNumber } from '../../parts/text.tsx'
-import { formatName, layOutRing, ownersTop, type RingLayout } from './lay-out-ring.ts'
+import { countHiddenOwners, formatName, layOutRing, ownersTop, type RingLayout } from './lay-out-ring.ts'
 import { RingDial } from './RingDial.tsx'
 import { getNoun, RingOwners } from './RingOwners.tsx'
 import { ExplainedRequest, RingLatencies } from './RingRequests.tsx'
 
 export const ring: FigureKind<RingData> = {
   Drawing: RingDrawing,
-  describe(data, frame) {
+  countHidden: countHiddenOwners,
+describe(data, frame) {
     const layout = layOutRing(data, frame)
     return t('ringFigure.summary', { ...measure(data, layout), moved: layout.moved })
   },
