@@ -25,6 +25,11 @@ export default [
   {
     kind: 'windows',
     title: 'Outages',
+    exceptions: {
+      'exercise at-this-rate':
+        'The exercise adds an alert, which changes neither the requests nor the error budget.',
+    },
+
     knob: 'servers',
     variants: { naive: 'No failover', pattern: 'Failover' },
     data: describeMonth,

@@ -178,6 +178,11 @@ export default [
   {
     kind: 'spans',
     title: 'Mobile screen',
+    exceptions: {
+      'exercise one-price':
+        'The exercise moves a calculation between services, and the screen shows the same prices.',
+    },
+
     knob: 'catalogMs',
     knobLabel: 'CPU time per catalog request',
     variants: { naive: 'Shared API', pattern: 'Mobile BFF' },

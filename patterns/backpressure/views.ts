@@ -176,6 +176,11 @@ export default [
   {
     kind: 'queues',
     title: 'Both dependencies',
+    exceptions: {
+      'exercise propagate-deadlines':
+        'The check rejects the first payload without a deadline, long before any query expires.',
+    },
+
     scenarios: ['spike', 'slow-reviews', 'overload'],
     knob: 'queueLimit',
     variants: {

@@ -109,6 +109,11 @@ export default [
   {
     kind: 'windows',
     title: 'Scoreboards',
+    exceptions: {
+      'exercise revise-board':
+        'The figure draws the stored scores, not the requests that read them.',
+    },
+
     knob: 'latenessMs',
     knobLabel: 'Allowed lateness',
     variants: { naive: 'No allowed lateness', pattern: 'Allowed lateness' },

@@ -337,6 +337,11 @@ export default [
   {
     ...entries,
     title: 'Cold cache',
+    exceptions: {
+      'exercise protect-catalog':
+        'The limit applies to each instance of the shop, and the figure draws the shop as one box.',
+    },
+
     scenarios: ['cold-cache'],
     variants: { pattern: 'Cache' },
     knob: 'queryMs',

@@ -230,6 +230,15 @@ export default [
   {
     kind: 'replicas',
     title: 'Stock',
+    exceptions: {
+      'parameter stock in totals':
+        'The stock is the requirement with which the sales are compared.',
+      'parameter stock in summaries':
+        'The stock is the requirement with which the sales are compared.',
+      'parameter stock in operations':
+        'The stock is the requirement with which the sales are compared.',
+    },
+
     scenarios: ['last-lamp', 'lamps', 'whole'],
     knob: 'patienceMs',
     knobLabel: 'Timeout',

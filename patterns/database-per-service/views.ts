@@ -116,7 +116,11 @@ function listCrossings(run: ViewRun, reports: readonly CallView[]): BoundaryCros
     from: 'checkout',
     to: 'reports',
     label: Object.keys(payload ?? {}).join(', '),
-    note: 'event',
+    note: `event with ${
+      Object.entries(payload ?? {})
+        .find(([, value]) => typeof value === 'number')
+        ?.join(' ') ?? 'no number'
+    }`,
     isFailure: rejected.has(event),
   }))
   const pages = (run.scenario === 'initial-load' ? run.calls('checkout', 'listOrders') : []).map(

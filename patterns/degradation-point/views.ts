@@ -95,6 +95,13 @@ export default [
   {
     kind: 'queues',
     title: 'Load curve',
+    exceptions: {
+      'exercise before-the-rush':
+        'The starting code returns no estimate, so the curve has nothing to mark.',
+      'exercise at-the-door':
+        'The exercise adds a prediction, which changes neither the queue nor the curve.',
+    },
+
     scenarios: ['evening', 'light-traffic'],
     knob: 'climbS',
     knobLabel: 'Ramp',

@@ -2,6 +2,8 @@ import type { CallView, PageSample, PageStore, PagesData, ViewRun, ViewSpec } fr
 import { findRankingError, findStaleReads, listReads, listWrites } from './checks.ts'
 import { topics } from './lab.ts'
 
+const writeScenarios = ['on-write', 'moderation']
+
 interface Course {
   id: number
   reviews: number
@@ -82,7 +84,9 @@ function describeStores(run: ViewRun): PagesData {
   const storedTitle = run.hasTable('courses', 'course_ratings')
     ? 'Summary table'
     : 'Materialized view'
-  const showsWrites = run.scenario === 'on-write' || run.setting<string>('refresh') === 'on write'
+  const showsWrites = run.isEdited('lib/ratings.ts')
+    ? writeScenarios.includes(run.scenario)
+    : run.knobs.refresh === 'on write'
   const requests = showsWrites ? listWrites(run) : run.calls('courses', 'top')
   return {
     statements: [],
@@ -131,6 +135,10 @@ export default [
   {
     ...view,
     title: 'Rankings',
+    exceptions: {
+      'parameter reviews in stores':
+        'The checks derive the correct ratings from the parameter, and the figure marks what they reject.',
+    },
     scenarios: ['scheduled', 'dropped'],
     variants: { naive: 'Ordinary view', pattern: 'Materialized view' },
     knob: 'everyMs',
@@ -156,7 +164,7 @@ export default [
   {
     ...view,
     title: 'Writes',
-    scenarios: ['on-write', 'moderation'],
+    scenarios: writeScenarios,
     variants: { pattern: 'Full refresh', 'kept-table': 'Summary table' },
   },
 ] satisfies ViewSpec[]

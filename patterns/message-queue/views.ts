@@ -133,6 +133,14 @@ export default [
   {
     kind: 'messages',
     title: 'Orders',
+    exceptions: {
+      'suggested edit':
+        'Without a fault of the broker, the edit changes each response time by too little to see.',
+      'exercise acknowledge-last':
+        'The drawing reads the acknowledgments from the trace, so they are not in the data.',
+      'exercise a-further-step': 'The exercise adds a queue after billing, where the figure ends.',
+    },
+
     knob: 'consumers',
     variants: { naive: 'Direct call', pattern: 'Queue' },
     data: describeOrders,

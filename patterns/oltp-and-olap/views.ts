@@ -200,6 +200,11 @@ export default [
   {
     ...view,
     title: 'Stores',
+    exceptions: {
+      'exercise report-stalled-pipeline':
+        'The exercise adds a field to a response, which changes neither store.',
+    },
+
     scenarios: ['sale', 'rebuild', 'backlog'],
     variants: { naive: 'One database', pattern: 'Warehouse' },
     captions: {

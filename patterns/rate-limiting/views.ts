@@ -162,6 +162,13 @@ export default [
   {
     ...limiter,
     title: 'Token bucket',
+    exceptions: {
+      'parameter limit in limit':
+        'The limit is the requirement with which the admitted requests are compared.',
+      'parameter windowMs in limit':
+        'The limit is the requirement with which the admitted requests are compared.',
+    },
+
     scenarios: ['bursts', 'flood', 'two-gateways'],
     variants: { open: 'No limit', pattern: 'Token bucket' },
     captions: {

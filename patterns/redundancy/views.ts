@@ -133,11 +133,27 @@ function listSilences(run: ViewRun): HistoryPhase[] {
 function listScores(run: ViewRun) {
   const sales = listSales(run)
   const conflict = listWrites(run).find(({ mark }) => mark.status !== undefined)?.mark.event
-  const events = [0, ...sales.map(({ event }) => event), ...(conflict ? [conflict] : [])]
+  const failures = run
+    .requests('sell')
+    .flatMap(({ from, failed, endEvent }) =>
+      from === 'buyers' && failed && endEvent > 0 ? endEvent : [],
+    )
+  const events = [
+    0,
+    ...sales.map(({ event }) => event),
+    ...failures,
+    ...(conflict ? [conflict] : []),
+  ]
   return events.map((event) => {
     const hasConflict = event >= (conflict ?? Infinity)
     const count = sales.filter((it) => it.event <= event && (it.isDouble || !hasConflict)).length
-    const label = `${count === 1 ? 'seat' : 'seats'} sold${hasConflict ? ' twice' : ''}`
+    const failed = failures.filter((other) => other <= event).length
+    const ending = hasConflict
+      ? ' twice'
+      : failed > 0
+        ? `, ${failed} ${failed === 1 ? 'error' : 'errors'}`
+        : ''
+    const label = `${count === 1 ? 'seat' : 'seats'} sold${ending}`
     return { event, value: String(count), label, isFailure: hasConflict && count > 0 }
   })
 }

@@ -133,6 +133,11 @@ export default [
   {
     kind: 'queues',
     title: 'Two stopwatches',
+    exceptions: {
+      'state in readings':
+        'For an edited dashboard, the figure compares a percentile that the gateway has reported instead of P95.',
+    },
+
     variants: { naive: 'Timer in the handler', pattern: 'Timer in the gateway' },
     data: describeTimers,
     captions: {

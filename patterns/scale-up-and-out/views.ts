@@ -52,6 +52,13 @@ export default [
   {
     kind: 'tiers',
     title: 'Cores',
+    exceptions: {
+      'exercise send-one-entry': 'The check measures the whole run, so no single request fails it.',
+      'exercise less-talk': 'The check measures the whole run, so no single request fails it.',
+      'exercise while-waiting': 'The check measures the whole run, so no single request fails it.',
+      'exercise blocks': 'The check measures the whole run, so no single request fails it.',
+    },
+
     knob: 'cores',
     knobLabel: 'Total cores',
     variants: { naive: 'Send after each invoice', pattern: 'Send every 500 ms' },

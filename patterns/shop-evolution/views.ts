@@ -57,6 +57,11 @@ export default [
   {
     kind: 'tiers',
     title: 'Tiers',
+    exceptions: {
+      'exercise cache-the-catalog':
+        'The check measures the whole run, so no single request fails it.',
+    },
+
     scenarios: ['small', '12k', '80k', '200k'],
     knob: 'tier',
     knobLabel: 'Load',

@@ -187,6 +187,10 @@ export default [
   {
     kind: 'replicas',
     title: 'Migration',
+    exceptions: {
+      'exercise ask-both': 'A shadow read changes no row and no response.',
+    },
+
     knob: 'pauseMs',
     knobLabel: 'Pause between batches',
     variants: { naive: 'Copy and switch', pattern: 'Keep both in sync' },

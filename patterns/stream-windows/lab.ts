@@ -8,8 +8,6 @@ import {
   type MessageView,
   type Run,
   scenario,
-  type ViewAnnotation,
-  type WindowsData,
 } from 'orrery'
 
 export const sizeMs = 10_000
@@ -213,48 +211,6 @@ export const findSpikesOverLimit = ({ onTime }: EventLog): LoggedSpike[] =>
     )
   })
 
-function describeSpikes(run: Run): WindowsData {
-  const { onTime, diverted, watermarks } = readLog(run)
-  const place = ({ record, machine, atMs }: LoggedSpike) => ({
-    event: record.event,
-    lane: machine,
-    atMs,
-  })
-  const late = diverted.filter(({ reason }) => reason === 'late')
-  return {
-    events: [
-      ...onTime.map(place),
-      ...late.map((spike) => ({ ...place(spike), isLate: true, isRejected: true })),
-    ].sort((a, b) => a.event - b.event),
-    watermarks: watermarks.map(({ atMs, record }) => ({ event: record.event, atMs })),
-    annotations: diverted.map(({ record, machine, reason }) => ({
-      event: record.event,
-      text:
-        reason === 'late'
-          ? `A spike of ${machine} is late.`
-          : `A spike of ${machine} has a timestamp in the future.`,
-    })),
-  }
-}
-
-function describeAlerts(run: Run): ViewAnnotation[] {
-  const expected = findSpikesOverLimit(readLog(run))
-  const alerts = run.published('alerts')
-  const missed = expected
-    .filter(({ id }) => !alerts.some(({ payload }) => payload?.spikeId === id))
-    .map(({ record, machine }) => ({
-      event: record.event,
-      text: `No alert was raised for ${machine}.`,
-      isFailure: true,
-    }))
-  const raised = alerts.map(({ event, payload }) =>
-    expected.some(({ id }) => id === payload?.spikeId)
-      ? { event, text: `The guard raised an alert for ${payload.machine}.` }
-      : { event, text: `The guard raised a false alert for ${payload?.machine}.`, isFailure: true },
-  )
-  return [...missed, ...raised]
-}
-
 export default lab({
   services: {
     gateway: { restartAfterMs: 300 },
@@ -355,41 +311,6 @@ export default lab({
       load: boundarySpikes,
     }),
   },
-  views: [
-    {
-      kind: 'windows',
-      title: 'Spikes by event time',
-      scenarios: ['burst', 'backlog'],
-      data: (run) => ({
-        ...describeSpikes(run),
-        windowMs: sizeMs,
-        limit,
-        annotations: describeAlerts(run),
-      }),
-    },
-    {
-      kind: 'windows',
-      title: 'Watermark and late events',
-      scenarios: ['out-of-order', 'bad-timestamps', 'idle', 'boundaries'],
-      data: describeSpikes,
-    },
-    {
-      kind: 'windows',
-      title: 'Session windows',
-      scenarios: ['pauses'],
-      data: (run) => ({
-        ...describeSpikes(run),
-        windows: run.published('sessions').map(({ event, payload }) => ({
-          event,
-          lane: payload.machine,
-          fromMs: payload.fromMs,
-          toMs: payload.toMs,
-          count: payload.count,
-        })),
-        toMs: 6_000,
-      }),
-    },
-  ],
   charts: [
     { title: 'Spikes in the window', unit: 'spikes', series: ['guard.count', 'guard.limit'] },
   ],

@@ -12,10 +12,12 @@ interface Reading {
   count: number | undefined
 }
 
-/** Returns the spikes of the press that has the most. */
+/** Returns the spikes of the press that a failure concerns, or else of that with the most. */
 function listSpikes(run: ViewRun): LoggedSpike[] {
   const presses = Map.groupBy(readLog(run).onTime, ({ machine }) => machine)
-  return [...presses.values()].sort((a, b) => b.length - a.length)[0] ?? []
+  const sorted = [...presses.values()].sort((a, b) => b.length - a.length)
+  const isWitness = ({ record }: LoggedSpike) => record.event === run.failures[0]?.event
+  return sorted.find((spikes) => spikes.some(isWitness)) ?? sorted[0] ?? []
 }
 
 /** The gauge has one value per interval, so only the last spike of an interval has a count. */
@@ -160,6 +162,56 @@ function describeReports(run: ViewRun): WindowsData {
   }
 }
 
+/** Shows the watermark that a processor has recorded and the spikes that it has diverted. */
+function describeWatermark(run: ViewRun, processor: string): WindowsData {
+  const { onTime, diverted } = readLog(run)
+  const outputs = run.published('side-output').filter(({ from }) => from === processor)
+  const spikes = [...onTime, ...diverted].map(({ id, record, machine, atMs }) => ({
+    event: record.event,
+    lane: machine,
+    atMs,
+    reason: outputs.find(
+      ({ payload, event }) =>
+        payload?.id === id && run.requestOf(event) === run.requestOf(record.event),
+    )?.payload.reason,
+  }))
+  return {
+    events: spikes
+      .filter(({ reason }) => reason === undefined || reason === 'late')
+      .map(({ reason, ...spike }) => ({
+        ...spike,
+        isLate: reason === 'late',
+        isRejected: reason === 'late',
+      })),
+    watermarks: run
+      .stateChanges('watermarkMs')
+      .filter(({ instance, payload }) => instance === processor && Number.isFinite(payload))
+      .map(({ event, payload }) => ({ event, atMs: payload })),
+    annotations: spikes.flatMap(({ event, lane, reason }) =>
+      reason === undefined
+        ? []
+        : {
+            event,
+            text: `A spike of ${lane} is diverted ${reason === 'late' ? 'as late' : 'because of its timestamp'}.`,
+          },
+    ),
+  }
+}
+
+const describeSessions = (run: ViewRun): WindowsData => ({
+  ...describeWatermark(run, 'sessions'),
+  windows: run
+    .published('sessions')
+    .map(({ event, payload: { machine, fromMs, toMs, count } }) => ({
+      event,
+      lane: machine,
+      fromMs,
+      toMs,
+      count,
+    })),
+  toMs: 6_000,
+})
+
 const caption = (run: ViewRun, spike: number, text: string, isFailure = false) => ({
   event: listReadings(run)[spike - 1]!.event,
   text,
@@ -201,4 +253,11 @@ export default [
     knobLabel: 'Hop',
     data: describeReports,
   },
+  {
+    kind: 'windows',
+    title: 'Watermark and late events',
+    scenarios: ['out-of-order', 'bad-timestamps', 'idle', 'boundaries'],
+    data: (run) => describeWatermark(run, 'guard'),
+  },
+  { kind: 'windows', title: 'Session windows', scenarios: ['pauses'], data: describeSessions },
 ] satisfies ViewSpec[]

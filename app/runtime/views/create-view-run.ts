@@ -43,7 +43,7 @@ export function createViewRun(run: Run, input: ViewRunInput): ViewRun {
         if (isTable(definition, service, definition.table)) names.add(definition.table)
       return [...names]
     },
-    requestOf: (event) => (isEvent(event) ? reader.request(event) : 0),
+    requestOf: (event) => (isEvent(event) ? reader.request(event) || event : 0),
     rowChanges: (service, table) => listRowChanges(history, service, table),
     hasTable(service, table) {
       for (const definition of history.tableDefinitions)

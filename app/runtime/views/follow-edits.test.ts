@@ -11,17 +11,33 @@ const ttlMs = knob('ttlMs')
 state.role = 'leader'`
 
 /** Evaluates a view that draws one text, in a run that has one row and one field of `state`. */
-function draw(edit: [string, string], read: (run: ViewRun) => unknown, { table = 'decisions', columns = ['id', 'status'], field = 'role' } = {}) {
-  const base = { knobs: { ttlMs: 5 }, requests: () => [], events: () => [{ name: field, payload: 'leader' }] }
+function draw(
+  edit: [string, string],
+  read: (run: ViewRun) => unknown,
+  { table = 'decisions', columns = ['id', 'status'], field = 'role' } = {},
+) {
+  const base = {
+    knobs: { ttlMs: 5 },
+    requests: () => [],
+    events: () => [{ name: field, payload: 'leader' }],
+  }
   const tableDefinitions = [{ service: 'a', table, columns, key: [0], rows: [['t-1', 'done']] }]
-  const run = createViewRun(base as unknown as Run, { history: { tableDefinitions, changes: [] }, checks: [], reader: new TraceReader() })
+  const run = createViewRun(base as unknown as Run, {
+    history: { tableDefinitions, changes: [] },
+    checks: [],
+    reader: new TraceReader(),
+  })
   const changes = describeCodeChanges({ 'a.ts': original }, { 'a.ts': original.replace(...edit) })
   const data = (run: ViewRun) => ({ events: [{ event: 0, atMs: 0, lane: String(read(run)) }] })
   const view = evaluateView({ kind: 'windows', title: 'View', data }, run, () => false, changes)
-  return [view.kind === 'windows' ? view.data.events[0]!.lane : view.kind, ...(view.notes ?? []).map(({ code }) => code)]
+  return [
+    view.kind === 'windows' ? view.data.events[0]!.lane : view.kind,
+    ...(view.notes ?? []).map(({ code }) => code),
+  ]
 }
 
-const readStatus = (run: ViewRun) => run.hasTable('a', 'decisions') && run.rowChanges('a', 'decisions')[0]!.row.status
+const readStatus = (run: ViewRun) =>
+  run.hasTable('a', 'decisions') && run.rowChanges('a', 'decisions')[0]!.row.status
 const readRole = (run: ViewRun) => run.stateChanges('role')[0]?.payload
 
 test('a view finds a renamed table, column, or field by its original name', () => {
@@ -34,12 +50,21 @@ test('a removed name becomes a note only if the view asks for it', () => {
   const edit: [string, string] = ["role = 'leader'", 'count = 1']
   expect(draw(edit, readRole, { field: 'count' })).toEqual(['undefined', 'removedField'])
   expect(draw(edit, readStatus, { field: 'count' })).toEqual(['done'])
-  expect(draw(['create table', 'drop table'], readStatus, { table: 'other' })).toEqual(['false', 'removedTable'])
+  expect(draw(['create table', 'drop table'], readStatus, { table: 'other' })).toEqual([
+    'false',
+    'removedTable',
+  ])
 })
 
 test('a view is not drawn if its data might be stored elsewhere', () => {
-  expect(draw(['decisions (id text', 'log (n int'], readStatus, { table: 'log' })).toEqual(['problem', 'replacedTable'])
-  expect(draw(['status text,', ''], readStatus, { columns: ['id'] })).toEqual(['problem', 'removedColumn'])
+  expect(draw(['decisions (id text', 'log (n int'], readStatus, { table: 'log' })).toEqual([
+    'problem',
+    'replacedTable',
+  ])
+  expect(draw(['status text,', ''], readStatus, { columns: ['id'] })).toEqual([
+    'problem',
+    'removedColumn',
+  ])
 })
 
 test('a setting is unknown after an edit to the code that reads it, but not after a comment', () => {

@@ -10,7 +10,11 @@ export interface DrawnRun {
   readonly knobs: RunResult['knobs']
   readonly hasError: boolean
   /** The failed checks, each with the event of its witness. */
-  readonly failures: readonly { readonly check: string; readonly event: number }[]
+  readonly failures: readonly {
+    readonly check: string
+    readonly event: number
+    readonly isEventual: boolean
+  }[]
   /** The time and the request of each event, by its number. */
   readonly timesMs: readonly number[]
   readonly requests: readonly number[]
@@ -27,6 +31,8 @@ export function summarizeRun(
   trace: TraceReader,
 ): DrawnRun {
   const rows = Array.from({ length: trace.count }, (_, i) => i + 1)
+  // The ID of a request is its first row, which does not store that ID.
+  const firstRows = new Set(rows.map((row) => trace.request(row)))
   const isRefusal = (row: number) =>
     trace.kind(row) === EventKind.reject &&
     trace.lane(trace.instance(row)).kind === 'load' &&
@@ -38,11 +44,13 @@ export function summarizeRun(
     views,
     knobs: result.knobs,
     hasError: result.error !== null,
-    failures: result.checks
-      .filter(isCheckViolated)
-      .map(({ name, witness }) => ({ check: name, event: witness?.event || trace.count })),
+    failures: result.checks.filter(isCheckViolated).map(({ name, kind, witness }) => ({
+      check: name,
+      isEventual: kind === 'eventually',
+      event: witness?.event || trace.count,
+    })),
     timesMs: [0, ...rows.map((row) => trace.time(row) / 1_000)],
-    requests: [0, ...rows.map((row) => trace.request(row))],
+    requests: [0, ...rows.map((row) => (firstRows.has(row) ? row : trace.request(row)))],
     instances: [...new Set(started)].filter((name) => /^[^#]+(#1)?$/.test(name)),
     refusals: rows.filter(isRefusal),
     marks: collectFaultMarks(trace),

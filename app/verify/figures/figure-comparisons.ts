@@ -162,7 +162,8 @@ export async function compareStartingCode(
   // A witness can point to the start of the request whose outcome is wrong.
   const untilMs =
     run.timesMs[request > 0 ? run.requests.lastIndexOf(request) : event] ?? run.timesMs.at(-1)!
-  const graceMs = aftermathShare * run.timesMs.at(-1)!
+  const isEventual = run.failures.some((it) => it.event === event && it.isEventual)
+  const graceMs = (isEventual ? 1 : aftermathShare) * run.timesMs.at(-1)!
   const changed = listChangedViews(run, solution, untilMs + graceMs, 'whole')
   const hasRequest = ({ data }: DrawnView) =>
     request === 0 || collectDrawnRequests(data, (row) => run.requests[row] ?? 0).has(request)

@@ -4,7 +4,13 @@ import { t } from '../../../../base/i18n/translate.ts'
 import type { DrawingProps, FigureKind, Frame } from '../../frame.ts'
 import { Highlight } from '../../parts/shapes.tsx'
 import { BigNumber } from '../../parts/text.tsx'
-import { countHiddenOwners, formatName, layOutRing, ownersTop, type RingLayout } from './lay-out-ring.ts'
+import {
+  countHiddenOwners,
+  formatName,
+  layOutRing,
+  ownersTop,
+  type RingLayout,
+} from './lay-out-ring.ts'
 import { RingDial } from './RingDial.tsx'
 import { getNoun, RingOwners } from './RingOwners.tsx'
 import { ExplainedRequest, RingLatencies } from './RingRequests.tsx'
@@ -12,7 +18,7 @@ import { ExplainedRequest, RingLatencies } from './RingRequests.tsx'
 export const ring: FigureKind<RingData> = {
   Drawing: RingDrawing,
   countHidden: countHiddenOwners,
-describe(data, frame) {
+  describe(data, frame) {
     const layout = layOutRing(data, frame)
     return t('ringFigure.summary', { ...measure(data, layout), moved: layout.moved })
   },

@@ -17,7 +17,7 @@ const headerPx = 24
 
 /** A target that starts later has its place from the start, unless a prediction covers it. */
 function listSections(data: SplitData, frame: Frame) {
-const { targets = [], groups = [], hasFrames } = data
+  const { targets = [], groups = [], hasFrames } = data
   const known = targets.filter(({ event }) => event <= (frame.coverRow ?? event))
   const names = sortNames(known.map(({ name }) => name)).slice(0, getMaxTargets(data))
   if (!hasFrames) return [{ group: undefined, names }]

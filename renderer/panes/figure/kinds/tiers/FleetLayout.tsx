@@ -289,7 +289,9 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
       <path d={`M${marginPx} ${top + 34}h14`} stroke={tones.other.line} strokeWidth={3} />
       {[
         t('tiersFigure.demand'),
-        t('tiersFigure.rate', { count: Math.round(demand.at(-1)?.rate ?? 0) }),
+        data.demand?.length
+          ? t('tiersFigure.rate', { count: Math.round(demand.at(-1)?.rate ?? 0) })
+          : '?',
       ].map((text, i) => (
         <Label key={text} x={marginPx + 21} y={top + 38 + 17 * i} ink="other">
           {text}
