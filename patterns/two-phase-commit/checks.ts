@@ -203,8 +203,13 @@ export function findLongLocks(run: Run): Witness[] {
       createdMs + allowanceMs,
     )
     if (unlockedMs <= deadlineMs) return []
+    // After an outage, the lock is unnecessary only from the restart on.
+    const restart = run
+      .events('restart')
+      .findLast(({ atMs }) => createdMs < atMs && atMs <= deadlineMs)
     return {
-      event: run.requests().find(({ payload }) => payload.id === id)?.event,
+      subject: id,
+      event: restart?.event ?? run.requests().find(({ payload }) => payload.id === id)?.event,
       because:
         `${id} held its lock at ${bank} for ${unlockedMs - createdMs} ms; ` +
         `expected at most ${Math.round(deadlineMs - createdMs)} ms`,

@@ -154,10 +154,7 @@ export default [
   {
     kind: 'steps',
     title: 'Transfer',
-    exceptions: {
-      'exercise resolve-in-doubt':
-        'The check points to the start of the transfer, whose lock is too long only after the outage.',
-    },
+
     knob: 'outageMs',
     variants: { naive: 'Two commits', pattern: 'Two-phase commit', saga: 'Saga' },
     data: describeTransfers,
