@@ -81,7 +81,7 @@ function describePool(run: ViewRun): QueuesData {
     1,
     ...listInFlightChanges(run, listQueries(run)).map(({ count }) => count),
   )
-  const expired = run.calls('shop').find(({ outcome }) => outcome === 'timeout')
+  const expired = run.calls('shop', 'getProduct').find(({ outcome }) => outcome === 'timeout')
   const timeoutMs = expired ? Math.round(expired.waitedMs) : run.setting('timeoutMs', 'gateway.ts')
   const attempts = run.setting('attempts')
   const queryMs = run.mean(
@@ -104,7 +104,7 @@ function describePool(run: ViewRun): QueuesData {
       name: 'gateway',
       inflow: { rush: '100 requests/s', 'batch-job': '8 workers' }[run.scenario] ?? '',
       policy: [
-        timeoutMs && `${timeoutMs} ms timeout`,
+        timeoutMs && `${hasReviews ? '~' : ''}${timeoutMs} ms timeout`,
         attempts && (attempts === 1 ? 'no retries' : `${attempts} attempts`),
       ]
         .filter(Boolean)

@@ -53,13 +53,15 @@ const listResults = (run: ViewRun, request: CallView, statement: RegExp) =>
 
 /** Returns the versions that each query for a request's stream returned. */
 const listReplays = (run: ViewRun, request: CallView) =>
-  listResults(run, request, /(\btype\b|\*\s).*\bfrom\s+events\s+where\s+entity/is).map(
-    ({ event, payload }) => ({
-      event,
-      from: payload?.[0]?.version ?? 1,
-      through: payload?.at(-1)?.version ?? 0,
-    }),
-  )
+  listResults(
+    run,
+    request,
+    /^\s*select\b.*(\btype\b|\*\s).*\bfrom\s+events\s+where\s+entity/is,
+  ).map(({ event, payload }) => ({
+    event,
+    from: payload?.[0]?.version ?? 1,
+    through: payload?.at(-1)?.version ?? 0,
+  }))
 
 function describeStream(
   run: ViewRun,
