@@ -1,4 +1,4 @@
-/** Finds the faults that touched the subject of a failure, and the learner's line that led to it. */
+/** Finds the faults that touched a failure's subject, and the learner's line that led to it. */
 
 import type { FailureContext } from '../protocol/exercise-types.ts'
 import type { Story, StoryRow } from '../protocol/story-types.ts'

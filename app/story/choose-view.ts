@@ -21,7 +21,7 @@ function listEvents(view: LabView, subject: RegExp | null) {
   return { all, ofSubject }
 }
 
-/** Chooses the view that shows a story best, and the event by which its figure finds the subject. */
+/** Chooses the best view for a story, and the event by which its figure finds the subject. */
 export function chooseView(
   story: Story,
   views: readonly LabView[],

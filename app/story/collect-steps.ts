@@ -306,6 +306,7 @@ class StepCollector implements StepIndex {
       const step = this.#owners.get(change.event)
       if (step === undefined) continue
       const { service, table, before, after } = change
+      if (JSON.stringify(before) === JSON.stringify(after)) continue
       const shape = shapes.find((item) => item.service === service && item.table === table)
       const cells = after ?? before ?? []
       const key = shape?.key.length ? shape.key.map((index) => cells[index]) : cells

@@ -5,7 +5,7 @@ import { EventKind } from '../trace/format.ts'
 import { OutageIndex } from '../trace/indexes/outages.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatTime } from '../trace/text/format-value.ts'
-import { getLastEvent, type Step } from './collect-steps.ts'
+import { findBest, getLastEvent, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
 import { formatReason } from './step-text.ts'
@@ -62,13 +62,20 @@ function touches(focus: Focus, fault: MachineFault, steps: readonly Step[]): boo
   // A crash erases what an instance remembers of the subject between two steps.
   const losesData = trace.lane(lane).kind !== 'database' || /disk/.test(formatReason(trace, from))
   if (kind !== 'crash' || !losesData || !involved.some(({ event }) => event < from)) return false
-  if (isBlamed || involved.some((step) => step.event > from || step.kind === 'state')) return true
-  // The subject was still only in memory if the instance had neither stored it nor passed it on.
-  const last = involved.toSorted((a, b) => a.event - b.event).at(-1)!
-  const later = index.byActivity.get(last.activity)!.filter(({ event }) => event >= last.event)
+  if (isBlamed) return true
+  const last = findBest(
+    involved.filter(({ event }) => event < from),
+    ({ event }) => event,
+  )!
+  const own = index.byActivity
+    .get(last.activity)!
+    .filter((step) => step.from === lane && step.event < from)
+  // What the instance has committed survives, and so does what it has passed on and needs no more.
+  if (own.some(({ commits }) => commits.length > 0)) return false
+  if (involved.some((step) => step.event > from || step.kind === 'state')) return true
   return (
     harmEvent === trace.count &&
-    !later.some((step) => step.from === lane && /call|publish|statement/.test(step.kind))
+    !own.some((step) => step.event >= last.event && /call|publish|statement/.test(step.kind))
   )
 }
 

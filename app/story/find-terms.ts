@@ -46,14 +46,18 @@ export function createTerm(
 
 const functionWords = new Set(
   `a about after all although an and are as at be because been before between but by did each every
-  expected for from got had has have in into is it its least most ms no not of on once one only or over
-  received request requests returned s sent shows so than that the their to took until was were when
-  which while with within`.split(/\s+/),
+  expected for from got had has have in into is it its least most ms no not of on once one only or
+  over received request requests returned s sent shows so than that the their to took until was
+  were when which while with within`.split(/\s+/),
 )
 /** These nouns count or order something instead of identifying it. */
 const ordinals =
   /^(attempt|retry|version|status|term|offset|position|response|page|counter|token) /i
 const outcomes = /^(ok|failed|error|pending|accepted|rejected|refused|lost|timeout|\w+ed)$/
+
+/** A number that is no limit, duration, or count can occur in a payload. */
+const dataNumber =
+  /(?<![\w.,#-]|most |least )\d[\d.]*\d(?![\w%-]|[.,]\d| (?:m?s|of|more|requests|calls|times)\b)/g
 
 const listMatches = (text: string, pattern: RegExp): string[] => [
   ...new Set([...text.matchAll(pattern)].map((match) => match[1] ?? match[0])),
@@ -112,10 +116,7 @@ export function findTerms(
         ...listMatches(message, /["`](?:[\w.]+\.)?(\w[\w -]{2,40})["`]/g),
         ...words.filter((word) => /^[a-z]+[A-Z]\w+$/.test(word)),
         ...numbered.filter((label) => ordinals.test(label)),
-        ...listMatches(
-          message,
-          /(?<![\w.,#-]|most |least )\d[\d.]*\d(?![\w%-]|[.,]\d| (m?s|of|more|requests|calls|times)\b)/g,
-        ),
+        ...listMatches(message, dataNumber),
       ]),
       ...plain.filter((term) => !isKey(term)),
     ],

@@ -88,7 +88,7 @@ function describeRow({ path, label, detail, result, commits, notes, location }: 
     label,
     detail || (commits.length > 0 && 'commit'),
     result && `⇒ ${result}`,
-    notes.length > 0 && label + detail !== '' && '·',
+    notes.length > 0 && label + detail + commits.join() !== '' && '·',
     ...notes.map(({ kind, value }) => noteTexts[kind].replace('{value}', () => value)),
     location && `(${location.file}:${location.line})`,
   ]

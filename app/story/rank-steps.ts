@@ -110,17 +110,23 @@ function rateImportance(focus: Focus, step: Step): number {
   }
   const totalMs = getDurationMs(trace, index.byActivity.get(step.activity)![0]!)
   const isSlow = step.endEvent > 0 && getDurationMs(trace, step) > Math.max(5, totalMs / 4)
-  if (kind === 'work' && !isSlow) return 0
+  const isAboutTime = /\d m?s\b|per second|\b(late|slow|CPU)/.test(focus.message)
+  if (kind === 'work' && !(isSlow && isAboutTime)) return 0
   const holds = ({ steps }: { steps: ReadonlySet<Step> }) => steps.has(step)
   const ownership = focus.files.rateOwnership(step)
   if (kind === 'state' && ownership === 0 && !keys.some(holds)) return 0
   const bonuses: readonly (readonly [boolean, number])[] = [
-    [step.commits.length > 0, 0.4],
+    [step.commits.length > 0, ownership === 0.5 ? 0.15 : 0.4],
     // The commit shows the effect of a write.
     [step.transaction?.end !== undefined && step.output.endsWith('1 row'), -0.25],
     [step.faults.length > 0, 0.4],
-    [step.isError || (step.endEvent === 0 && kind !== 'sleep'), 0.25],
-    [isSlow && /\d m?s\b|per second|\b(late|slow)/.test(focus.message), 0.3],
+    [
+      step.isError ||
+        /^(rejected|error|[45]\d\d)\b/.test(step.output) ||
+        (step.endEvent === 0 && kind !== 'sleep'),
+      0.25,
+    ],
+    [isSlow && isAboutTime, 0.3],
     [keys.slice(0, 1).some(holds), 0.15],
     [terms.keys.slice(1).some(holds) || terms.values.some(holds), 0.15],
     [
@@ -130,11 +136,30 @@ function rateImportance(focus: Focus, step: Step): number {
     ],
     [terms.lanes.includes(step.to), 0.1],
   ]
-  const base = importanceByKind[kind] + ownership * (kind === 'state' ? 0.25 : 0.45)
+  const base = importanceByKind[kind] + ownership * (kind === 'state' ? 0.15 : 0.45)
   return bonuses.reduce((sum, [applies, bonus]) => sum + (applies ? bonus : 0), base)
 }
 
-/** `required` has the central step, one for each name in the message, and one of the learner's. */
+/** Lists the commits that left the subject's rows as the check saw them, the most telling first. */
+function listFinalWrites({ keys: [subject], terms, harmEvent }: Focus): Step[] {
+  const latest = new Map<string, { step: Step; text: string }>()
+  for (const step of subject?.steps ?? []) {
+    if (step.event > harmEvent) break
+    for (const [at, text] of step.commits.entries())
+      if (subject!.pattern.test(text))
+        latest.set(`${step.from} ${step.rowKeys[at]}`, { step, text })
+  }
+  // A write matters if the message mentions its table or a value such as a status.
+  const rate = ({ text }: { text: string }) =>
+    terms.countWords(String(text.match(/^\W*\w+|'[a-z]+'/g)))
+  const writes = [...latest.values()]
+    .filter(rate)
+    .reverse()
+    .sort((a, b) => rate(b) - rate(a))
+  return [...new Set(writes.map(({ step }) => step))]
+}
+
+/** `required` has the steps that every history shows, and `remote` those that only fill a gap. */
 export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remote', Step[]> {
   const { trace, index, anchor, harmEvent, keys, terms } = focus
   const causes = new Set(
@@ -152,14 +177,14 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
     for (const group of groups.filter((alike) => focus.isNamed && alike.some(isOfSubject)))
       for (const step of group) if (!keys.some((key) => key.steps.has(step))) foreign.add(step)
     for (const group of groups) {
-      // A step that occurs exactly twice is a retry or a duplicate.
+      // A message that is sent exactly twice is a retry or a duplicate.
       const byInput = groupBy(group, ({ input }) => input)
       const rated = group.map((step, at) => {
         const importance = foreign.has(step) ? 0 : rateImportance(focus, step)
         const bonus =
           (causes.has(step) ? 1.35 : 1) *
           (at === 0 ? 1.1 : 1) *
-          (step.input !== '' && byInput.get(step.input)!.length === 2 ? 1.2 : 1)
+          (step.from !== step.to && byInput.get(step.input)!.length === 2 ? 1.2 : 1)
         // What ends after the harm cannot have caused it, but it can show a consequence.
         const isLater = (activity === anchor.activity ? step.event : getLastEvent(step)) > harmEvent
         const isUnconfirmed =
@@ -185,6 +210,8 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
   }
   const rate = (step: Step) =>
     (scores.get(step) ?? 0) - Math.abs(step.event - anchor.event) / trace.count / 100
+  for (const step of listFinalWrites(focus).slice(0, 3))
+    scores.set(step, (scores.get(step) ?? 0) + 1)
   const required = [anchor]
   for (const { steps } of [...keys.slice(0, 1), ...terms.keys])
     if (steps.size > 0 && !required.some((step) => steps.has(step)))
@@ -192,11 +219,16 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
   const own = index.steps.filter(
     (step) =>
       focus.files.rateOwnership(step) === 1 &&
+      step.kind !== 'state' &&
       step.event <= harmEvent &&
       (scores.get(step) ?? 0) > 0.15,
   )
   if (own.length > 0 && !required.some((step) => own.includes(step)))
     required.push(findBest(own, rate)!)
+  const faulted = index.byActivity
+    .get(anchor.activity)!
+    .find((step) => step.faults.length > 0 && rate(step) > minScore)
+  if (faulted) required.push(faulted)
   // The cost of a query depends on the indexes that were created at startup.
   const indexing = index.steps.findLast(({ input }) => /\bcreate (unique )?index\b/i.test(input))
   if (indexing && /\d pages\b/.test(focus.message)) required.push(indexing)
@@ -204,5 +236,9 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
     .filter((step) => scores.get(step)! > 0)
     .sort((a, b) => rate(b) - rate(a))
   const optional = ranked.filter((step) => scores.get(step)! >= minScore)
-  return { required, optional, remote: ranked.slice(optional.length) }
+  return {
+    required,
+    optional,
+    remote: ranked.slice(optional.length).filter(({ event }) => event < anchor.event),
+  }
 }

@@ -22,11 +22,14 @@ export function hasResponseRow(focus: Focus, step: Step, chosen: readonly Step[]
   if (isAside) return false
   const isPlainAck = /^(ack|ok|\{\})$/.test(step.output) && !focus.files.isOwnLane(step.to)
   if (isPlainAck && step !== focus.anchor) return false
+  const isBeside = (lane: number) =>
+    lane === step.from ||
+    (lane !== step.to && chosen.some(({ from, to }) => from === step.from && to === lane))
   return chosen.some(
     ({ event, from, activity }) =>
       event > step.event &&
       event < step.endEvent &&
-      (activity === step.activity ? from !== step.from : step === focus.anchor),
+      (activity === step.activity ? !isBeside(from) : step === focus.anchor),
   )
 }
 

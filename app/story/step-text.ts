@@ -84,6 +84,9 @@ export function shorten(whole: string, length: number, wanted: readonly RegExp[]
     .replace(/(\.\d{3})\d{4,}\b/g, '$1')
     .replace(/\d{4}-01-01 (00:[\d:]+(?:\.\d{1,3})?)\d*(\+00)?/g, '$1')
     .replace(/(\D.{0,5}?)\1{7,}/g, '$1$1…')
+    .replace(/'([\w:/.]{28})[\w:/.…]{32,}'/g, (all, head) =>
+      wanted.some((pattern) => pattern.test(all)) ? all : `'${head}…'`,
+    )
     .replace(randomId, (id) =>
       /^\d+$/.test(id) || wanted.some((pattern) => pattern.test(id))
         ? id

@@ -12,10 +12,10 @@ import { hasResponseRow, listStepRows } from './step-rows.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
 /** These limits do not apply to what the message names, to faults, or to the harm. */
-const maxRows = 12
-const maxRowsUnderCurve = 8
+const maxRows = 11
+const maxRowsUnderCurve = 7
 const maxMachines = 6
-/** A failure with fewer steps of its own also shows what its machines did before. */
+/** A failure with fewer steps and no commits also shows what its machines did before. */
 const minSteps = 4
 
 /** A step is shown with the request that led to it and with the end of its transaction. */
@@ -51,11 +51,13 @@ function chooseSteps(focus: Focus): Step[] {
   const root = focus.index.byActivity.get(focus.anchor.activity)![0]!
   if (focus.index.isClient(root.from)) required.push(root)
   let chosen = [...new Set(required.flatMap((step) => addContext(focus, step)))]
-  for (const step of [...optional.slice(0, 40), ...remote.slice(0, 10)]) {
-    if (remote.includes(step) && (chosen.length >= minSteps || focus.message === '')) break
+  const isUneventful = focus.message !== '' && optional.every(({ commits }) => commits.length === 0)
+  for (const step of [...optional.slice(0, 40), ...(isUneventful ? remote.slice(0, 10) : [])]) {
+    if (remote.includes(step) && chosen.length >= minSteps) break
     if (chosen.some((other) => isRedundant(focus, step, other))) continue
     const next = [...new Set([...chosen, ...addContext(focus, step)])]
-    const rows = next.length + next.filter((item) => hasResponseRow(focus, item, next)).length
+    // A response is quicker to read than a step.
+    const rows = next.length + next.filter((item) => hasResponseRow(focus, item, next)).length / 2
     const machines = new Set(next.flatMap(getLanes))
     const isNarrow = machines.size <= Math.max(maxMachines, new Set(chosen.flatMap(getLanes)).size)
     if (isNarrow && rows <= (focus.curve ? maxRowsUnderCurve : maxRows)) chosen = next
@@ -117,7 +119,10 @@ function createHarmRow(focus: Focus, witness: StoryWitness, faults: readonly Sto
 }
 
 function listRows(focus: Focus, witness: StoryWitness, steps: readonly Step[]): StoryRow[] {
-  const faults = listFaultRows(focus, steps)
+  const faults = listFaultRows(focus, [
+    ...steps,
+    ...focus.index.byActivity.get(focus.anchor.activity)!.filter(({ isError }) => isError),
+  ])
   return [
     ...steps.flatMap((step) => listStepRows(focus, step, steps)),
     ...faults,

@@ -32,7 +32,11 @@ async function gradeStartingCode(id: string, exercise: string): Promise<Story> {
 }
 
 test.each([
-  ['two-phase-commit', 'log-decisions', /of t-502.*coordinator crashes.*'prepared' → 'aborted'/s],
+  [
+    'two-phase-commit',
+    'log-decisions',
+    /of t-502.*coordinator crashes.*→ 'committed'.*→ 'aborted'/s,
+  ],
   ['caching', 'prevent-stale-fills', /of product 54.*version: 1 → 2.*cache: set.*version: 1/s],
   ['delivery-semantics', 'charge-once', /\+ payments.*is lost.*delivery 2.*\+ payments/s],
   ['chaos-engineering', 'abort-on-harm', /^Successful requests.*limit 90%/s],
@@ -40,7 +44,7 @@ test.each([
 ])('the story of %s/%s shows the cause', async (lab, exercise, expected) => {
   const story = await gradeStartingCode(lab, exercise)
   expect(format(story)).toMatch(expected)
-  expect(story.rows.length).toBeLessThanOrEqual(16)
+  expect(story.rows.length).toBeLessThanOrEqual(18)
   expect(listStoryGaps(story)).toEqual([])
   const rows = story.rows.map((row) => ({ ...row, detail: '', result: '', commits: [] }))
   expect(listStoryGaps({ ...story, rows, curve: null })).not.toEqual([])

@@ -29,7 +29,6 @@ const turningPoints: readonly string[] = [
   'redelivery',
   'undelivered',
   'uncommitted',
-  'restart',
 ]
 
 export function History(props: HistoryProps & { title: string }) {
@@ -41,7 +40,9 @@ export function History(props: HistoryProps & { title: string }) {
     ...story.names.filter((name) => name !== story.subject && !name.includes('#')),
     ...story.values,
   ]
-  const columns = { gridTemplateColumns: `${timePx}px ${widthPx}px minmax(0, 1fr)` }
+  const columns = {
+    gridTemplateColumns: [`${timePx}px`, `${widthPx}px`, 'minmax(0, 1fr)'].join(' '),
+  }
   const isDown = (machine: string, at: number) =>
     story.rows
       .slice(0, at + 1)
@@ -168,7 +169,12 @@ function Step(props: {
         {label + detail + result !== '' && (
           <span className="story-data" lang="en">
             <b>{label}</b> {highlight(detail, marks)}{' '}
-            {result && <em data-error={isError}>⇒&nbsp;{highlight(result, marks)}</em>}
+            {result && (
+              <em data-error={isError}>
+                {'⇒\u00a0'}
+                {highlight(result, marks)}
+              </em>
+            )}
           </span>
         )}
         {commits.length > 0 && (

@@ -153,7 +153,7 @@ export async function runWithProgress(
   return { trace, done }
 }
 
-/** Recording committed rows slows a run down, so only a run that has failed is repeated for them. */
+/** Recording committed rows slows a run down, so only a failed run is repeated for them. */
 export async function addRowChanges(
   context: CliCommandContext,
   spec: RunSpec,

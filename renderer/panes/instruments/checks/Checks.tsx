@@ -139,8 +139,9 @@ function CheckItem({
             <>
               {' '}
               <button type="button" className="link" onClick={() => showFailure(check.name)}>
-                {t('story.show')}
-              </button>{' '}
+                {t('checks.showHistory')}
+              </button>
+              {' · '}
               <button type="button" className="link" onClick={() => onMakeCard(check)}>
                 {t('checks.createCard')}
               </button>
