@@ -45,13 +45,27 @@ function involves(trace: TraceReader, { kind, lane, from }: MachineFault, step: 
   return step.from === lane || step.to === lane || usesDatabase(name)
 }
 
-function touches(focus: Focus, fault: MachineFault, steps: readonly Step[]): boolean {
+function touches(
+  focus: Focus,
+  fault: MachineFault,
+  steps: readonly Step[],
+  all: readonly MachineFault[],
+): boolean {
   const { trace, index, harmEvent, terms, message } = focus
   const { kind, lane, from, to } = fault
   const involved = steps.filter((step) => involves(trace, fault, step))
-  const isOpen = ({ endEvent, notes }: Step) =>
-    endEvent === 0 ||
-    (trace.lane(lane).kind === 'broker' && notes.some((note) => note.kind === 'undelivered'))
+  // A step without an outcome has ended if one of its machines crashed earlier.
+  const hasEnded = (step: Step) =>
+    all.some(
+      (other) =>
+        other.kind === 'crash' &&
+        step.event < other.from &&
+        other.from < from &&
+        involves(trace, other, step),
+    )
+  const isOpen = (step: Step) =>
+    (step.endEvent === 0 && !hasEnded(step)) ||
+    (trace.lane(lane).kind === 'broker' && step.notes.some((note) => note.kind === 'undelivered'))
   if (involved.some((step) => step.event < to && (isOpen(step) || step.endEvent > from)))
     return true
   const cause = index.findStep(from)
@@ -85,7 +99,7 @@ export function listFaultRows(focus: Focus, steps: readonly Step[]): StoryRow[] 
   const { trace, anchor } = focus
   const getDistance = ({ from }: MachineFault) => Math.abs(from - getLastEvent(anchor))
   const sorted = listMachineFaults(trace).sort((a, b) => getDistance(a) - getDistance(b))
-  const touching = sorted.filter((fault) => touches(focus, fault, steps))
+  const touching = sorted.filter((fault) => touches(focus, fault, steps, sorted))
   const rows = touching.slice(0, maxFaultRows).map(({ kind, lane, from, to }) => {
     const reason = formatReason(trace, from)
     const notes: StoryNote[] = [

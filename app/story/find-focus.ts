@@ -11,7 +11,7 @@ import {
   type StepIndex,
 } from './collect-steps.ts'
 import { createTerm, findOwnKeys, findTerms, type MessageTerms, type Term } from './find-terms.ts'
-import { measureCurve, parseQuantity } from './measure-curve.ts'
+import { measureCurve, parseClaim, parseQuantity } from './measure-curve.ts'
 import { SourceFiles } from './source-files.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
@@ -74,7 +74,7 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
   const { steps } = index
   const terms = findTerms(trace, steps, message, witness.check ?? '')
   const evidence = { trace, index, message, terms, files: new SourceFiles(run, steps) }
-  const measured = measureCurve(trace, index, terms, message)
+  const measured = measureCurve(trace, index, terms, parseClaim(message, witness.measurement))
   const hasMoment = event < trace.count || message === ''
   const witnessed = hasMoment ? index.findStep(event) : undefined
   const declared = witness.subject ? [createTerm(steps, witness.subject)] : []

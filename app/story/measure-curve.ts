@@ -1,4 +1,5 @@
 /** Measures the curve behind a failure of a percentile, a rate, or a large count. */
+import type { CheckResult } from '../protocol/run-types.ts'
 import type { StoryCurve } from '../protocol/story-types.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import {
@@ -41,7 +42,10 @@ export function parseQuantity(text: string): Quantity | undefined {
 /** A smaller count is easier to see in a history. */
 const minCount = 10
 
-export function parseClaim(message: string): Claim | null {
+export function parseClaim(
+  message: string,
+  measurement?: CheckResult['measurement'],
+): Claim | null {
   const [observed = '', expected = ''] = message.split(/\b(?:expected|the limit is)\b/i)
   const [measured, bound] = [
     parseQuantity(observed),
@@ -52,6 +56,11 @@ export function parseClaim(message: string): Claim | null {
     const limit = bound?.unit === unit ? bound.value : null
     return { measure, percentile: 0, value: measured?.value ?? 0, limit, isAboutFailures }
   }
+  if (measurement?.unit.startsWith('%') && isAboutFailures)
+    return { ...create('failures', '%'), value: measurement.value ?? 100, limit: measurement.limit }
+  // A percentile is unbounded if more requests fail than it ignores.
+  if (/\bunbounded\b/.test(observed) && measured?.unit === '%')
+    return { ...create('failures', '%'), limit: measured.value }
   const [, rank] = /\b(P[\d.]+|[Mm]edian)\b.*\b(latency|response time)/.exec(observed) ?? []
   if (rank) return { ...create('latency', 'ms'), percentile: Number(rank.slice(1)) || 50 }
   if (/\b(throughput|goodput)\b/i.test(observed)) return create('throughput', '')
@@ -68,6 +77,18 @@ export function parseClaim(message: string): Claim | null {
   return isCounted ? create('count', '') : null
 }
 
+function mergeRetries(trace: TraceReader, attempts: readonly Step[]): Step[] {
+  const groups = groupBy(
+    attempts,
+    ({ event, name, input }) => `${trace.request(event)} ${name} ${input}`,
+  )
+  const requests: Step[] = []
+  for (const group of groups.values())
+    for (const [at, step] of group.entries())
+      requests.push(group[at - 1]?.isError ? { ...step, event: requests.pop()!.event } : step)
+  return requests
+}
+
 function listPopulations(
   trace: TraceReader,
   index: StepIndex,
@@ -79,6 +100,10 @@ function listPopulations(
   const getRoute = ({ from, to, name }: Step) =>
     from === to ? name : `${name} (${trace.lane(from).service} → ${trace.lane(to).service})`
   const requests = index.steps.filter(({ kind, from }) => kind === 'call' && index.isClient(from))
+  // A challenge judges all requests of its users together, each with its retries.
+  const client = trace.lane(requests[0]?.from ?? 0)
+  if (client.kind !== 'load' && measure !== 'count')
+    return [{ name: client.service, steps: mergeRetries(trace, requests) }]
   const clients = new Set(requests.map(({ from }) => trace.lane(from).service))
   const ofClients = [
     ...split(requests, ({ name, from }) => `${name} (${trace.lane(from).service})`),
@@ -122,9 +147,8 @@ export function measureCurve(
   trace: TraceReader,
   index: StepIndex,
   terms: MessageTerms,
-  message: string,
+  claim: Claim | null,
 ): { curve: StoryCurve; example: Step } | null {
-  const claim = parseClaim(message)
   if (claim === null) return null
   const { measure, percentile, limit, isAboutFailures } = claim
   const repeats = findRepeats(measure === 'repeats' ? index.steps : [])
@@ -181,6 +205,6 @@ export function measureCurve(
   const shown = measure === 'count' && isAboutFailures ? 'failures' : measure
   return {
     curve: { measure: shown, of, percentile, unit, limit, points },
-    example: measure === 'latency' ? findRanked(steps) : typical,
+    example: index.findStep((measure === 'latency' ? findRanked(steps) : typical).event)!,
   }
 }

@@ -29,9 +29,19 @@ export interface StoryWitness {
   /** True if the check judges the state at the end of the run. */
   readonly isFinal?: boolean
   readonly missing?: MissingRow | undefined
+  readonly measurement?: CheckResult['measurement']
 }
 
-export function toStoryWitness({ name, kind, witness, missing }: CheckResult): StoryWitness {
+export function toStoryWitness(result: CheckResult): StoryWitness {
+  const { name, kind, witness, missing, measurement } = result
   const isFinal = kind === 'eventually'
-  return { event: 0, because: name, ...witness, check: name, isFinal, missing: missing?.[0] }
+  return {
+    event: 0,
+    because: name,
+    ...witness,
+    check: name,
+    isFinal,
+    missing: missing?.[0],
+    measurement,
+  }
 }

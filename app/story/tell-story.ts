@@ -60,7 +60,9 @@ function chooseSteps(focus: Focus): Step[] {
     const rows = next.length + next.filter((item) => hasResponseRow(focus, item, next)).length / 2
     const machines = new Set(next.flatMap(getLanes))
     const isNarrow = machines.size <= Math.max(maxMachines, new Set(chosen.flatMap(getLanes)).size)
-    if (isNarrow && rows <= (focus.curve ? maxRowsUnderCurve : maxRows)) chosen = next
+    // A commit of the subject is worth an extra row.
+    const extra = step.commits.length > 0 && focus.keys[0]?.steps.has(step) ? 1 : 0
+    if (isNarrow && rows <= (focus.curve ? maxRowsUnderCurve : maxRows) + extra) chosen = next
   }
   return chosen
 }
