@@ -75,6 +75,7 @@ test('formats a value with the precision and unit of the original text', () => {
   // A nonzero value is never rounded to zero.
   expect(format('1.2 s', 12)).toBe('0.012 s')
   expect(format('5', 0)).toBe('0')
+  expect([0, 12].map((value) => formatLiveNumber('no', { value, unit: '' }))).toEqual(['no', '12'])
   expect(canNumberFormatRepresent('sixty', { value: 60, unit: '' })).toBe(false)
   expect(canNumberFormatRepresent('about 60', { value: 60, unit: '' })).toBe(false)
 })

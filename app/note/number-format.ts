@@ -24,6 +24,9 @@ const msPerUnit: ReadonlyMap<string, number> = new Map([
   ['h', 3_600_000],
 ])
 
+/** A lesson can write zero as a word, as in "no requests fail". Other values appear as digits. */
+const isZeroWord = (text: string): boolean => /^(no|none)$/i.test(text)
+
 /** Returns null if the text is not a number. */
 function parseNumberFormat(text: string): NumberFormat | null {
   const match = /^[-−]?(\d{1,3}(?:,\d{3})+|\d+)(?:\.(\d+))?(\s*\D.*)?$/.exec(text)
@@ -34,7 +37,7 @@ function parseNumberFormat(text: string): NumberFormat | null {
 
 /** Returns whether the text can represent the value. A numeric value requires numeric text. */
 export function canNumberFormatRepresent(text: string, { value: is }: LiveNumberValue): boolean {
-  return typeof is === 'string' || parseNumberFormat(text) !== null
+  return typeof is === 'string' || isZeroWord(text) || parseNumberFormat(text) !== null
 }
 
 /**
@@ -47,6 +50,7 @@ export function formatLiveNumber(
   digits: 'as many' | 'all' = 'as many',
 ): string {
   if (typeof is === 'string') return is
+  if (is === 0 && isZeroWord(text)) return text
   const format = parseNumberFormat(text) ?? {
     decimals: Number.isInteger(is) ? 0 : 1,
     isGrouped: true,
