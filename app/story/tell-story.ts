@@ -67,9 +67,11 @@ function chooseSteps(focus: Focus): Step[] {
   return chosen
 }
 
-/** Clients come first. Services follow in the order in which the history reaches them. */
+/** Clients come first. Services follow in the order in which their requests reach them. */
 function listMachines({ trace, index, terms }: Focus, rows: readonly StoryRow[]): string[] {
-  const steps = rows.filter(({ activity }) => activity > 0)
+  const steps = rows.filter(
+    ({ activity }) => activity > 0 && index.isClient(trace.instance(activity)),
+  )
   const names = new Set([...steps, ...rows].flatMap(({ path }) => path))
   for (const { name } of terms.lanes.map((lane) => trace.lane(lane)))
     if (name.includes('#') || names.size < 5) names.add(name)
