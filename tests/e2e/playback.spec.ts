@@ -60,7 +60,7 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
     await expect(page.getByRole('menu')).toHaveCount(0)
     await page.keyboard.type('abc')
     await expect(note.getByRole('textbox')).toHaveValue('abc')
-    await expect(note.getByRole('article', { name: 'Lesson' })).toBeInViewport()
+    await expect(note.getByRole('article', { name: 'Lesson' })).toBeInViewport({ ratio: 0.99 })
   })
 
   await test.step('a missed card returns before the deck ends', async () => {

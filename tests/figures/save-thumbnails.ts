@@ -10,7 +10,7 @@ const widthPx = 400
 
 export async function saveThumbnails(root: string): Promise<void> {
   const chosen = process.argv.slice(2)
-  const folder = path.join(root, 'renderer', 'screens', 'catalog', 'thumbnails')
+  const folder = path.join(root, 'renderer', 'panes', 'figure', 'thumbnails')
   mkdirSync(folder, { recursive: true })
   const browser = await launchSheetBrowser()
   const page = await browser.newPage()

@@ -22,7 +22,7 @@ test.each(pages)('%s refers only to existing files and commands', (page) => {
 test('the catalog has two thumbnails of each lab, and no others', () => {
   const labs = listLabIds(path.join(repositoryRoot, 'patterns'))
   const expected = labs.flatMap((id) => [`${id}.dark.webp`, `${id}.light.webp`])
-  const found = readdirSync(path.join(repositoryRoot, 'renderer/screens/catalog/thumbnails'))
+  const found = readdirSync(path.join(repositoryRoot, 'renderer/panes/figure/thumbnails'))
   expect(found.sort(), 'Run npm run thumbnails -- LAB').toEqual(expected.sort())
 })
 

@@ -2,15 +2,16 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getServiceColorByName } from '../../base/theme/colours.ts'
 import { useStore } from '../../create-store.ts'
+import { LabThumbnail } from './LabThumbnail.tsx'
 import './figure-placeholder.css'
 
-/** Introduces the lab and its services until the first run has finished. */
+/** Shows a preview of the figure and the lab's services until the first run has finished. */
 export function FigurePlaceholder() {
   const lab = useStore(labStore, ({ contents }) => contents?.summary)
   const services = lab?.description?.services ?? []
   return (
     <div className="figure-placeholder">
-      <p lang="en">{lab?.summary}</p>
+      {lab && !lab.own && <LabThumbnail lab={lab} />}
       <ul>
         {services.map((name) => (
           <li key={name}>

@@ -90,7 +90,7 @@ export function breakCodeLine(tokens: readonly CodeToken[], columns: number): re
 
   const indent = skipSpaces(0)
   // A continuation must not line up with the block that the line opens.
-  const hanging = indent + (text.endsWith('{') ? 4 : 2)
+  const hanging = indent + (/[{[(]$/.test(text) ? 4 : 2)
   const [first, ...others] = layOut(indent, text.length, indent, hanging).rows
   return [{ start: 0, end: first!.end, indent: 0 }, ...others]
 }

@@ -7,7 +7,7 @@ import { type ChapterWithLabs, listChaptersWithLabs } from '../../base/store/cha
 import { labStore } from '../../base/store/lab.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'
 import { useStore } from '../../create-store.ts'
-import { LabThumbnail } from './LabThumbnail.tsx'
+import { LabThumbnail } from '../../panes/figure/LabThumbnail.tsx'
 import './catalogue.css'
 
 /** Shows all labs by chapter, with the user's progress. */

@@ -1,5 +1,6 @@
 import type { CSSProperties } from 'react'
 import type { LabSummary } from '../../../app/contract/api.ts'
+import './lab-thumbnail.css'
 
 /** `npm run thumbnails` draws these pictures from the runs of the shipped labs. */
 const urls = import.meta.glob<string>('./thumbnails/*.webp', { eager: true, import: 'default' })
