@@ -89,7 +89,7 @@ test('creates a card from a failed run and replays the failure as its answer', a
   await page.getByRole('tab', { name: /^Cards/ }).click()
   const card = page.getByRole('article', { name: 'Card' })
   // Custom cards are added to the lab's cards after they have loaded.
-  await expect(page.getByRole('progressbar', { name: 'Cards' })).toHaveText('1 of 10')
+  await expect(page.getByRole('progressbar', { name: 'Cards' })).toHaveText('1 of 9')
   await card.getByRole('button', { name: 'Previous card' }).click()
   await expect(card).toContainText('Which order is never shipped?')
   await page.getByRole('button', { name: 'Show the run' }).click()

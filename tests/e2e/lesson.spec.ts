@@ -48,7 +48,12 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
   await test.step('scrolling controls the view until the user interacts with it', async () => {
     await expect(follow).toHaveCount(0)
     await moment('in the table').scrollIntoViewIfNeeded()
-    await note.getByRole('article').evaluate((text) => text.scrollBy(0, 280))
+    await moment('in the table').evaluate((link) => {
+      const text = link.closest('article')!
+      const topPx =
+        link.closest('p')!.getBoundingClientRect().top - text.getBoundingClientRect().top
+      text.scrollBy(0, topPx - 0.37 * text.clientHeight)
+    })
     await expect(moment('in the table')).toHaveAttribute('aria-current', 'location')
     await expect(panes.table('orders')).toContainText('o-505')
     await page.keyboard.press('Shift+ArrowRight')
