@@ -29,6 +29,7 @@ const maxCards = 12
 const minExercises = 3
 
 const titles = {
+  'unknown-section': 'Unknown section',
   'invalid-file': 'A file cannot be parsed',
   'no-terms': 'The lesson lists no terms',
   'term-not-explained': 'A term is not explained in the lesson',
