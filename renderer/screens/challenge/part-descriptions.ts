@@ -81,7 +81,9 @@ const cache = createClient({
 })
 cache.on('error', (error) => console.error(error.message))
 cache.connect().catch(console.error)
-await cache.set('user:7', 'Ada', { PX: 2000 }).catch(() => null)
+// A write can arrive late, so its expiry is absolute.
+const PXAT = Date.now() + 2000
+await cache.set('user:7', 'Ada', { PXAT }).catch(() => null)
 const cached = await cache.get('user:7').catch(() => null)`
     case 'broker':
       return `import { consume, enqueue } from 'orrery'
