@@ -62,6 +62,8 @@ export class Simulation implements SimulationContext {
   /** Null if the run is not displayed. */
   readonly messageLog: MessageLog | null
   readonly failures: ServiceErrorCollector
+  /** Receives the errors that service code catches, awaits, or passes to `console.error`. */
+  observeError: ((error: unknown) => void) | undefined
   readonly warnings = new RunWarningCollector()
   readonly lateRequests = new UntracedRequestLog()
   readonly triggeredFaults = new Set<Fault>()

@@ -163,9 +163,10 @@ function reportFailure(
   violated: TaskRequirement | undefined,
 ): ReportedFailure {
   // An uncaught error explains a failure better than the last call does.
-  const { file, line, code = '', message: problem = '' } = error ?? failed?.problem ?? {}
+  const { file, line, message: problem = '' } = error ?? failed?.problem ?? context?.caught ?? {}
   const errorLocation = file !== undefined && line ? { file, line, atMs: null } : null
-  const isThrown = errorLocation !== null && ['uncaught', 'boot', 'database'].includes(code)
+  const isThrown =
+    errorLocation !== null && (error === null || ['boot', 'database'].includes(error.code))
   const because = capitalize(toStandardWording(failed?.because ?? ''))
   const message = error?.message ?? (/^[^\n]*\w$/.test(because) ? `${because}.` : because)
   const uncaught = error === null && !isThrown ? failed?.problem?.message : undefined

@@ -108,6 +108,7 @@ export const lineTrackedDbMethods = [
  * - `$g()` returns the current request context.
  * - `$r(value, context)` restores the context after an await and returns the value.
  * - `$s(context)` restores the context at the start of a catch, finally, or for-await body.
+ *   Outside of libraries, a catch block also passes its error.
  * - `$w(promise, line)` counts an await against the budget. It returns a promise that never settles
  *   if the instance has crashed or the budget is exhausted.
  * - `$t(line)` counts a loop iteration and throws a RangeError if the budget is exhausted.

@@ -120,6 +120,8 @@ export interface FailureContext {
   /** The line of the learner's code that most directly led to it. */
   readonly location: { readonly file: string; readonly line: number; readonly atMs: number } | null
   readonly story: Story
+  /** The first bug in the learner's files whose error did not leave its handler. */
+  readonly caught?: { readonly message: string; readonly file: string; readonly line: number }
   /** What the learner's files printed in this run. */
   readonly output?: PrintedOutput
   /** The measurements of this run. */

@@ -29,6 +29,24 @@ test('applies a suggested edit and switches between the two runs', async ({ orre
   expect(await findAxeViolations(page, { within: '.edit-outcome' })).toEqual([])
 })
 
+test('an edit keeps the transfer and the moment that the lesson showed', async ({ orrery }) => {
+  const page = await orrery.open('#two-phase-commit', { viewport })
+  const { bar, note } = new AppPageObject(page)
+  const caption = bar.locator('figcaption')
+  await expect(caption).toBeVisible({ timeout: 60_000 })
+  const edit = note.getByRole('button', { name: 'Edit and run' }).first()
+  if (!(await edit.isVisible())) await note.getByRole('button', { name: /^Skip/ }).first().click()
+  await note.getByText('sends the decision').first().click()
+  await expect(caption).toContainText('In the second phase', { timeout: 60_000 })
+  // A real click could scroll the lesson to another paragraph.
+  await edit.dispatchEvent('click')
+  await expect(page.locator('.monaco-editor:focus-within')).toHaveCount(1, { timeout: 60_000 })
+  await page.keyboard.insertText("const status = 'committed'; console.log(status) // ")
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(caption).toContainText(/your code/i, { timeout: 60_000 })
+  await expect(caption).toContainText(/t-1, .*no account is locked/)
+})
+
 const gateway = readFileSync(
   path.join(e2eRepositoryRoot, 'patterns/response-time/services/gateway.ts'),
   'utf8',

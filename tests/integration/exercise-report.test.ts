@@ -77,6 +77,25 @@ test('attributes a failure by its message, to a constraint, or else to its check
   expect([states.length, constraints[1]!.state]).toEqual([2, 'failed'])
 })
 
+test.each([
+  ['order.card.id', /^TypeError: Cannot read/],
+  [`try { order.card.id; ${chargeOrder} } catch (error) {}`, /^TypeError.*caught/],
+  ['try { await (async () => order.charge())() } catch {}', /not a function.*caught/],
+  ['try { missing() } catch (error) { console.error(error) }', /^ReferenceError.*caught/],
+])('reports the exception in "%s"', async (body, message) => {
+  const { failure } = await report(body)
+  expect(failure?.exception).toMatchObject({
+    file: 'shop.ts',
+    line: 4,
+    message: expect.stringMatching(message),
+  })
+})
+
+test('does not report an expected error that the code catches', async () => {
+  const { failure } = await report("try { await sleep(1); JSON.parse('') } catch (error) {}")
+  expect(failure?.exception).toBeNull()
+})
+
 test('derives a checklist, and grades a warm-up in one run', async () => {
   expect((await report(chargeLater)).states).toEqual(['met', 'failed', 'untested'])
   const { states, verdict } = await report(chargeLater, "level: 'warm-up'")

@@ -43,7 +43,7 @@ interface FunctionState {
   /** Whether the function can suspend, in which case it must save its request context. */
   canSuspend: boolean
   /** The offsets of the `catch` and `finally` blocks, where the context must be restored. */
-  readonly restores: number[]
+  readonly restores: { at: number; caught?: string }[]
 }
 
 /**
@@ -169,11 +169,14 @@ class InstrumentationPass {
           '`import.meta` is not available. Remove it',
         )
         return
-      case 'CatchClause':
-        enclosing.restores.push(node.body.start + 1)
+      case 'CatchClause': {
+        const param = this.#role?.kind === 'library' ? null : node.param
+        const caught = param?.type === 'Identifier' ? param.name : undefined
+        enclosing.restores.push({ at: node.body.start + 1, caught })
         break
+      }
       case 'TryStatement':
-        if (node.finalizer) enclosing.restores.push(node.finalizer.start + 1)
+        if (node.finalizer) enclosing.restores.push({ at: node.finalizer.start + 1 })
         break
       case 'LabeledStatement':
         this.#labelled(node, enclosing)
@@ -283,7 +286,8 @@ class InstrumentationPass {
   /** Saves and restores the request context in a block body, if the function can suspend. */
   close(state: FunctionState, head: number): void {
     if (!state.canSuspend) return
-    for (const at of state.restores) this.#sourceFile.edits.prependRight(at, '$s($c);')
+    for (const { at, caught } of state.restores)
+      this.#sourceFile.edits.prependRight(at, caught ? `$s($c,${caught});` : '$s($c);')
     this.#sourceFile.edits.prependRight(head, 'const $c=$g();')
   }
 

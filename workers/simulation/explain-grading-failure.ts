@@ -9,6 +9,7 @@ import type { Exercise } from '../../app/sdk/orrery.d.ts'
 import { type StoryRun, toStoryWitness } from '../../app/story/story-input.ts'
 import { tellStory } from '../../app/story/tell-story.ts'
 import { collectPrintedOutput } from '../../app/trace/printed-output.ts'
+import { describeCaughtBug } from './caught-bugs.ts'
 import type { GradingRunExecutor } from './grading-run-executor.ts'
 
 /** Returns undefined if the run aborted, because repeating it could take long. */
@@ -30,7 +31,13 @@ export async function explainGradingFailure(
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = failed
   const settings = { scenario, seed, knobs, faults, withoutScenarioFaults }
   let context: FailureContext | undefined
+  let caught: FailureContext['caught']
   await executor.execute(answer, settings, {
+    onStart: ({ sim }) => {
+      sim.observeError = (error) => {
+        caught ??= describeCaughtBug(error, ownFiles)
+      }
+    },
     onChanges: (changes, shapes) => {
       tables = { changes, shapes }
     },
@@ -44,7 +51,12 @@ export async function explainGradingFailure(
       const triggered = session.faults.filter((fault) => !idleFaults.includes(fault))
       const found = findFailureContext(trace, story, triggered, ownFiles)
       const output = collectPrintedOutput(trace, ownFiles, { maxLines: 20, event: failed.event })
-      context = { ...found, measured, ...(output.count > 0 && { output }) }
+      context = {
+        ...found,
+        measured,
+        ...(caught && !failed.problem && { caught }),
+        ...(output.count > 0 && { output }),
+      }
     },
   })
   return context

@@ -50,7 +50,10 @@ export function createLinkedBindings(
       adoptStoreIfResumed(context)
       return context
     },
-    $s: resume,
+    $s: (context: CapturedContext, caught?: unknown) => {
+      sim.observeError?.(caught)
+      resume(context)
+    },
     $r: (value: unknown, context: CapturedContext) => {
       resume(context)
       return value

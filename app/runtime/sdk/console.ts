@@ -10,6 +10,7 @@ type Methods = Record<(typeof consoleMethods)[number], Write>
 export function createServiceConsole(
   $log: Write,
   nowMs: () => number,
+  onError?: (error: unknown) => void,
 ): Readonly<Record<string, unknown>> {
   const counts = new Map<string, number>()
   const started = new Map<string, number>()
@@ -29,7 +30,10 @@ export function createServiceConsole(
     log: print,
     info: print,
     warn: print,
-    error: print,
+    error(line, ...parts) {
+      for (const part of parts) onError?.(part)
+      print(line, ...parts)
+    },
     debug: print,
     trace: (line, ...parts) => print(line, 'Trace:', ...parts),
     dir: (line, value) => write(line, formatLogArgs([value])),

@@ -34,7 +34,8 @@ export function createRequestContextHooks(sim: Simulation): Record<string, unkno
       sim.request = context
       return value
     },
-    $s: (context: number) => {
+    $s: (context: number, caught?: unknown) => {
+      sim.observeError?.(caught)
       sim.request = context
     },
   }
@@ -68,6 +69,7 @@ export function createInstanceInstrumentationHooks(
         if (awaited instanceof Promise) awaited.catch(noop)
         return new Promise(noop)
       }
+      if (sim.observeError && awaited instanceof Promise) awaited.catch(sim.observeError)
       const { awaits } = sim.budgets
       if (++sim.awaits <= awaits) return awaited
       if (sim.awaits === awaits + 1) {

@@ -112,5 +112,9 @@ export const createConsoleBindings = (
   sim: Simulation,
   instance: ServiceInstance,
 ): SdkGroupBindings<'console'> => ({
-  console: createServiceConsole(createLogger(sim, instance), () => sim.now / 1000),
+  console: createServiceConsole(
+    createLogger(sim, instance),
+    () => sim.now / 1000,
+    (error) => sim.observeError?.(error),
+  ),
 })

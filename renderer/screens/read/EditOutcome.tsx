@@ -71,7 +71,7 @@ export function EditOutcome({ state }: { state: OpenLabState }) {
         {Math.max(checks.length, totals.length) > briefCount && (
           <Button weight="quiet" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
             {showsAll
-              ? t('editor.collapse')
+              ? t('editOutcome.showLess')
               : t('editOutcome.showAll', { count: checks.length + totals.length })}
           </Button>
         )}
@@ -93,7 +93,7 @@ function ChangedCheck({ check, hasStory }: { check: CheckResult; hasStory: boole
         </span>
         {hasStory && (
           <Button weight="quiet" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
-            {t(isOpen ? 'editor.collapse' : 'editOutcome.showWhy')}
+            {t(isOpen ? 'editOutcome.showLess' : 'editOutcome.showWhy')}
           </Button>
         )}
       </p>

@@ -6,7 +6,7 @@ import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { StoryCaption, StoryDrawing } from '../../panes/story/StoryDrawing.tsx'
 import { describeInjection } from './describe-injection.ts'
 
-/** In a lower window, the history starts closed to leave room for the code. */
+/** In a lower window or after an exception, the history starts closed to leave room for the code. */
 const minWindowHeightPx = 760
 
 /** Shows what a failed run observed, its conditions, and the history of its subject. */
@@ -17,7 +17,7 @@ export function FailureStory(props: {
 }) {
   const { failure, services, onShowEvent } = props
   const { observed, injected, location, story } = failure
-  const [isOpen, setIsOpen] = useState(innerHeight > minWindowHeightPx)
+  const [isOpen, setIsOpen] = useState(innerHeight > minWindowHeightPx && !failure.exception)
   return (
     <div>
       <StoryCaption message={observed} names={[...services, ...(story?.names ?? [])]} />

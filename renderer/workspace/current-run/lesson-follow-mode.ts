@@ -4,6 +4,7 @@
  */
 
 import { labStore } from '../../base/store/lab.ts'
+import { labLayoutStore } from '../../base/store/lab-layout.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { createStore } from '../../create-store.ts'
 import { runStore } from './run-store.ts'
@@ -90,6 +91,10 @@ export function installLessonFollowModeListeners(): void {
   // A lesson never opens a tool, so an open tool means that the user is configuring a run, possibly
   // by keyboard. Follow mode ends so that the next paragraph does not replace that run.
   panesStore.subscribe(() => void (panesStore.get().tool !== null && exitLessonFollowMode()))
+  // The editor of an excerpt resizes the lesson, which can move its reading position.
+  labLayoutStore.subscribe(() => {
+    if (labLayoutStore.get().editedExcerpt !== null) exitLessonFollowMode()
+  })
   // While the lesson controls the view, it also chooses the file.
   lessonFollowModeStore.subscribe(() => {
     if (lessonFollowModeStore.get().isLeading) labStore.set({ isFilePinned: false })
