@@ -1,5 +1,5 @@
 /**
- * The compiler options for service files. The numbers are values of TypeScript's enums, some of which
+ * The compiler options for services. The numbers are values of TypeScript's enums, some of which
  * Monaco does not export.
  */
 export const compilerOptions = {

@@ -2,7 +2,7 @@
 import type { TraceReader } from '../trace/reader.ts'
 
 /**
- * Returns the same event of the same request in `other`. If that request lacks the event, it returns
+ * Returns the same event of the same request in `other`. If the request lacks the event, it returns
  * the request's last event up to the same time. An event outside of a request keeps its time.
  */
 export function findCorrespondingRow(trace: TraceReader, row: number, other: TraceReader): number {

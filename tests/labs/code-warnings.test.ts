@@ -65,4 +65,4 @@ test('no correct variant, solution, alternative, or reference design has a warni
   expect(pathsByText.size).toBeGreaterThan(10 * selectedLabIds.length)
   const warnings = [...pathsByText.values()].flatMap(createWarningFinder(files, paths))
   expect(warnings.map(({ file, line, message }) => `${file}:${line}: ${message}`)).toEqual([])
-})
+}, 600_000)

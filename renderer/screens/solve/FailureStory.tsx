@@ -6,7 +6,7 @@ import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { StoryCaption, StoryDrawing } from '../../panes/story/StoryDrawing.tsx'
 import { describeInjection } from './describe-injection.ts'
 
-/** In a lower window or after an exception, the history starts closed to leave room for the code. */
+/** In a low window or after an exception, the history starts closed to leave room for the code. */
 const minWindowHeightPx = 760
 
 /** Shows what a failed run observed, its conditions, and the history of its subject. */
