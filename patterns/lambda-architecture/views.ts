@@ -48,6 +48,18 @@ function listRecentClicks(run: ViewRun): TapeLayers['recent'] {
   return [...rows.values()]
 }
 
+/** A failed request has no count to draw. */
+const describeFailures = (run: ViewRun) =>
+  run
+    .requests('views')
+    .filter(({ failed, endEvent }) => failed && endEvent > 0)
+    .sort((a, b) => a.endEvent - b.endEvent)
+    .map(({ endEvent: event }, i) => ({
+      event,
+      text: `${i + 1} of the requests for the count ${i === 0 ? 'has' : 'have'} failed.`,
+      isFailure: true,
+    }))
+
 function describeLayers(run: ViewRun): TapeLayers {
   const jobs = listJobs(run)
   const answers = listResponses(run).map((response) => {
@@ -75,6 +87,7 @@ function describeLayers(run: ViewRun): TapeLayers {
     records,
     jobs,
     recent: listRecentClicks(run),
+    annotations: describeFailures(run),
     answers,
     period: {
       fromMs: 0,

@@ -35,7 +35,7 @@ const describeServer = ({ knobs }: ViewRun) => ({
   capacity: `${Math.round(1_000 / knobs.callMs)}/s`,
 })
 
-/** Derives the capacity and the refill rate of an edited bucket from the levels that it recorded. */
+/** Derives the capacity and the refill rate of an edited bucket from its recorded levels. */
 function measureBucket(run: ViewRun, levels: readonly GateLevel[]): GateData['store'] {
   const rejected = new Set(
     run.requests().flatMap(({ http, request }) => (http?.status === 429 ? request : [])),

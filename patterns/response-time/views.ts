@@ -50,7 +50,7 @@ function listReadings(run: ViewRun) {
 const isDashboardEdited = (run: ViewRun) =>
   run.scenario !== 'stall' && run.isEdited('gateway.ts', 'lib/statistics.ts', 'lib/histogram.ts')
 
-/** Compares the percentile that an edited dashboard has recorded least accurately with the clients'. */
+/** Compares an edited dashboard's least accurate percentile with that of the clients. */
 function listRecordedReadings(run: ViewRun) {
   const served = listServed(run)
   const candidates = [99, 50, 95, 75, 90].map((percent) => {
@@ -134,6 +134,8 @@ export default [
     kind: 'queues',
     title: 'Two stopwatches',
     exceptions: {
+      'exercise objective':
+        'The exercise adds a share to the report, and the figure draws only times.',
       'state in readings':
         'For an edited dashboard, the figure compares a percentile that the gateway has reported instead of P95.',
     },

@@ -44,7 +44,7 @@ function addLosses(run: ViewRun, rows: ReplicaRow[], isVolatile: (holder: string
   return rows
 }
 
-/** If a cart grows although its cookie stays the same and no store is called, the instance has it. */
+/** A cart that grows without a new cookie or a call to the store is in memory. */
 function locateCarts(run: ViewRun): 'store' | 'cookies' | 'memory' | 'unknown' {
   if (run.calls('store').length > 0) return 'store'
   const grown = run

@@ -248,6 +248,10 @@ export default [
   {
     kind: 'windows',
     title: 'Hopping windows',
+    exceptions: {
+      'exercise hopping-report':
+        'The check points to the record that closes the window, which need not be a spike of the drawn press.',
+    },
     scenarios: ['burst'],
     knob: 'hop',
     knobLabel: 'Hop',

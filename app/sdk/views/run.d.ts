@@ -20,7 +20,7 @@ export interface ViewRun extends Run {
   stateChanges(field: string): readonly EventView[]
   /** Returns the names of a service's tables. */
   tableNames(service: string): readonly string[]
-  /** Returns the ID of the end-to-end request to which an event belongs, or else the event itself. */
+  /** Returns the ID of the request to which an event belongs, or else the event itself. */
   requestOf(event: number): number
   /**
    * Returns the committed changes to a table, in order. Rows that a migration created come first,

@@ -1,4 +1,4 @@
-/** Compares what two figures claim. A drawing is a pure function of its data, so data is compared. */
+/** Compares what two figures claim by comparing the data from which they are drawn. */
 import type { DrawnView, LabView } from '../../protocol/lab-views.ts'
 import { listViewValues, type ViewValue } from '../../protocol/view-values.ts'
 import type { DrawnRun } from './drawn-run.ts'

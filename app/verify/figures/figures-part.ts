@@ -1,4 +1,4 @@
-/** The part of `orrery verify` that tests whether figures stay true if the code or the faults change. */
+/** The part of `orrery verify` that tests whether figures stay true after edits and faults. */
 import { patternVariantId } from '../../lab/lab-files.ts'
 import { listSuggestedRuns } from '../../note/suggested-edits.ts'
 import { pluralize } from '../../trace/text/format-value.ts'

@@ -23,8 +23,13 @@ test('a call stays in line after its timeout, until the server crashes', () => {
 })
 
 test('the handler measures nothing while a call waits', () => {
-  expect(measureVisit(second, createFrame(10))).toEqual({ totalMs: 8, processingMs: 0 })
-  expect(measureVisit(second, createFrame(99))).toEqual({ totalMs: 20, processingMs: 10 })
+  expect(measureVisit(second, createFrame(10))).toEqual({
+    totalMs: 8,
+    processingMs: 0,
+    handlerMs: 0,
+  })
+  expect(measureVisit(second, createFrame(99))).toMatchObject({ totalMs: 20, processingMs: 10 })
+  expect(measureVisit({ ...second, handlerMs: 17 }, createFrame(99)).handlerMs).toBe(17)
 })
 
 test('a line that is too long shows its front and its back, and counts the rest', () => {

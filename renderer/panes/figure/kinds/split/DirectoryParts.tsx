@@ -62,7 +62,8 @@ export function Entry(props: Box & { route: SplitRoute | undefined; isStale?: bo
 
 /** A bar that drains until an entry expires. */
 export function LifeBar({ route, frame, ...box }: Box & { route: SplitRoute; frame: Frame }) {
-  const left = getLifeLeft(route, frame) ?? 0
+  const left = getLifeLeft(route, frame)
+  if (left === undefined) return null
   return (
     <>
       <rect {...box} rx={2} fill="var(--line)" />
@@ -71,7 +72,8 @@ export function LifeBar({ route, frame, ...box }: Box & { route: SplitRoute; fra
   )
 }
 
-export function formatLifeLeft({ expiresMs = 0 }: SplitRoute, { nowMs }: Frame): string {
+export function formatLifeLeft({ expiresMs }: SplitRoute, { nowMs }: Frame): string {
+  if (expiresMs === undefined) return '?'
   if (expiresMs <= nowMs) return t('splitFigure.expired')
   return `${(Math.ceil((expiresMs - nowMs) / 100) / 10).toFixed(1)} s`
 }
