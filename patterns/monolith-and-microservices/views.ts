@@ -92,6 +92,14 @@ export default [
           text: 'Slow reviews block only the reviews service, so search and checkout continue.',
         },
       ],
+      'partial-failure/pattern': (run) => [
+        { event: 0, text: 'Each service runs in its own process and can be released separately.' },
+        { event: run.events('crash')[0]!.event, text: 'The warehouse service has stopped.' },
+        {
+          event: run.events('restart')[0]!.event,
+          text: 'The warehouse is back, and no other service had to restart.',
+        },
+      ],
       'toaster/naive?slowReviews=0': () => [
         { event: 0, text: 'The steps of a checkout are function calls that run on any free core.' },
       ],

@@ -185,6 +185,14 @@ export default [
     variants: { asynchronous: 'Asynchronous', pattern: 'Synchronous' },
     data: describeLogs,
     captions: {
+      'leader-dies/pattern': (run) => [
+        { event: 0, text: 'The leader confirms each write only after a follower has stored it.' },
+        { event: run.events('crash')[0]!.event, text: 'The leader has crashed.' },
+        {
+          event: findAnswer(run, 'store', 'promote'),
+          text: 'The follower with the most recent log now leads, and it has every confirmed write.',
+        },
+      ],
       'leader-dies/asynchronous': (run) => [
         {
           event: 0,

@@ -54,9 +54,12 @@ test('the map shows what has failed at the playhead', async ({ orrery }) => {
   })
 
   await test.step('the map and the timeline show every replica', async () => {
-    await page.evaluate(() => location.assign('#load-balancer'))
+    await page.evaluate(() =>
+      location.assign('#load-balancer?scenario=server-dies&variant=naive&seed=1&event=5'),
+    )
     await expect(panes.note).toContainText('loses power')
-    await answerAndSeekToFailure()
+    await panes.waitForRunEnd()
+    await status.getByRole('button', { name: 'Go to the violation' }).click()
     await expect(getCard('server ×5')).toContainText('1 of 5 crashed')
     await expect(getCard('balancer')).toContainText(/2[0-2]% errors/)
     await expect(panes.timeBar.locator('.lane-name', { hasText: /^server \d/ })).toHaveCount(5)

@@ -9,8 +9,7 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
   const drawing = bar.locator('.figure-drawing')
   const next = note.getByRole('button', { name: /^Next step/ })
   const question = note.getByRole('region', { name: 'What do you expect?' }).first()
-  await expect(bar).toContainText('The run continues when you answer.', { timeout: 60_000 })
-  const size = await drawing.boundingBox()
+  await expect(drawing).toContainText('round robin', { timeout: 60_000 })
 
   await test.step('the steps play up to the question and stop there', async () => {
     await next.click()
@@ -23,10 +22,12 @@ test('follows a lesson from its first step to its cards', async ({ orrery }) => 
   })
 
   await test.step('a letter answers the question, and the figure keeps its size', async () => {
+    await expect(bar).toContainText('The run continues when you answer.', { timeout: 60_000 })
+    const size = await drawing.boundingBox()
     await page.keyboard.press('b')
     await expect(question.getByRole('listitem').nth(1)).toContainText('Your answer')
     await page.keyboard.press('b')
-    await expect(bar.getByRole('group', { name: 'Variant' })).toBeVisible()
+    await expect(bar).not.toContainText('The run continues when you answer.')
     expect(await drawing.boundingBox()).toEqual(size)
   })
 
