@@ -1,5 +1,5 @@
 /**
- * Builds the main entry points (Electron, Node, and a build step), the preload script, and the
+ * Builds the main entry points (Electron, Node, and two build steps), the preload script, and the
  * renderer.
  */
 import path from 'node:path'
@@ -43,6 +43,8 @@ export default defineConfig({
       // The folder also contains the lab descriptions, which take longer to build.
       emptyOutDir: false,
       target: 'node20',
+      // Zod has about 100 modules, which would delay the window if they were loaded separately.
+      externalizeDeps: { exclude: ['zod'] },
       rolldownOptions: {
         input: {
           electron: fromRoot('main/electron/entry-point.ts'),
@@ -50,6 +52,7 @@ export default defineConfig({
           window: fromRoot('main/electron/electron-main.ts'),
           node: fromRoot('main/web/node-entry-point.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
+          record: fromRoot('main/labs/record-opening-runs.ts'),
         },
       },
     },

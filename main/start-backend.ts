@@ -14,6 +14,7 @@ import { createApiHandlers } from './handlers/create-handlers.ts'
 import type { DesktopHandlers } from './handlers/desktop.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
 import { LabRepository } from './labs/lab-repository.ts'
+import { readRecordedRun } from './labs/recorded-runs.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
 import { StudyStore } from './storage/flashcard-store.ts'
 import { ReplayStore } from './storage/replays.ts'
@@ -27,6 +28,8 @@ export interface BackendOptions {
   readonly patternsFolder: string
   /** The lab descriptions that the build precomputed. */
   readonly descriptionsFile?: string
+  /** The runs that the build recorded. */
+  readonly recordedRunsFolder?: string
   readonly commitFile?: string
   readonly fork: () => LabProcess
   /** The directory of the PostgreSQL server that an installer includes. */
@@ -49,12 +52,14 @@ export interface OrreryBackend {
 
 /** Starts the backend. It starts even if the data folder is read-only or unreadable. */
 export function startBackend(options: BackendOptions): OrreryBackend {
-  const { dataFolder } = options
+  const { dataFolder, recordedRunsFolder = '' } = options
+  const usesRecordedRuns = !process.env.ORRERY_COLD && existsSync(recordedRunsFolder)
   const dispatcher = createApiDispatcher()
   const unguarded = createSupervisor({
     fork: options.fork,
     clock: systemClock,
     idleMs: idleReleaseMs,
+    findRecordedRun: usesRecordedRuns ? (spec) => readRecordedRun(recordedRunsFolder, spec) : null,
   })
   const files = new UserFiles(dataFolder, dispatcher.broadcast)
   const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)

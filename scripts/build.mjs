@@ -1,6 +1,6 @@
 /**
  * Builds the workers and the app: `node scripts/build.mjs [--quiet] [workers|backend|app|all]`.
- * `backend` is everything except the renderer.
+ * `backend` is everything except the renderer, and `all` adds the recorded runs to `app`.
  *
  * A target is skipped if the hash of its sources matches its stamp in `out/.stamps.json`, and the
  * files that its bundles contain are unchanged (`build-inputs.mjs`). A lock serializes concurrent
@@ -31,6 +31,7 @@ const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
 const stampsFile = path.join(out, '.stamps.json')
 const descriptionsFile = path.join(out, 'main', 'descriptions.json')
+const recordedRunsFolder = path.join(out, 'main', 'runs')
 const commitFile = path.join(out, 'main', 'commit.txt')
 /** The key in the stamps file for the workers that computed the stored lab descriptions. */
 const describerKey = 'the workers that described the labs'
@@ -38,7 +39,7 @@ const progressAfterMs = 300
 
 /**
  * @typedef {object} Target
- * @property {'workers' | 'backend' | 'app'} name The first command-line argument that includes it.
+ * @property {'workers' | 'backend' | 'app' | 'all'} name The first command-line argument that includes it.
  * @property {string} title The name in progress messages and the key in the stamps file.
  * @property {() => string} stamp Computes the hash of the target's inputs.
  * @property {readonly string[]} [bundles] The bundles whose recorded inputs it also depends on.
@@ -146,8 +147,8 @@ async function buildWorkers() {
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // These development dependencies are bundled, because an installed app does not include them.
-    ssr: { noExternal: ['diff', 'marked'] },
+    // An installed app does not include the first two, and Zod loads much faster from a bundle.
+    ssr: { noExternal: ['diff', 'marked', 'zod'] },
   }
   const common = {
     outDir: temporary,
@@ -256,6 +257,7 @@ async function buildDescriptions() {
   const describer = hashFiles(listDescriberFiles())
   if (readStamps()[describerKey] !== describer) {
     rmSync(descriptionsFile, { force: true })
+    rmSync(recordedRunsFolder, { recursive: true, force: true })
     writeStamps({ ...readStamps(), [describerKey]: describer })
   }
   await run([path.join(out, 'main', 'describe.js')])
@@ -339,6 +341,15 @@ const targets = [
     hasOutput: () => existsSync(path.join(out, 'renderer', 'index.html')),
     build: buildRenderer,
   },
+  {
+    name: 'all',
+    title: 'the first run of each lesson',
+    stamp: () =>
+      hashDescriptionInputs() +
+      hashFiles(listSources('patterns').filter((file) => file.endsWith('note.md'))),
+    hasOutput: () => existsSync(recordedRunsFolder),
+    build: () => run([path.join(out, 'main', 'record.js')]),
+  },
 ]
 
 /**
@@ -404,7 +415,9 @@ async function main(args) {
     process.stderr.write(`Usage: node scripts/build.mjs [--quiet] [${names.join('|')}]\n`)
     return 2
   }
-  const selected = targets.filter(({ name }) => names.indexOf(name) <= names.indexOf(requested))
+  // With this variable, the app does not use recorded runs.
+  const last = requested === 'all' && process.env.ORRERY_COLD ? 'app' : requested
+  const selected = targets.filter(({ name }) => names.indexOf(name) <= names.indexOf(last))
   if (selected.every(isFresh)) return 0
   unlock = await acquireBuildLock(out)
   for (const target of selected) {

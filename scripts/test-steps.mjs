@@ -117,7 +117,7 @@ export function createBrowserStep(args, environment = {}, title = 'window tests'
   const command = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json', ...args]
   /** @param {string} file */
   const run = async (file) =>
-    (await runNode(['scripts/build.mjs'])) &&
+    (await runNode(['scripts/build.mjs', 'app'])) &&
     runNode(command, { ...environment, PLAYWRIGHT_JSON_OUTPUT_NAME: file })
   return createStep(title, () => runWithReport(run, countPlaywrightResults))
 }

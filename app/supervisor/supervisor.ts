@@ -10,6 +10,7 @@ import type { LabProcessReport } from '../protocol/lab-process-messages.ts'
 import type { LabFiles, RunDoneReport, RunProblem, RunSpec } from '../protocol/run-types.ts'
 import type { SqlQueryRequest, SqlQueryResult } from '../protocol/sql-query.ts'
 import type { SweepDoneReport, SweepSpec } from '../protocol/sweep-types.ts'
+import type { TracePart } from '../trace/format.ts'
 import {
   createProcessExitProblem,
   createUserStoppedProblem,
@@ -40,6 +41,17 @@ const maxIdleMemoryMb = 400
 /** Its replacement repeats the last run that succeeded within this time. */
 const maxRepeatedMs = 3_000
 
+/** A recorded run is executed after this delay, in which the window draws it. */
+const prepareRecordedAfterMs = 500
+/** With recorded runs, the first page needs no process, so the window gets the CPU first. */
+const startupDelayMs = 2_000
+
+/** The reports of a run that was executed earlier. */
+export interface RecordedRun {
+  readonly trace: readonly TracePart[]
+  readonly done: RunDoneReport
+}
+
 export interface SupervisorOptions {
   readonly fork: () => LabProcess
   readonly clock: SupervisorClock
@@ -56,6 +68,8 @@ export interface SupervisorOptions {
   readonly reuseBelowMb?: number
   /** After this long without a job, one small process remains. By default, all of them do. */
   readonly idleMs?: number
+  /** Returns the reports of an identical run, which are then delivered without a process. */
+  readonly findRecordedRun?: ((spec: RunSpec) => RecordedRun | null) | null
 }
 
 /** A running job. `done` always resolves and never rejects. */
@@ -123,11 +137,12 @@ class ProcessSupervisor implements Supervisor {
   readonly #queries = new SqlQueryRouter({
     nextJobId: () => this.#nextRun++,
     findProcess: (run) => [...this.#slots].find((slot) => slot.runIds.has(run))?.process ?? null,
-    rerun: (spec) => this.run(spec).done,
+    rerun: (spec) => this.#execute(spec, () => {}).done,
   })
   #nextRun = 1
   #closed = false
   #cancelSpare: () => void = () => {}
+  #cancelPreparationTimer: () => void = () => {}
   #cancelIdleTimer: () => void = () => {}
   /** The jobs that wait for a process that is stopping, in order. */
   readonly #waiting = new Set<LabProcessJob>()
@@ -136,13 +151,37 @@ class ProcessSupervisor implements Supervisor {
 
   constructor(options: SupervisorOptions) {
     const defaults = { spares: 1, keep: 2, reuseBelowMb: 900, idleMs: Number.POSITIVE_INFINITY }
-    this.#options = { onReport: () => {}, ...defaults, ...options }
-    this.#addSpares()
+    this.#options = { onReport: () => {}, findRecordedRun: null, ...defaults, ...options }
+    if (options.findRecordedRun) this.#scheduleSpares(startupDelayMs)
+    else this.#addSpares()
   }
 
   run(
     spec: RunSpec,
     listener: (report: LabProcessReport) => void = () => {},
+  ): LabProcessJobHandle<RunDoneReport> {
+    const recorded = this.#closed ? null : this.#options.findRecordedRun?.(spec)
+    if (!recorded) return this.#execute(spec, listener)
+    const run = this.#nextRun++
+    const done = Promise.resolve().then(() => {
+      const final = { ...recorded.done, run }
+      for (const part of recorded.trace) listener({ ...part, run })
+      listener(final)
+      return final
+    })
+    // The lab's next run needs its compiled code and its databases.
+    this.#cancelPreparationTimer()
+    this.#cancelPreparationTimer = this.#options.clock.after(prepareRecordedAfterMs, () =>
+      this.prepare(spec),
+    )
+    this.#lastRunSpec = spec
+    this.#restartIdleTimer()
+    return { id: run, stop: () => {}, done }
+  }
+
+  #execute(
+    spec: RunSpec,
+    listener: (report: LabProcessReport) => void,
   ): LabProcessJobHandle<RunDoneReport> {
     const command = { type: 'run', run: this.#nextRun++, spec } as const
     const job = this.#submit(command, listener) as LabProcessJobHandle<RunDoneReport>
@@ -199,6 +238,7 @@ class ProcessSupervisor implements Supervisor {
 
   close(): void {
     this.#closed = true
+    this.#cancelPreparationTimer()
     this.#cancelSpare()
     this.#cancelIdleTimer()
     for (const job of this.#waiting) this.#stopJob(job)
@@ -219,6 +259,7 @@ class ProcessSupervisor implements Supervisor {
       job.abandon(createUserStoppedProblem(job.kind, null), this.#options.clock.now())
       return { id: job.run, stop: () => {}, done: job.done }
     }
+    this.#cancelPreparationTimer()
     if (this.#preparation !== null) this.#stopJob(this.#preparation)
     this.#preparation = null
     const stopping = [...this.#slots].filter((slot) => slot.job?.stopping?.code === 'stopped')

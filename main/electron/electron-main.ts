@@ -89,6 +89,7 @@ async function start(): Promise<void> {
     dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
+    recordedRunsFolder: paths.recordedRuns,
     fork: createUtilityProcessFactory(paths.labProcess, paths.postgres),
     bundledPostgres: paths.postgres,
     commitFile: paths.commit,

@@ -61,7 +61,7 @@ export class LabFolderReader {
     this.#preloadedUntilMs = performance.now() + startupMs
     for (const id of this.#listIds()) {
       await setImmediate()
-      this.read(id)
+      if (!this.#cache.has(id)) this.read(id)
     }
   }
 

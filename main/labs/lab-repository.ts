@@ -312,13 +312,21 @@ function orderLabs(labs: readonly LoadedLab[]): OrderedLabList {
   }
 }
 
+/** Listing the labs needs each hash several times. */
+const codeHashes = new WeakMap<LabFiles, string>()
+
 /** Hashes only the code, because a description does not depend on prose. */
-function hashLabCode({ id, files }: LabFiles): string {
+export function hashLabCode(lab: LabFiles): string {
+  const known = codeHashes.get(lab)
+  if (known !== undefined) return known
+  const { id, files } = lab
   const hash = createHash('sha256').update(`${cacheVersion}\0${id}\0`)
   for (const [name, text] of Object.entries(files)) {
     if (/\.(ts|patch)$/.test(name)) hash.update(`${name}\0${text.length}\0${text}`)
   }
-  return hash.digest('hex')
+  const digest = hash.digest('hex')
+  codeHashes.set(lab, digest)
+  return digest
 }
 
 function readCache(file: string): Map<string, LabDescription> {

@@ -11,11 +11,11 @@ import { createLabProcessForker, systemClock } from '../../workers/fork-lab-proc
 import { resolveInstallPaths } from '../storage/paths.ts'
 import { LabRepository } from './lab-repository.ts'
 
-// No run follows, so the lab process does not need to warm up.
-process.env.ORRERY_COLD = '1'
 const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
 const supervisor = createSupervisor({
-  fork: createLabProcessForker(paths.labProcess),
+  // No run follows, so the lab process does not need to warm up.
+  fork: createLabProcessForker(paths.labProcess, 'cold'),
+  spares: 0,
   clock: systemClock,
 })
 const catalogue = new LabRepository(paths.patterns, paths.descriptions, (lab) =>

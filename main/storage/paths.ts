@@ -27,6 +27,8 @@ export interface InstallPaths {
   readonly patterns: string
   /** The precomputed lab descriptions. */
   readonly descriptions: string
+  /** The folder of the runs that the build recorded. It can be missing. */
+  readonly recordedRuns: string
   /** The file that names the commit from which the app was built. */
   readonly commit: string
   /** The PostgreSQL server that an installer includes. */
@@ -46,6 +48,7 @@ export function resolveInstallPaths(entryFolder: string, resources?: string): In
     labProcess: path.join(unpacked, 'workers', 'lab.process.js'),
     patterns: existsSync(shipped) ? shipped : path.join(path.dirname(out), 'patterns'),
     descriptions: path.join(entryFolder, 'descriptions.json'),
+    recordedRuns: path.join(entryFolder, 'runs'),
     commit: path.join(out, 'main', 'commit.txt'),
     ...(resources === undefined ? {} : { postgres: path.join(resources, 'postgresql') }),
   }

@@ -74,6 +74,7 @@ async function start(settings: Settings): Promise<void> {
     dataFolder: settings.dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
+    recordedRunsFolder: paths.recordedRuns,
     commitFile: paths.commit,
     fork: createLabProcessForker(paths.labProcess, process.env.ORRERY_COLD ? 'cold' : 'warm'),
   })

@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useState } from 'react'
+import { demoRun } from '../../../app/note/opening-runs.ts'
 import { listTraceServices } from '../../../app/trace/indexes/lane-order.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
@@ -15,13 +16,7 @@ import { RunContext } from '../../workspace/current-run/use-run.ts'
 
 /** The first burst. The period ends before the bucket is full, which the lesson asks about. */
 const period = { fromMs: 270, toMs: 470 }
-const settings = {
-  scenario: 'bursts',
-  seed: 1,
-  knobs: {},
-  faults: [],
-  withoutScenarioFaults: false,
-}
+const settings = { ...demoRun, faults: [], withoutScenarioFaults: false }
 
 /** Runs a lab and plays the beginning of its figure once. */
 export function DemoFigure({ lab }: { lab: string }) {
@@ -29,7 +24,7 @@ export function DemoFigure({ lab }: { lab: string }) {
     () => new RunStore({ client: getRpcClient, frames: browserFrameScheduler }),
   )
   useEffect(() => {
-    void store.start(createRunRequest(lab, 'pattern', {}, settings))
+    void store.start(createRunRequest(lab, demoRun.variant, {}, settings))
     return () => store.clear()
   }, [store, lab])
   const state = useStore(store.store, (current) => current)

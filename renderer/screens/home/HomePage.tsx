@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { demoLab } from '../../../app/note/opening-runs.ts'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -49,8 +50,6 @@ export function HomePage() {
   )
 }
 
-const firstLab = 'rate-limiting'
-
 /** Shows the figure of a lab and invites the user to predict how its run continues. */
 function FirstLaunch() {
   return (
@@ -58,7 +57,7 @@ function FirstLaunch() {
       <section className="front-text scroll">
         <h1>{t('front.demoQuestion')}</h1>
         <p>{t('front.demoDescription')}</p>
-        <PrimaryLink href={formatLabUrlHash({ lab: firstLab })}>
+        <PrimaryLink href={formatLabUrlHash({ lab: demoLab })}>
           {t('front.startPrediction')}
         </PrimaryLink>
         <p className="front-about">{t('front.introduction')}</p>
@@ -68,7 +67,7 @@ function FirstLaunch() {
         <Chapters />
       </section>
       <section className="front-stage" aria-label={t('front.demoLabel')}>
-        <DemoFigure lab={firstLab} />
+        <DemoFigure lab={demoLab} />
       </section>
     </div>
   )
