@@ -51,6 +51,7 @@ export default defineConfig({
           // As an entry point, this file stays in `out/main`, from where it finds the other output.
           window: fromRoot('main/electron/electron-main.ts'),
           node: fromRoot('main/web/node-entry-point.ts'),
+          'read-labs': fromRoot('main/labs/preload-labs.worker.ts'),
           describe: fromRoot('main/labs/precompute-lab-descriptions.ts'),
           record: fromRoot('main/labs/record-opening-runs.ts'),
         },

@@ -1,58 +1,10 @@
 /** Runs the requested suites, prints their results, and stores them if asked to. */
-import { execFileSync } from 'node:child_process'
-import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
-import path from 'node:path'
-import { build } from 'vite'
-import { type Benchmark, benchmarksBySuite, type SuiteName, suiteNames } from './benchmark-list.ts'
-import type { BenchmarkResult } from './measure.ts'
-import {
-  attachReferences,
-  type Measurement,
-  readMeasurements,
-  writeMeasurements,
-} from './measurements.ts'
-import { benchmarksPage, formatTerminalRow, summarize, updatePage } from './report.ts'
-
-const usage = `Usage: npm run bench -- [--write [--reset-budgets]] [SUITE …]
-  --write          Store the results and update ${benchmarksPage}
-  --reset-budgets  Derive the budgets from these results
-  SUITE            ${suiteNames.join(', ')} (default: all)`
-
-async function bundleSuites(root: string, outDir: string): Promise<string> {
-  await build({
-    configFile: false,
-    root,
-    logLevel: 'warn',
-    publicDir: false,
-    build: {
-      ssr: true,
-      target: 'node20',
-      outDir,
-      emptyOutDir: true,
-      minify: false,
-      rolldownOptions: {
-        input: path.join(root, 'bench', 'main.ts'),
-        output: { format: 'es', entryFileNames: 'main.mjs', codeSplitting: false },
-      },
-    },
-  })
-  return path.join(outDir, 'main.mjs')
-}
-
-/** Runs a suite in its own process. Returns null if it fails, after it has printed the cause. */
-function runSuite(root: string, program: string, suite: SuiteName): BenchmarkResult[] | null {
-  try {
-    const output = execFileSync(process.execPath, [program, suite], {
-      cwd: root,
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'inherit'],
-    })
-    return JSON.parse(output) as BenchmarkResult[]
-  } catch {
-    return null
-  }
-}
+import { setTimeout } from 'node:timers/promises'
+import { checkOutCommit, loadSuite, resolveCommit, updateBuild } from './builds.ts'
+import { parseOptions, usage } from './options.ts'
+import { formatTerminalRow, type SuiteResult, storeResult } from './report.ts'
+import type { Sample } from './suites.ts'
 
 function describeEnvironment(): string {
   return [
@@ -64,49 +16,60 @@ function describeEnvironment(): string {
   ].join(', ')
 }
 
-/** Returns the exit code, which is 0 even if a budget is missed. */
+/** Watches the cores briefly, because the load average would include the benchmarks themselves. */
+async function isMachineBusy(): Promise<boolean> {
+  const periodMs = 500
+  const readUsedMs = () =>
+    os.cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys, 0)
+  const beforeMs = readUsedMs()
+  await setTimeout(periodMs)
+  return readUsedMs() - beforeMs > 0.3 * periodMs * os.cpus().length
+}
+
+/** Returns the samples of each build. The order alternates, so that a drift favors neither. */
+export function alternate(samplers: readonly (() => Sample)[], rounds: number): Sample[][] {
+  const builds = samplers.map((takeSample) => ({ takeSample, samples: [] as Sample[] }))
+  for (let round = 0; round < rounds; round++)
+    for (const { takeSample, samples } of round % 2 === 0 ? builds : builds.toReversed())
+      samples.push(takeSample())
+  return builds.map(({ samples }) => samples)
+}
+
+/** Returns the exit code, which is 0 even if a goal is missed. */
 export async function runBenchmarks(root: string, args: readonly string[]): Promise<number> {
-  const writes = args.includes('--write')
-  const resetsBudgets = args.includes('--reset-budgets')
-  const known = ['--write', ...(writes ? ['--reset-budgets'] : []), ...suiteNames]
-  const unknown = args.find((arg) => !known.includes(arg))
-  if (unknown !== undefined) {
-    console.error(`Unexpected argument '${unknown}'.\n\n${usage}`)
+  let options: ReturnType<typeof parseOptions>
+  let commit: string | null
+  try {
+    options = parseOptions(args)
+    commit = options.against === undefined ? null : resolveCommit(root, options.against)
+  } catch (error) {
+    console.error(`${(error as Error).message}\n\n${usage}`)
     return 2
   }
-  const requested = suiteNames.filter((suite) => args.includes(suite))
+  const { selected, rounds, writes, notices } = options
   const environment = describeEnvironment()
-  // The load is read first, because the benchmarks add to it.
-  const wasBusy = os.loadavg()[0]! > os.availableParallelism()
-  console.log(environment)
-  if (wasBusy) console.log('The machine is busy, so the results are provisional.')
-  const outDir = path.join(root, 'out', 'bench')
-  const program = await bundleSuites(root, outDir)
-  const rows: [Benchmark, Measurement][] = []
-  const failed: SuiteName[] = []
-  for (const suite of requested.length > 0 ? requested : suiteNames) {
-    const startedMs = Date.now()
-    const measured = runSuite(root, program, suite)
-    if (measured === null) {
-      failed.push(suite)
-      continue
+  console.log([...notices, environment].join('\n'))
+  const folders = commit === null ? [root] : [root, checkOutCommit(root, commit)]
+  const target = selected.some(({ needsWindow }) => needsWindow) ? 'all' : 'workers'
+  for (const folder of folders) updateBuild(folder, target)
+  let exitCode = 0
+  for (const { name, rows } of selected) {
+    try {
+      const startedMs = Date.now()
+      const samplers = await Promise.all(folders.map((folder) => loadSuite(root, folder, name)))
+      const wasBusyBefore = await isMachineBusy()
+      const [samples = [], others = []] = alternate(samplers, rounds)
+      const wasBusy = wasBusyBefore || (await isMachineBusy())
+      const against = commit === null ? null : { commit: commit.slice(0, 8), samples: others }
+      const result: SuiteResult = { environment, wasBusy, samples, against }
+      const seconds = Math.round((Date.now() - startedMs) / 1_000)
+      console.log(`\n${name} (${seconds} s${wasBusy ? ', on a busy machine' : ''})`)
+      for (const row of rows) console.log(formatTerminalRow(row, result))
+      if (writes) storeResult(root, name, result)
+    } catch (error) {
+      console.error(`\nThe suite '${name}' failed. ${(error as Error).message}`)
+      exitCode = 1
     }
-    console.log(`\n── ${suite} (${Math.round((Date.now() - startedMs) / 1_000)} s)`)
-    const stored = readMeasurements(root)
-    const earlier = resetsBudgets ? {} : (stored[suite]?.results ?? {})
-    const results = attachReferences(suite, measured, earlier)
-    for (const benchmark of benchmarksBySuite[suite]) {
-      rows.push([benchmark, results[benchmark.id]!])
-      console.log(formatTerminalRow(benchmark, results[benchmark.id]!))
-    }
-    if (!writes) continue
-    const updated = { ...stored, [suite]: { environment, wasBusy, results } }
-    const page = path.join(root, benchmarksPage)
-    writeMeasurements(root, updated)
-    writeFileSync(page, updatePage(readFileSync(page, 'utf8'), updated))
   }
-  rmSync(outDir, { recursive: true, force: true })
-  console.log(`\n${summarize(rows)}`)
-  if (failed.length > 0) console.error(`These suites failed: ${failed.join(', ')}.`)
-  return failed.length > 0 ? 1 : 0
+  return exitCode
 }

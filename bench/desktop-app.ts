@@ -27,11 +27,11 @@ export async function withDesktopApp<T>(measure: (app: DesktopTestApp) => Promis
   }
 }
 
-/** Starts the app as a user does, so that its lab processes warm up. */
+/** Starts the app as a user does, so that its lab processes warm up, and waits for that. */
 export async function launchOnStartPage(app: DesktopTestApp): Promise<DesktopWindow> {
   const window = await app.launch({ isCold: false })
   await window.page.locator('main a').first().waitFor()
-  await window.page.waitForTimeout(12_000)
+  await window.page.waitForTimeout(6_000)
   return window
 }
 
@@ -50,7 +50,7 @@ export async function timeNextFigure(page: Page, action: () => Promise<unknown>)
         requestAnimationFrame(() => resolve(performance.now() - startMs))
       })
       observer.observe(document, { subtree: true, childList: true, attributes: true })
-      setTimeout(() => reject(new Error(`The figure of ${location.hash} did not change.`)), 30_000)
+      setTimeout(() => reject(new Error(`The figure of ${location.hash} did not change.`)), 120_000)
     })
     elapsedMs.catch(() => {})
     return { elapsedMs }

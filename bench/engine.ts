@@ -3,9 +3,7 @@
 import { defaultRunLimits } from '../app/protocol/run-limits.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createTraceHash } from '../workers/simulation/simulation-runner.ts'
-import type { BenchmarkId } from './benchmark-list.ts'
 import {
-  type BenchmarkResult,
   createBenchmarkRunner,
   measureCpuMs,
   measureInterleaved,
@@ -19,6 +17,7 @@ import {
   meanInterarrivalMs,
   meanServiceTimeMs,
 } from './simjs-baseline.ts'
+import type { Sample } from './suites.ts'
 
 const buildLabSource = (to: string) => `import { lab, poisson, scenario } from 'orrery'
 export default lab({
@@ -50,9 +49,7 @@ handle('work', async (n: number) => {
   }
 }
 
-type Variant = 'facility' | 'messages' | 'direct' | 'directFull' | 'called' | 'calledFull'
-
-export async function benchmarkEngine(): Promise<BenchmarkResult[]> {
+export async function measure(): Promise<Sample> {
   const simjs = loadSimjs()
   const runFacility = createSimjsFacilityJob(simjs)
   const runMessages = createSimjsMessagingJob(simjs)
@@ -60,24 +57,12 @@ export async function benchmarkEngine(): Promise<BenchmarkResult[]> {
   const limits = { ...defaultRunLimits, traceRows: 4_000_000, payloadBytes: 1 << 29 }
   const run = (to: 'server' | 'client', rows: number) => () =>
     measureRunCpuMs(host, createQueueLab(to), 'queue', { rows, hash: createTraceHash(), limits })
-  const rate = await measureInterleaved<Variant>({
-    facility: () => measureCpuMs(async () => runFacility()),
-    messages: () => measureCpuMs(async () => runMessages()),
-    direct: run('server', 0),
-    directFull: run('server', limits.traceRows),
-    called: run('client', 0),
-    calledFull: run('client', limits.traceRows),
+  return measureInterleaved({
+    'queue-simjs': () => measureCpuMs(async () => runFacility()),
+    'calls-simjs': () => measureCpuMs(async () => runMessages()),
+    queue: run('server', 0),
+    'queue-traced': run('server', limits.traceRows),
+    calls: run('client', 0),
+    'calls-traced': run('client', limits.traceRows),
   })
-  const compare = (id: BenchmarkId, variant: Variant, base: Variant): BenchmarkResult => {
-    const ratio = rate.ratio(base, variant)
-    const value = `${Math.round(benchmarkCustomerCount / rate.median(variant))} k customers/s`
-    const baseline = `${Math.round(benchmarkCustomerCount / rate.median(base))} k/s in simjs`
-    return { id, value, baseline, ratio }
-  }
-  return [
-    compare('queue', 'direct', 'facility'),
-    compare('queue-traced', 'directFull', 'facility'),
-    compare('calls', 'called', 'messages'),
-    compare('calls-traced', 'calledFull', 'messages'),
-  ]
 }

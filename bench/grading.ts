@@ -1,67 +1,85 @@
-/** Measures grading with the app's supervisor, after a run of the lab as in its lesson. */
+/** Measures the first submission of a correct answer, in the app and on the command line. */
+import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { setTimeout } from 'node:timers/promises'
+import type { Page } from '@playwright/test'
+import type { ApiTransport } from '../app/contract/client.ts'
 import { buildAnswerCode } from '../app/exercise/exercise-files.ts'
-import type { LabFiles } from '../app/protocol/run-types.ts'
-import { createSupervisor, type Supervisor } from '../app/supervisor/supervisor.ts'
+import type { GradingDoneReport } from '../app/protocol/exercise-types.ts'
+import { createSupervisor } from '../app/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../workers/fork-lab-process.ts'
-import { listLabIds, readLabFiles } from '../workers/read-labs.ts'
-import { compareWithBaseline, measureBaselineJob } from './baselines.ts'
-import type { BenchmarkId } from './benchmark-list.ts'
-import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
+import { readLabFiles } from '../workers/read-labs.ts'
+import { createTemporaryFolder, timeCommand } from './command-line.ts'
+import { followLink, withDesktopApp } from './desktop-app.ts'
+import type { Sample } from './suites.ts'
 
-/** Grading all labs would take about 20 minutes. */
-const labStep = 6
-/** A longer grading is stopped. That does not change a median below this many simjs jobs. */
-const maxUnits = 16
+/** The first extension of each lab is graded. Only the second lab uses SQL. */
+const labs = ['circuit-breaker', 'caching']
+/** The time between opening an exercise and submitting the answer. */
+const workingMs = 6_000
 
-interface GradingTime {
-  readonly isWarmUp: boolean
-  readonly ms: number
+interface Answer {
+  readonly lab: string
+  readonly exercise: string
+  readonly code: Readonly<Record<string, string>>
 }
 
-async function timeSolutions(
-  supervisor: Supervisor,
-  lab: LabFiles,
-  maxMs: number,
-): Promise<GradingTime[]> {
-  const { lab: description, solutions = [], error } = await supervisor.describe(lab)
-  if (description === null) throw new Error(error?.message)
-  const { id: scenario, variant, seed } = description.scenarios[0]!
-  await supervisor.run({ lab, scenario, variant, seed, knobs: {}, history: true }).done
-  const times: GradingTime[] = []
-  for (const exercise of description.exercises) {
+async function createAnswers(): Promise<Answer[]> {
+  const fork = createLabProcessForker(path.resolve('out/workers/lab.process.js'), 'cold')
+  const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0 })
+  const answers: Answer[] = []
+  for (const id of labs) {
+    const lab = readLabFiles('patterns', id)
+    const { lab: description, solutions = [] } = await supervisor.describe(lab)
+    const exercise = description!.exercises.find(({ level }) => level === 'extension')!
     const { edits } = solutions.find((solution) => solution.exercise === exercise.id)!
-    const code = buildAnswerCode(lab.files, exercise, edits)
-    const startMs = performance.now()
-    const job = supervisor.grade({ lab, exercise: exercise.id, code })
-    const cancelStop = systemClock.after(maxMs, job.stop)
-    const { verdict } = await job.done
-    cancelStop()
-    const ms = performance.now() - startMs
-    if (!verdict.solved && ms < maxMs) throw new Error(`${lab.id} rejected ${exercise.id}.`)
-    times.push({ isWarmUp: exercise.level === 'warm-up', ms })
+    // An exact copy of the reference solution would need fewer runs than a learner's answer.
+    const files = Object.entries(buildAnswerCode(lab.files, exercise, edits))
+      .filter(([file]) => exercise.editable!.includes(file))
+      .map(([file, text]) => [file, `${text}\n// This is the learner's version.\n`])
+    answers.push({ lab: id, exercise: exercise.id, code: Object.fromEntries(files) })
   }
-  return times
+  supervisor.close()
+  return answers
 }
 
-export async function benchmarkGrading(): Promise<BenchmarkResult[]> {
-  const program = path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js')
-  const supervisor = createSupervisor({ fork: createLabProcessForker(program), clock: systemClock })
-  await setTimeout(8_000)
-  const unit = await measureBaselineJob('wall')
-  const folder = path.join(benchmarkRepoRoot, 'patterns')
-  const times: GradingTime[] = []
-  for (const id of listLabIds(folder).filter((_, index) => index % labStep === 0))
-    times.push(
-      ...(await timeSolutions(supervisor, readLabFiles(folder, id), maxUnits * unit.amount)),
-    )
-  supervisor.close()
-  const compare = (id: BenchmarkId, graded: readonly GradingTime[]) => {
-    const amount = median(graded.map(({ ms }) => ms))
-    const text = `${amount.toFixed(0)} ms, the median of ${graded.length}`
-    return compareWithBaseline(id, { amount, text }, unit)
+async function timeInApp(page: Page, answer: Answer): Promise<number> {
+  await followLink(page, `#${answer.lab}?exercise=${answer.exercise}`)
+  await page.locator('.view-line').first().waitFor()
+  await page.waitForTimeout(workingMs)
+  return page.evaluate(async (params) => {
+    const { orrery } = window as unknown as { orrery: ApiTransport }
+    const judged = new Promise<GradingDoneReport>((resolve) => {
+      orrery.receive(
+        (event, payload) => event === 'judged' && resolve(payload as GradingDoneReport),
+      )
+    })
+    const startMs = performance.now()
+    const response = await orrery.call('judgeExercise', params)
+    if ('failure' in response) throw new Error(JSON.stringify(response))
+    const { verdict } = await judged
+    if (!verdict.solved) throw new Error(`The answer was rejected: ${JSON.stringify(verdict)}`)
+    return performance.now() - startMs
+  }, answer)
+}
+
+function timeOnCommandLine({ lab, exercise, code }: Answer): number {
+  const folder = createTemporaryFolder()
+  for (const [file, text] of Object.entries(code)) {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true })
+    writeFileSync(path.join(folder, file), text)
   }
-  const warmUps = times.filter(({ isWarmUp }) => isWarmUp)
-  return [compare('grading-warm-up', warmUps), compare('grading-answer', times)]
+  return timeCommand('exercise', lab, exercise, '--code', folder, '--fail-on-violation')
+}
+
+export async function measure(): Promise<Sample> {
+  const answers = await createAnswers()
+  const sample = { 'grade-app': 0, 'grade-command': 0 }
+  await withDesktopApp(async (app) => {
+    const { page } = await app.launch({ isCold: false })
+    await page.locator('.figure-play').waitFor()
+    for (const answer of answers)
+      sample['grade-app'] += (await timeInApp(page, answer)) / labs.length
+  })
+  for (const answer of answers) sample['grade-command'] += timeOnCommandLine(answer) / labs.length
+  return sample
 }

@@ -7,24 +7,13 @@ import { defaultRunLimits, type RunLimits } from '../app/protocol/run-limits.ts'
 import type { LabFiles, RunSpec } from '../app/protocol/run-types.ts'
 import { isRunProblem } from '../workers/simulation/compile-lab.ts'
 import { SimulationRunner } from '../workers/simulation/simulation-runner.ts'
-import type { BenchmarkId } from './benchmark-list.ts'
-
-/** One row of the benchmark report. */
-export interface BenchmarkResult {
-  readonly id: BenchmarkId
-  readonly value: string
-  readonly baseline: string
-  /** The value divided by its baseline, which is measured in the same run. */
-  readonly ratio: number
-}
+import { median } from './statistics.ts'
 
 /** The number of measured rounds, which follow the JIT warm-up rounds. */
-const benchmarkRoundCount = 5
+const benchmarkRoundCount = 3
 const warmUpRounds = 2
 
-/** The repository root, from which the benchmark is started. */
-export const benchmarkRepoRoot = process.cwd()
-const out = (...parts: string[]) => path.join(benchmarkRepoRoot, 'out', ...parts)
+const out = (...parts: string[]) => path.resolve('out', ...parts)
 
 /** Creates a runner that uses the built realm and database image. */
 export async function createBenchmarkRunner(): Promise<SimulationRunner> {
@@ -47,11 +36,10 @@ export async function measureCpuMs(task: () => Promise<void>): Promise<number> {
 }
 
 /** The recording options of a measured run. */
-export interface BenchmarkRunSettings {
+interface BenchmarkRunSettings {
   readonly rows: number
   readonly hash: IncrementalHash | null
   readonly limits?: RunLimits
-  readonly seed?: number
 }
 
 /** Returns the CPU time of one run, from its first event to its fingerprint. */
@@ -59,23 +47,13 @@ export async function measureRunCpuMs(
   host: SimulationRunner,
   lab: LabFiles,
   scenario: string,
-  settings: BenchmarkRunSettings,
+  { rows, hash, limits = defaultRunLimits }: BenchmarkRunSettings,
 ): Promise<number> {
-  return (await measureRunWithEventCount(host, lab, scenario, settings)).ms
-}
-
-/** Returns the CPU time of one run and the number of events that it executed. */
-export async function measureRunWithEventCount(
-  host: SimulationRunner,
-  lab: LabFiles,
-  scenario: string,
-  { rows, hash, limits = defaultRunLimits, seed = 1 }: BenchmarkRunSettings,
-): Promise<{ ms: number; events: number }> {
   const prepared = await host.prepare({
     lab,
     variant: 'pattern',
     scenario,
-    seed,
+    seed: 1,
     knobs: {},
     limits,
   })
@@ -92,22 +70,17 @@ export async function measureRunWithEventCount(
   })
   if (isRunProblem(ready)) throw new Error(ready.message)
   const { sim } = ready.session
-  const ms = await measureCpuMs(async () => {
+  return measureCpuMs(async () => {
     await host.advance(ready.session)
     sim.recorder.fingerprint()
     if (sim.problem !== null) throw new Error(sim.problem.message)
   })
-  return { ms, events: sim.events }
-}
-
-export function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1]!
 }
 
 /** Measures the variants in rotation, so that machine load affects all of them equally. */
 export async function measureInterleaved<Name extends string>(
   variants: Readonly<Record<Name, () => Promise<number>>>,
-) {
+): Promise<Record<string, number>> {
   const samples = new Map<Name, number[]>()
   const names = Object.keys(variants) as Name[]
   for (let round = -warmUpRounds; round < benchmarkRoundCount; round++) {
@@ -116,10 +89,5 @@ export async function measureInterleaved<Name extends string>(
       if (round >= 0) samples.set(name, [...(samples.get(name) ?? []), ms])
     }
   }
-  return {
-    median: (name: Name) => median(samples.get(name)!),
-    /** Returns the median over all rounds of how many times faster `variant` is than `base`. */
-    ratio: (base: Name, variant: Name) =>
-      median(samples.get(base)!.map((ms, round) => ms / samples.get(variant)![round]!)),
-  }
+  return Object.fromEntries([...samples].map(([name, values]) => [name, median(values)]))
 }

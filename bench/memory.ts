@@ -3,9 +3,7 @@ import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { compareWithBaseline, measureEmptyProcess } from './baselines.ts'
-import type { BenchmarkId } from './benchmark-list.ts'
-import { type BenchmarkResult, benchmarkRepoRoot, median } from './measure.ts'
+import type { Sample } from './suites.ts'
 
 /** Creates a lab whose services each have a database and write one row per request. */
 function createLab(databases: number): LabFiles {
@@ -32,10 +30,7 @@ export default lab({
 
 /** Returns the resident memory of a new lab process after one run. */
 function measureMemoryMb(databases: number): Promise<number> {
-  const child = createLabProcessForker(
-    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
-    'cold',
-  )()
+  const child = createLabProcessForker(path.resolve('out', 'workers', 'lab.process.js'), 'cold')()
   const spec = {
     lab: createLab(databases),
     variant: 'pattern',
@@ -60,17 +55,10 @@ function measureMemoryMb(databases: number): Promise<number> {
   })
 }
 
-export async function benchmarkMemory(): Promise<BenchmarkResult[]> {
-  const singleSamples: number[] = []
-  const quadrupleSamples: number[] = []
-  for (let i = 0; i < 3; i++) {
-    singleSamples.push(await measureMemoryMb(1))
-    quadrupleSamples.push(await measureMemoryMb(4))
+export async function measure(): Promise<Sample> {
+  const singleMb = await measureMemoryMb(1)
+  return {
+    'memory-process': singleMb,
+    'memory-database': ((await measureMemoryMb(4)) - singleMb) / 3,
   }
-  const singleMb = median(singleSamples)
-  const additionalMb = (median(quadrupleSamples) - singleMb) / 3
-  const empty = measureEmptyProcess()
-  const compare = (id: BenchmarkId, mb: number): BenchmarkResult =>
-    compareWithBaseline(id, { amount: mb, text: `${mb.toFixed(0)} MB` }, empty)
-  return [compare('memory-process', singleMb), compare('memory-database', additionalMb)]
 }

@@ -1,87 +1,110 @@
-/** Formats measurements for the terminal and for `docs/benchmarks.md`. */
-import { type Benchmark, benchmarksBySuite, suiteNames } from './benchmark-list.ts'
-import {
-  budgetMargin,
-  computeBudget,
-  type Measurement,
-  type Measurements,
-  meetsLimit,
-} from './measurements.ts'
+/** Formats results for the terminal and for the manual, and stores them. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { median } from './statistics.ts'
+import { goalCommit, type Row, type Sample, suites } from './suites.ts'
+
+export interface SuiteResult {
+  readonly environment: string
+  readonly wasBusy: boolean
+  readonly samples: readonly Sample[]
+  /** The samples of the other build, from the same rounds. */
+  readonly against: { readonly commit: string; readonly samples: readonly Sample[] } | null
+}
+type StoredResults = Readonly<Record<string, SuiteResult>>
 
 export const benchmarksPage = 'docs/benchmarks.md'
-const startMarker = '<!-- `npm run bench -- --write` generates the text up to the next comment. -->'
-const endMarker = '<!-- The generated text ends here. -->'
+const resultsFile = 'bench/measurements.json'
 
-type Row = readonly [Benchmark, Measurement]
-
-function formatLimit(row: Row, limit: number | null, missed: string): string {
-  if (limit === null) return 'None'
-  const text = `${row[0].better === 'higher' ? '≥' : '≤'} ${limit}`
-  return meetsLimit(...row, limit) ? text : `${text} ${missed}`
+/** Formats the median, followed by the range if there are several values. */
+function formatValues(values: readonly number[], digits: number, unit = ''): string {
+  const format = (value: number) =>
+    value.toLocaleString('en-US', { minimumFractionDigits: digits, maximumFractionDigits: digits })
+  const range = ` (${format(Math.min(...values))} to ${format(Math.max(...values))})`
+  return `${format(median(values))}${unit}${values.length > 1 ? range : ''}`
 }
 
-export function formatTerminalRow(...row: Row): string {
-  const [{ title, goal }, { value, baseline, ratio }] = row
-  const budget = formatLimit(row, computeBudget(...row), 'MISSED')
-  const limits = `budget ${budget}, goal ${formatLimit(row, goal, 'MISSED').replace('None', 'none')}`
-  return `${title}\n    ${value} against ${baseline}: ratio ${ratio}, ${limits}`
+/** A goal is met or missed only if several rounds on an idle machine agree. */
+function judgeGoal(goal: number, ratios: readonly number[], wasBusy: boolean): string {
+  const metCount = ratios.filter((ratio) => ratio <= goal).length
+  if (wasBusy || ratios.length < 2 || (metCount > 0 && metCount < ratios.length))
+    return 'inconclusive'
+  return metCount > 0 ? 'met' : 'missed'
 }
 
-function formatTableRow(suite: string, row: Row): string {
-  const [{ title, goal }, { value, baseline, ratio }] = row
-  const limits = [computeBudget(...row), goal].map((limit) =>
-    formatLimit(row, limit, '**(missed)**'),
-  )
-  return `| ${[`\`${suite}\``, title, value, baseline, ratio, ...limits].join(' | ')} |`
-}
-
-/** Returns how many budgets and goals the rows meet, as a sentence. */
-export function summarize(rows: readonly Row[]): string {
-  const budgets = rows.filter((row) => meetsLimit(...row, computeBudget(...row))).length
-  const withGoal = rows.filter(([{ goal }]) => goal !== null)
-  const goals = withGoal.filter((row) => meetsLimit(...row, row[0].goal!)).length
-  return `The results meet ${budgets} of ${rows.length} budgets and ${goals} of ${withGoal.length} goals.`
-}
-
-/** Returns one list item for each environment, with the suites that were measured in it. */
-function listEnvironments(measurements: Measurements): string[] {
-  const suitesByText = new Map<string, string[]>()
-  for (const suite of suiteNames) {
-    const measured = measurements[suite]
-    if (measured === undefined) continue
-    const warning = measured.wasBusy ? ' **The machine was busy, so these are provisional.**' : ''
-    const text = `${measured.environment}.${warning}`
-    suitesByText.set(text, [...(suitesByText.get(text) ?? []), `\`${suite}\``])
+function formatCells(
+  { id, unit, baseline, goal }: Row,
+  { samples, against, wasBusy }: SuiteResult,
+) {
+  const values = samples.map((sample) => sample[id]!)
+  const divideBy = (others: readonly Sample[], key: string) =>
+    values.map((value, round) => value / others[round]![key]!)
+  const comparison = baseline
+    ? `, ${formatValues(divideBy(samples, baseline.id), 2)} times that of ${baseline.name}`
+    : ''
+  const ratios = against ? divideBy(against.samples, id) : []
+  const hasGoal = goal !== undefined && against?.commit === goalCommit
+  return {
+    value: formatValues(values, 0, ` ${unit ?? 'ms'}`) + comparison,
+    ratio: against ? formatValues(ratios, 2) : '',
+    goal: hasGoal ? `${goal}, ${judgeGoal(goal, ratios, wasBusy)}` : '',
   }
-  return [...suitesByText].map(
-    ([text, suites]) =>
-      `- ${suites.length === suiteNames.length ? 'All suites' : suites.join(', ')}: ${text}`,
-  )
 }
 
-/** Returns the page with its generated part replaced. */
-export function updatePage(page: string, measurements: Measurements): string {
-  const [start, end] = [page.indexOf(startMarker), page.indexOf(endMarker)]
-  if (start < 0 || end < start) {
-    throw new Error(`${benchmarksPage} must contain these lines:\n${startMarker}\n${endMarker}`)
-  }
-  const rows = suiteNames.flatMap((suite) =>
-    benchmarksBySuite[suite].flatMap((benchmark) => {
-      const measurement = measurements[suite]?.results[benchmark.id]
-      return measurement ? [{ suite, row: [benchmark, measurement] as const }] : []
-    }),
-  )
-  const lines = [
-    startMarker,
-    '',
-    `Each budget allows a ratio that is ${budgetMargin} times worse than its reference measurement.`,
-    summarize(rows.map(({ row }) => row)),
-    '',
-    ...listEnvironments(measurements),
-    '',
-    '| Suite | Benchmark | Result | Baseline | Ratio | Budget | Goal |',
-    '|---|---|---|---|---:|---|---|',
-    ...rows.map(({ suite, row }) => formatTableRow(suite, row)),
+export function formatTerminalRow(row: Row, result: SuiteResult): string {
+  const { value, ratio, goal } = formatCells(row, result)
+  const details = [
+    value,
+    ratio && `ratio to ${result.against?.commit}: ${ratio}`,
+    goal && `goal: ${goal}`,
   ]
-  return `${page.slice(0, start)}${lines.join('\n')}\n\n${page.slice(end)}`
+  return `  ${row.title}\n    ${details.filter(Boolean).join('; ')}`
+}
+
+function formatPageRow(suite: string, row: Row, result: SuiteResult | undefined): string {
+  // On a busy machine, an elapsed time mostly measures the other programs.
+  const isShown = result !== undefined && !(result.wasBusy && row.unit === undefined)
+  const { value, ratio, goal } = isShown
+    ? formatCells(row, result)
+    : { value: 'Not measured on an idle machine', ratio: '', goal: '' }
+  const note = isShown && result.wasBusy ? ', on a busy machine' : ''
+  return `| \`${suite}\` | ${row.title} | ${value}${note} | ${ratio} | ${goal || (row.goal ?? '')} |`
+}
+
+function listConditions(results: StoredResults): string[] {
+  const namesByText = new Map<string, string[]>()
+  for (const [name, { samples, against, environment, wasBusy }] of Object.entries(results)) {
+    const rounds = samples.length === 1 ? '1 round' : `${samples.length} rounds`
+    const text = `${rounds}${against ? ` against ${against.commit}` : ''} on ${wasBusy ? 'a busy' : 'an idle'} machine with ${environment}`
+    namesByText.set(text, [...(namesByText.get(text) ?? []), `\`${name}\``])
+  }
+  return [...namesByText].map(([text, names]) => `- ${names.join(', ')}: ${text}.`)
+}
+
+/** Replaces the text between the page's two comments. */
+export function updatePage(page: string, results: StoredResults): string {
+  const lines = [
+    '| Suite | Benchmark | Result | Ratio | Goal |',
+    '|---|---|---|---|---|',
+    ...suites.flatMap(({ name, rows }) =>
+      rows.map((row) => formatPageRow(name, row, results[name])),
+    ),
+    '',
+    ...listConditions(results),
+  ]
+  return page.replace(/-->.*?<!--/s, () => `-->\n\n${lines.join('\n').trim()}\n\n<!--`)
+}
+
+export function readResults(root: string): StoredResults {
+  return JSON.parse(readFileSync(path.join(root, resultsFile), 'utf8'))
+}
+
+/** Keeps the results of the other suites. */
+export function storeResult(root: string, suite: string, result: SuiteResult): void {
+  const round = (_: string, value: unknown) =>
+    typeof value === 'number' ? Number(value.toFixed(1)) : value
+  const results = { ...readResults(root), [suite]: result }
+  writeFileSync(path.join(root, resultsFile), `${JSON.stringify(results, round, 2)}\n`)
+  const page = path.join(root, benchmarksPage)
+  writeFileSync(page, updatePage(readFileSync(page, 'utf8'), readResults(root)))
 }

@@ -13,6 +13,7 @@ import { guardSupervisorWithConsent } from './consent/require-consent.ts'
 import { createApiHandlers } from './handlers/create-handlers.ts'
 import type { DesktopHandlers } from './handlers/desktop.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
+import type { LoadedLab } from './labs/lab-folders.ts'
 import { LabRepository } from './labs/lab-repository.ts'
 import { readRecordedRun } from './labs/recorded-runs.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
@@ -30,6 +31,7 @@ export interface BackendOptions {
   readonly descriptionsFile?: string
   /** The runs that the build recorded. */
   readonly recordedRunsFolder?: string
+  readonly preloadedLabs?: Promise<readonly LoadedLab[]>
   readonly commitFile?: string
   readonly fork: () => LabProcess
   /** The directory of the PostgreSQL server that an installer includes. */
@@ -59,7 +61,9 @@ export function startBackend(options: BackendOptions): OrreryBackend {
     fork: options.fork,
     clock: systemClock,
     idleMs: idleReleaseMs,
-    findRecordedRun: usesRecordedRuns ? (spec) => readRecordedRun(recordedRunsFolder, spec) : null,
+    findRecordedRun: usesRecordedRuns
+      ? (spec) => readRecordedRun(recordedRunsFolder, spec, options.bundledPostgres)
+      : null,
   })
   const files = new UserFiles(dataFolder, dispatcher.broadcast)
   const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)
@@ -84,7 +88,7 @@ export function startBackend(options: BackendOptions): OrreryBackend {
   const supervisor = guardSupervisorWithConsent(unguarded, consent)
   if (options.descriptionsFile !== undefined)
     catalogue.loadPrebuiltDescriptions(options.descriptionsFile)
-  catalogue.preload()
+  if (options.preloadedLabs !== undefined) catalogue.preload(options.preloadedLabs)
   const { commitFile } = options
   const { electron, chrome, node } = process.versions
   const about = {

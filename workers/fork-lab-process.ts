@@ -28,13 +28,15 @@ process.once('exit', () => {
 /**
  * Returns a function that forks the built `lab.process.js`. A child has an empty environment and no
  * stdin, and its stderr is captured. A warm process starts PostgreSQL before its first command.
+ * `env` determines which servers the child finds.
  */
 export function createLabProcessForker(
   program: string,
   startMode: 'warm' | 'cold' = 'warm',
+  env: NodeJS.ProcessEnv = process.env,
 ): () => LabProcess {
   return () => {
-    const machine = formatMachineInfoArg(process.env, path.delimiter, os.tmpdir())
+    const machine = formatMachineInfoArg(env, path.delimiter, os.tmpdir())
     const child = fork(program, startMode === 'cold' ? ['--cold', machine] : [machine], {
       serialization: 'advanced',
       execArgv: [...labProcessFlags],

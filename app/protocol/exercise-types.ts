@@ -9,7 +9,7 @@ import type {
   WrongAnswer,
 } from '../sdk/orrery.d.ts'
 import type { PrintedOutput } from '../trace/printed-output.ts'
-import type { RaceTestSummary } from './race-types.ts'
+import type { RaceCandidate, RaceTestSummary } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
 import type { LabFiles, RunProblem } from './run-types.ts'
 import type { Story } from './story-types.ts'
@@ -69,7 +69,14 @@ export interface ExerciseSubmission {
   /** The number of processes that grading may use, which cannot affect the verdict. Defaults to 1. */
   readonly processes?: number
   /** Set for a job that only executes a share of the runs for another job. It has no verdict. */
-  readonly assists?: { readonly index: number; readonly of: number }
+  readonly assists?: {
+    readonly index: number
+    readonly of: number
+    /** If this is set, the job executes these race tests instead of the trials. */
+    readonly races?: readonly RaceCandidate[] | undefined
+  }
+  /** Set if the verdict will be discarded, in which case races are not tested. */
+  readonly isPreparation?: boolean
 }
 
 /** The result of measuring a submission against one of the exercise's targets. */

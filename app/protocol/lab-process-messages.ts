@@ -5,6 +5,7 @@
 import type { TracePart } from '../trace/format.ts'
 import type { ExerciseSubmission, GradingDoneReport } from './exercise-types.ts'
 import type { LabDescribedReport } from './lab-description.ts'
+import type { RaceCandidate } from './race-types.ts'
 import type { LabFiles, RunDoneReport, RunPosition, RunProgress, RunSpec } from './run-types.ts'
 import type { SqlQueryCommand, SqlQueryDoneReport } from './sql-query.ts'
 import type { SweepDoneReport, SweepProgress, SweepSpec } from './sweep-types.ts'
@@ -49,8 +50,8 @@ export type LabProcessReport =
   | SweepProgress
   | SweepDoneReport
   | SharedGradingRun
-  /** The grading process needs no more results from its assistants. */
-  | { readonly type: 'trials-done'; readonly run: number }
+  /** The grading process needs no more results from its assistants, except for these races. */
+  | { readonly type: 'trials-done'; readonly run: number; readonly races: readonly RaceCandidate[] }
   | GradingDoneReport
   | LabDescribedReport
   | SqlQueryDoneReport

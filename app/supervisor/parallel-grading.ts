@@ -5,6 +5,7 @@
  */
 import type { ExerciseSubmission } from '../protocol/exercise-types.ts'
 import type { LabProcessReport, SharedGradingRun } from '../protocol/lab-process-messages.ts'
+import type { RaceCandidate } from '../protocol/race-types.ts'
 
 /** Each process has its own databases, so the count is limited to suit a small machine. */
 const maxProcesses = 8
@@ -29,25 +30,26 @@ export function gradeInParallel<Job extends { readonly id: number; stop(): void 
   /** Null until assistants have started or are no longer useful. */
   let assistants: Job[] | null = null
   let progressAtMs = now()
-  const startAssistants = (remainingRuns: number) => {
-    const remainingMs = remainingRuns * (now() - progressAtMs)
-    progressAtMs = now()
-    const count = Math.floor(
-      Math.min(maxAssistants, remainingRuns / 2, remainingMs / minWorkPerAssistantMs),
-    )
-    if (count < 1) return
-    assistants = Array.from({ length: count }, (_, index) =>
-      start({ ...spec, assists: { index, of: count } }, (report) => {
+  const startAssistants = (count: number, races?: readonly RaceCandidate[]) =>
+    Array.from({ length: count }, (_, index) =>
+      start({ ...spec, assists: { index, of: count, races } }, (report) => {
         if (report.type === 'shared-run') share({ ...report, run: grader.id })
       }),
     )
-  }
-  const grader = start(spec, (report) => {
-    if (report.type === 'sweep-progress' && assistants === null)
-      startAssistants(report.total - report.done)
+  const grader: Job = start(spec, (report) => {
+    if (report.type === 'sweep-progress' && assistants === null) {
+      const remainingRuns = report.total - report.done
+      const remainingMs = remainingRuns * (now() - progressAtMs)
+      progressAtMs = now()
+      const count = Math.min(maxAssistants, remainingRuns / 2, remainingMs / minWorkPerAssistantMs)
+      if (count >= 1) assistants = startAssistants(Math.floor(count))
+    }
     if (report.type === 'trials-done' || report.type === 'judged') {
-      for (const assistant of assistants ?? []) assistant.stop()
-      assistants = []
+      const stopped = assistants ?? []
+      for (const assistant of stopped) assistant.stop()
+      // There are few race tests, and each process needs its own server, so one assistant suffices.
+      const races = report.type === 'trials-done' ? report.races : []
+      assistants = stopped.length > 0 && races.length > 2 ? startAssistants(1, races) : []
     }
     listener(report)
   })

@@ -662,3 +662,49 @@ describe('stopping jobs', () => {
     expect(processes).toHaveLength(1)
   })
 })
+
+describe('grading', () => {
+  const submission = { lab: spec.lab, exercise: 'tidy', code: {}, processes: 2 }
+
+  function startGrading(firstRunMs: number) {
+    const { clock, processes, supervisor } = setUp({ spares: 0 })
+    const { id: run } = supervisor.grade(submission)
+    processes[0]!.report({ type: 'ready' })
+    clock.pass(firstRunMs)
+    processes[0]!.report({ type: 'sweep-progress', run, done: 1, total: 40, violations: 0 })
+    processes[1]?.report({ type: 'ready' })
+    return processes
+  }
+
+  test('starts no assistant for a short job', () => {
+    expect(startGrading(10)).toHaveLength(1)
+  })
+
+  test('forwards the results of an assistant, and stops it if the grading process exits', () => {
+    const [grader, assistant] = startGrading(100)
+    assistant!.report({ type: 'shared-run', run: 2, key: 'last', result: 7 })
+    expect(grader!.sent.at(-1)).toEqual({ type: 'shared-run', run: 1, key: 'last', result: 7 })
+    grader!.exit({ code: 1, signal: null, stderr: '' })
+    expect(assistant!.sent.at(-1)).toEqual({ type: 'stop', run: 2 })
+  })
+
+  test('stops the preparation of an exercise when its submission arrives', () => {
+    const { clock, processes, supervisor } = setUp()
+    processes[0]!.report({ type: 'ready' })
+    supervisor.prepareGrading(submission)
+    clock.pass(2_000)
+    supervisor.grade(submission)
+    expect(processes[0]!.sent).toMatchObject([{ spec: { isPreparation: true } }, { type: 'stop' }])
+  })
+})
+
+test('a recorded run ends without a process, which then prepares its lab', async () => {
+  const { clock, processes, supervisor } = setUp({
+    findRecordedRun: () => ({ trace: [], done: done(99) }),
+  })
+  const job = supervisor.run(spec)
+  expect([await job.done, processes]).toEqual([done(job.id), []])
+  clock.pass(500)
+  processes[0]!.report({ type: 'ready' })
+  expect(processes[0]!.sent).toMatchObject([{ type: 'run', spec }])
+})

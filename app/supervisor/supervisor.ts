@@ -43,6 +43,8 @@ const maxRepeatedMs = 3_000
 
 /** A recorded run is executed after this delay, in which the window draws it. */
 const prepareRecordedAfterMs = 500
+/** The editor of an exercise has loaded by then. */
+const prepareGradingAfterMs = 2_000
 /** With recorded runs, the first page needs no process, so the window gets the CPU first. */
 const startupDelayMs = 2_000
 
@@ -101,6 +103,11 @@ export interface Supervisor {
    * It does nothing while there is a job, and any new job stops it.
    */
   prepare(spec: RunSpec): void
+  /**
+   * Executes the trials of an exercise's reference solution after a short delay, so that a later
+   * submission needs only its own runs. Like `prepare`, it gives way to every job.
+   */
+  prepareGrading(solution: ExerciseSubmission): void
   /** Queries finished run `of`, which was started with `spec`. The promise always resolves. */
   query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult>
   /** Kills every process. Unfinished jobs resolve as stopped. */
@@ -228,6 +235,19 @@ class ProcessSupervisor implements Supervisor {
     if (this.#closed || this.#isBusy()) return
     this.#preparation = new LabProcessJob({ type: 'run', run: this.#nextRun++, spec }, () => {})
     this.#assign(this.#preparation)
+  }
+
+  prepareGrading(solution: ExerciseSubmission): void {
+    const spec = { ...solution, isPreparation: true }
+    this.#cancelPreparationTimer()
+    if (this.#closed) return
+    this.#cancelPreparationTimer = this.#options.clock.after(prepareGradingAfterMs, () => {
+      if (this.#isBusy()) return
+      const job = new LabProcessJob({ type: 'judge', run: this.#nextRun++, spec }, () => {})
+      this.#preparation = job
+      this.#assign(job)
+      void job.done.then(() => this.#restartIdleTimer())
+    })
   }
 
   query(of: number, spec: RunSpec, question: SqlQueryRequest): Promise<SqlQueryResult> {
@@ -373,7 +393,7 @@ class ProcessSupervisor implements Supervisor {
     if (job === null || ('run' in report && report.run !== job.run)) return
     if (isFinalJobReport(report)) {
       if (report.type === 'done') slot.runIds.add(report.run)
-      if (job.setupKey !== null && job.stopping === null)
+      if (job.setupKey !== null && (job.stopping === null || job.kind === 'judge'))
         slot.setupKeys = [...new Set([job.setupKey, ...slot.setupKeys])].slice(0, maxSetupKeys)
       this.#release(slot, didJobEndCleanly(report))
       job.finish(report)

@@ -58,6 +58,10 @@ export function guardSupervisorWithConsent(
       check(spec)
       supervisor.prepare(spec)
     },
+    prepareGrading: (solution) => {
+      check(solution)
+      supervisor.prepareGrading(solution)
+    },
     close: () => supervisor.close(),
   }
 }

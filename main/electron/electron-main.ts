@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util'
 import { app, session } from 'electron'
 import { version } from '../../package.json' with { type: 'json' }
 import { acquireInstanceLock } from '../instance-lock.ts'
+import { preloadLabs } from '../labs/preload-labs.ts'
 import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
 import { startBackend } from '../start-backend.ts'
 import { indexStaticAssets } from '../static-assets.ts'
@@ -89,6 +90,7 @@ async function start(): Promise<void> {
     dataFolder,
     patternsFolder: paths.patterns,
     descriptionsFile: paths.descriptions,
+    preloadedLabs: preloadLabs(paths),
     recordedRunsFolder: paths.recordedRuns,
     fork: createUtilityProcessFactory(paths.labProcess, paths.postgres),
     bundledPostgres: paths.postgres,

@@ -2,7 +2,7 @@ import type { ApiParams } from '../../app/contract/api.ts'
 import type { ApiHandlers } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { exerciseMethods } from '../../app/contract/exercises.ts'
-import { resolveStartingCode } from '../../app/exercise/exercise-files.ts'
+import { buildAnswerCode, resolveStartingCode } from '../../app/exercise/exercise-files.ts'
 import { PatchError } from '../../app/exercise/parse-patch.ts'
 import { diffExerciseEdits } from '../../app/exercise/solution-diff.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
@@ -78,6 +78,11 @@ export function createExerciseHandlers(
       const changes = reportPatchErrors(() =>
         diffExerciseEdits(resolveStartingCode(shipped.files, described).files, solution.edits),
       )
+      // Solve requests the solution when it opens an exercise, so a submission is likely to follow.
+      if (described.editable && !workspace.lab.own && !process.env.ORRERY_COLD) {
+        const code = buildAnswerCode(shipped.files, described, solution.edits)
+        supervisor.prepareGrading({ lab: shipped, exercise, code })
+      }
       return { changes, answer: solution.answer }
     },
     markExercise: ({ lab, revision, exercise, solved }) =>

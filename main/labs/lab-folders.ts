@@ -1,6 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { setImmediate } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Challenge } from '../../app/challenge/challenge-library.ts'
 import { isBackupName } from '../../app/contract/data-folder-paths.ts'
@@ -56,13 +55,9 @@ export class LabFolderReader {
     return this.#listIds().flatMap((id) => (isFresh && this.#cache.get(id)) || this.read(id) || [])
   }
 
-  /** Parses the labs in advance, yielding to the event loop between them. */
-  async preload(): Promise<void> {
+  addPreloaded(labs: readonly LoadedLab[]): void {
     this.#preloadedUntilMs = performance.now() + startupMs
-    for (const id of this.#listIds()) {
-      await setImmediate()
-      if (!this.#cache.has(id)) this.read(id)
-    }
+    for (const lab of labs) if (!this.#cache.has(lab.id)) this.#cache.set(lab.id, lab)
   }
 
   /** Returns null if the lab does not exist. */

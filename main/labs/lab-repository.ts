@@ -53,6 +53,7 @@ export class LabRepository {
   readonly #cache: Map<string, LabDescription>
   /** The descriptions that the build precomputed, by content hash. */
   #prebuilt: ReadonlyMap<string, LabDescription> = new Map()
+  #preloading: Promise<void> | undefined
   readonly #inFlight = new Map<string, Promise<LabDescriptionResult>>()
   /** The content hash of the last description of each custom lab. */
   readonly #lastHashByLab = new Map<string, string>()
@@ -90,6 +91,7 @@ export class LabRepository {
 
   /** Lists all current labs, including those with errors. */
   async listLabs(): Promise<OrderedLabList> {
+    await this.#preloading
     const customLabs = this.#listCustomLabs()
     // Custom labs are left out of the ordering so that they do not affect the order of shipped
     // labs.
@@ -119,10 +121,9 @@ export class LabRepository {
     }
   }
 
-  /** Preloads labs while the window opens, because its first request lists them all. */
-  preload(): void {
-    // A read error is reported later, when the lab is requested.
-    this.#shippedLabs.preload().catch(() => {})
+  /** Accepts labs that are read while the window opens, because its first request lists them all. */
+  preload(labs: Promise<readonly LoadedLab[]>): void {
+    this.#preloading = labs.then((loaded) => this.#shippedLabs.addPreloaded(loaded))
     void this.glossary()
   }
 

@@ -10,20 +10,20 @@ import { createSupervisor } from '../../app/supervisor/supervisor.ts'
 import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
 import { resolveInstallPaths } from '../storage/paths.ts'
 import { LabRepository } from './lab-repository.ts'
-import { getRecordedRunName, recordRun } from './recorded-runs.ts'
+import { findServerVersion, getRecordedRunName, recordRun } from './recorded-runs.ts'
 
 const paths = resolveInstallPaths(path.dirname(fileURLToPath(import.meta.url)))
 const folder = paths.recordedRuns
-// A run on a PostgreSQL server depends on the user's computer. These variables hide every server,
-// so such a run fails here and is not recorded.
-Object.assign(process.env, {
-  ORRERY_POSTGRES: '',
-  ORRERY_SYSTEM_POSTGRES: '0',
-  XDG_CACHE_HOME: folder,
-  HOME: folder,
-})
-const fork = createLabProcessForker(paths.labProcess, 'cold')
-const supervisor = createSupervisor({ fork, clock: systemClock, spares: 0 })
+const startSupervisor = (env: NodeJS.ProcessEnv) =>
+  createSupervisor({
+    fork: createLabProcessForker(paths.labProcess, 'cold', env),
+    clock: systemClock,
+    spares: 0,
+  })
+const supervisor = startSupervisor(process.env)
+// A run that succeeds without a PostgreSQL server is valid on every computer.
+const withoutServer = startSupervisor({ ORRERY_POSTGRES: folder })
+const serverVersion = findServerVersion()
 const catalogue = new LabRepository(paths.patterns, paths.descriptions, (lab) =>
   supervisor.describe(lab),
 )
@@ -33,8 +33,12 @@ for (const lab of (await catalogue.listLabs()).labs) {
   const description = catalogue.getCachedDescription(lab)
   for (const run of description ? listOpeningRuns(lab.note.markdown, description) : []) {
     const spec = { lab: lab.files, ...run, history: true }
-    if (!outdated.delete(getRecordedRunName(spec))) await recordRun(supervisor, folder, spec)
+    if (outdated.delete(getRecordedRunName(spec))) continue
+    const isRecorded = await recordRun(withoutServer, folder, spec, null)
+    if (!isRecorded && serverVersion !== null)
+      await recordRun(supervisor, folder, spec, serverVersion)
   }
 }
 for (const name of outdated) rmSync(path.join(folder, name), { recursive: true })
 supervisor.close()
+withoutServer.close()

@@ -5,13 +5,16 @@
  */
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
 import path from 'node:path'
 import { deserialize, serialize } from 'node:v8'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { stringifyLosslessJson } from '../../app/formats/lossless-json.ts'
 import type { RunSpec } from '../../app/protocol/run-types.ts'
+import { readMachineInfo } from '../../app/supervisor/machine-info.ts'
 import type { RecordedRun, Supervisor } from '../../app/supervisor/supervisor.ts'
 import type { TracePart } from '../../app/trace/format.ts'
+import { findMachinePostgres } from '../../workers/postgres/server/managed-installation.ts'
 import { hashLabCode } from './lab-repository.ts'
 
 /** Every setting is part of the name, unless it has the same effect as its absence. */
@@ -23,29 +26,59 @@ export function getRecordedRunName({ lab, ...settings }: RunSpec): string {
   return `${createHash('sha256').update(inputs).digest('hex')}.bin`
 }
 
-/** Returns null if the run was not recorded or its file is damaged. */
-export function readRecordedRun(folder: string, spec: RunSpec): RecordedRun | null {
+interface StoredRun extends RecordedRun {
+  /** The version of the PostgreSQL server that the run used, or null if it needs none. */
+  readonly serverVersion: string | null
+}
+
+export function findServerVersion(bundledPostgres?: string): string | null {
+  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
+  return findMachinePostgres(machine)?.version ?? null
+}
+
+/** Returns null if the run was not recorded, its file is damaged, or its server is not this one. */
+export function readRecordedRun(
+  folder: string,
+  spec: RunSpec,
+  bundledPostgres?: string,
+): RecordedRun | null {
+  let stored: StoredRun
   try {
-    const bytes = gunzipSync(readFileSync(path.join(folder, getRecordedRunName(spec))))
-    return deserialize(bytes) as RecordedRun
+    stored = deserialize(gunzipSync(readFileSync(path.join(folder, getRecordedRunName(spec)))))
   } catch {
     return null
   }
+  const { trace, done, serverVersion } = stored
+  if (serverVersion !== null && serverVersion !== findServerVersion(bundledPostgres)) return null
+  // The arrays are views of the whole file, which Electron would otherwise send with each of them.
+  return {
+    trace: trace.map((part) => ({
+      ...part,
+      columns: new Uint8Array(part.columns),
+      payloads: part.payloads.map(({ at, bytes }) => ({ at, bytes: new Uint8Array(bytes) })),
+    })),
+    done: { ...done, messages: new Uint8Array(done.messages ?? []) },
+  }
 }
 
-/** Executes a run, and stores it unless it has an error. */
+/** Executes a run and stores it. Returns false and stores nothing if the run has an error. */
 export async function recordRun(
   supervisor: Supervisor,
   folder: string,
   spec: RunSpec,
-): Promise<void> {
+  serverVersion: string | null,
+): Promise<boolean> {
   const trace: TracePart[] = []
   const done = await supervisor.run(spec, (report) => {
     if (report.type === 'trace') trace.push(report)
   }).done
-  if (done.result.error !== null) return
+  if (done.result.error !== null) return false
   const file = path.join(folder, getRecordedRunName(spec))
   mkdirSync(folder, { recursive: true })
-  writeFileSync(`${file}.tmp`, gzipSync(serialize({ trace, done } satisfies RecordedRun)))
+  writeFileSync(
+    `${file}.tmp`,
+    gzipSync(serialize({ trace, done, serverVersion } satisfies StoredRun)),
+  )
   renameSync(`${file}.tmp`, file)
+  return true
 }

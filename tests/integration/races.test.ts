@@ -3,9 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
+import type { LabProcessReport } from '../../app/protocol/lab-process-messages.ts'
+import type { RaceCandidate } from '../../app/protocol/race-types.ts'
 import type { SweepSpec } from '../../app/protocol/sweep-types.ts'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
 import { sweepAndShrink } from '../../app/supervisor/sweep-and-shrink.ts'
+import { formatPassedRaceKey } from '../../workers/simulation/grading-runs.ts'
 import { installedPostgresBinaries } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor, runOrreryCliIn } from '../support/build.ts'
 
@@ -152,6 +155,24 @@ describe.runIf(installedPostgresBinaries !== null)('with a server', () => {
     const { failed } = await grade('lock', racy)
     expect(failed).toMatchObject({ check: 'no deposit is lost', faults: [overlap] })
     expect(await grade('lock', locked)).toMatchObject({ solved: true, races: { runs: 3 } })
+  })
+
+  test('an assistant shares only the race tests that pass', async () => {
+    const assist = async (code: string) => {
+      const spec = { lab, exercise: 'lock', seeds: 1, code: { 'wallet.ts': code } }
+      const races: RaceCandidate[] = []
+      const keys: string[] = []
+      const listen = (report: LabProcessReport) => {
+        if (report.type === 'trials-done') races.push(...report.races)
+        if (report.type === 'shared-run') keys.push(report.key)
+      }
+      const { failed } = (await supervisor.grade(spec, listen).done).verdict
+      await supervisor.grade({ ...spec, assists: { index: 0, of: 1, races } }, listen).done
+      return { keys, failed }
+    }
+    expect((await assist(locked)).keys).toHaveLength(3)
+    const { keys, failed } = await assist(racy)
+    expect(keys).not.toContain(formatPassedRaceKey(failed!))
   })
 
   test('verify finds the race, and a saved failure replays', { tags: 'slow' }, async () => {

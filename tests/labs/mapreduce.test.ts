@@ -1,6 +1,6 @@
 /**
  * Verifies that MapReduce on real threads produces the single-threaded result whichever process
- * crashes. Timing depends on the machine, so the speedup is measured in `bench/`.
+ * crashes. Timing depends on the machine, so the speedup is not tested.
  */
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'

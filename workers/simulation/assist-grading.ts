@@ -3,6 +3,7 @@
  * the first run and this one with the last, so they repeat little work and neither has to wait.
  */
 import { planOtherScenarios } from '../../app/exercise/plan-grading-runs.ts'
+import type { RaceCandidate } from '../../app/protocol/race-types.ts'
 import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type { LabSpec } from '../../app/sdk/orrery.d.ts'
 import { isRunProblem } from './compile-lab.ts'
@@ -13,6 +14,8 @@ import {
 } from './grading-run-executor.ts'
 import {
   addFaults,
+  createRaceTester,
+  formatPassedRaceKey,
   type GradingPlan,
   GradingRuns,
   listDefaultFaultBaselines,
@@ -28,6 +31,7 @@ export async function assistGrading(
   plan: GradingPlan,
 ): Promise<RunProblem | null> {
   const { spec, exercise, trials } = plan
+  if (spec.assists!.races !== undefined) return assistRaceTests(job, plan, spec.assists!.races)
   const runs = new GradingRuns(job, plan)
   let position = 0
   const takeTurn = () => position++ % spec.assists!.of === spec.assists!.index
@@ -62,4 +66,22 @@ export async function assistGrading(
     if (thrown instanceof GradingInterrupted) return thrown.problem
     throw thrown
   }
+}
+
+/** Reports only the tests that pass. The grading process repeats the others. */
+async function assistRaceTests(
+  job: GradingJob,
+  plan: GradingPlan,
+  candidates: readonly RaceCandidate[],
+): Promise<null> {
+  const { run, post } = job
+  const tester = createRaceTester(job, plan, candidates)
+  for (const candidate of candidates.toReversed()) {
+    const runsBefore = tester.summary.runs
+    const { done: hasNoRace } = await tester.findRaces([candidate], () => {}).next()
+    if (tester.summary.runs === runsBefore) break
+    const key = formatPassedRaceKey(candidate.settings)
+    if (hasNoRace) post({ type: 'report', report: { type: 'shared-run', run, key, result: null } })
+  }
+  return null
 }

@@ -46,6 +46,8 @@ import {
 } from './grading-run-executor.ts'
 import {
   addFaults,
+  createRaceTester,
+  formatPassedRaceKey,
   type GradingPlan,
   type GradingRunResult,
   GradingRuns,
@@ -54,8 +56,6 @@ import {
   needsRequestComparison,
 } from './grading-runs.ts'
 import { getRunAbortProblem } from './sweep/run-schedule.ts'
-import { RaceTester } from './sweep/test-races.ts'
-import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** Grades a submission and reports the verdict. */
 export async function gradeExerciseSubmission(
@@ -147,7 +147,7 @@ class Grader {
       if (thrown instanceof GradingInterrupted) return { failed: null, error: thrown.problem }
       throw thrown
     })
-    this.#dismissAssistants()
+    this.#reportTrialsDone([])
     const waived = [...this.#waived, ...this.#waivedRaces]
     const context =
       explain &&
@@ -201,25 +201,24 @@ class Grader {
     return unhandled === passed ? this.#gradeRaces() : unhandled
   }
 
-  #dismissAssistants(): void {
-    this.#job.post({ type: 'report', report: { type: 'trials-done', run: this.#job.run } })
+  #reportTrialsDone(races: readonly RaceCandidate[]): void {
+    this.#job.post({ type: 'report', report: { type: 'trials-done', run: this.#job.run, races } })
   }
 
   /** Repeats a few runs with overlapping transactions. This comes last, because it is slow. */
   async #gradeRaces(): Promise<GradingResult> {
-    this.#dismissAssistants()
-    const { id: exercise, level } = this.#exercise
     const candidates = selectRaceCandidates(this.#raceCandidates)
-    if (level === 'warm-up' || candidates.length === 0) return passed
-    const { runner, run, post } = this.#job
-    const { lab, limits = {} } = this.#spec
-    const { variant, answer: code } = this.#code
-    const base = { ...candidates[0]!.settings, faults: [], lab, limits, variant, code, exercise }
-    const tester = new RaceTester(runner, base, new TraceBufferPool(run, post))
+    const isOmitted = this.#exercise.level === 'warm-up' || this.#spec.isPreparation
+    if (isOmitted || candidates.length === 0) return passed
+    this.#reportTrialsDone(candidates)
+    const { runner, sharedRuns } = this.#job
+    const tester = createRaceTester(this.#job, this.#plan, candidates)
+    const hasPassed = (settings: GradingRunSettings) =>
+      sharedRuns.has(formatPassedRaceKey(settings))
     this.#total += candidates.length
     const reportProgress = () => this.#reportProgress(this.#runs + tester.summary.runs)
     let result = passed
-    for await (const race of tester.findRaces(candidates, reportProgress)) {
+    for await (const race of tester.findRaces(candidates, reportProgress, hasPassed)) {
       result = await this.#gradeRace(race)
       if (result !== passed) break
     }

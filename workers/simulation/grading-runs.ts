@@ -13,6 +13,7 @@ import type { GradedCode } from '../../app/exercise/resolve-graded-code.ts'
 import { stringifyLosslessJson } from '../../app/formats/lossless-json.ts'
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
 import type { ExerciseSubmission } from '../../app/protocol/exercise-types.ts'
+import type { RaceCandidate } from '../../app/protocol/race-types.ts'
 import type { RunProblem } from '../../app/protocol/run-types.ts'
 import type { RunInputs } from '../../app/runtime/run-inputs.ts'
 import type { FinishedRunOutcome } from '../../app/runtime/run-outcome.ts'
@@ -26,6 +27,8 @@ import {
   stoppedProblem,
 } from './grading-run-executor.ts'
 import { getRunAbortProblem } from './sweep/run-schedule.ts'
+import { RaceTester } from './sweep/test-races.ts'
+import { TraceBufferPool } from './sweep/trace-buffer-pool.ts'
 
 /** Everything that grading reads from a run, as plain data. */
 export interface GradingRunResult {
@@ -155,6 +158,22 @@ export function needsRequestComparison(
 ): boolean {
   return (requests?.failed ?? 0) > 0 && skip?.failedRequests === undefined
 }
+
+/** Creates a tester for the answer. `candidates` must not be empty. */
+export function createRaceTester(
+  { runner, run, post }: GradingJob,
+  plan: GradingPlan,
+  candidates: readonly RaceCandidate[],
+): RaceTester {
+  const { lab, exercise, limits = {} } = plan.spec
+  const { variant, answer: code } = plan.code
+  const base = { ...candidates[0]!.settings, faults: [], lab, limits, variant, code, exercise }
+  return new RaceTester(runner, base, new TraceBufferPool(run, post))
+}
+
+/** Returns the key under which an assistant reports that a race test has passed. */
+export const formatPassedRaceKey = (settings: GradingRunSettings): string =>
+  `race ${formatSettings(settings)}`
 
 function formatSettings(settings: GradingRunSettings): string {
   const { scenario, seed, knobs, faults, withoutScenarioFaults } = settings

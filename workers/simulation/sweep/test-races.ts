@@ -46,6 +46,7 @@ export class RaceTester {
   async *findRaces(
     candidates: readonly RaceCandidate[],
     onRun: () => void,
+    hasPassedElsewhere: (settings: RaceRunSettings) => boolean = () => false,
   ): AsyncGenerator<FailedRaceRun> {
     if (!this.#runner.pool.isServerInstalled()) {
       this.summary = { runs: 0, untested: noServer }
@@ -54,7 +55,7 @@ export class RaceTester {
     const aborted = new Set<number>()
     for (const { index, settings } of candidates) {
       if (aborted.has(index)) continue
-      const failures = await this.#findFailures(settings)
+      const failures = hasPassedElsewhere(settings) ? [] : await this.#findFailures(settings)
       if (this.#runner.stopping) return
       if (isRunProblem(failures)) {
         this.summary = { ...this.summary, untested: createAbortedRaceTests(failures.message) }

@@ -6,8 +6,7 @@ import path from 'node:path'
 import type { LabProcessReport } from '../app/protocol/lab-process-messages.ts'
 import type { LabFiles } from '../app/protocol/run-types.ts'
 import { createLabProcessForker } from '../workers/fork-lab-process.ts'
-import { compareWithBaseline, measureBaselineJob, measureEmptyProcess } from './baselines.ts'
-import { type BenchmarkResult, benchmarkRepoRoot } from './measure.ts'
+import type { Sample } from './suites.ts'
 
 const totalRequests = 600_000
 const virtualMs = 2_000
@@ -48,10 +47,7 @@ handle('buy', async (order: { n: number }) => {
 
 /** Returns the CPU time of the run and the peak memory of its process. */
 function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
-  const child = createLabProcessForker(
-    path.join(benchmarkRepoRoot, 'out', 'workers', 'lab.process.js'),
-    'cold',
-  )()
+  const child = createLabProcessForker(path.resolve('out', 'workers', 'lab.process.js'), 'cold')()
   const spec = {
     lab: createLargeBenchmarkLab(totalRequests),
     variant: 'pattern',
@@ -82,18 +78,7 @@ function measureLargeRun(): Promise<{ seconds: number; memoryMb: number }> {
   })
 }
 
-export async function benchmarkLargeRun(): Promise<BenchmarkResult[]> {
+export async function measure(): Promise<Sample> {
   const { seconds, memoryMb } = await measureLargeRun()
-  return [
-    compareWithBaseline(
-      'large-time',
-      { amount: seconds * 1_000, text: `${seconds.toFixed(1)} s` },
-      await measureBaselineJob('cpu'),
-    ),
-    compareWithBaseline(
-      'large-memory',
-      { amount: memoryMb, text: `${memoryMb.toFixed(0)} MB` },
-      measureEmptyProcess(),
-    ),
-  ]
+  return { 'large-time': 1_000 * seconds, 'large-memory': memoryMb }
 }

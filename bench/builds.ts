@@ -1,0 +1,86 @@
+/** Prepares the builds that are measured, and runs a suite against one of them. */
+import { execFileSync, spawnSync } from 'node:child_process'
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { build } from 'rolldown'
+import { electronBinary } from '../tests/e2e/electron.ts'
+import type { Sample } from './suites.ts'
+
+/** Both builds use the same Electron, and neither inherits the settings of the tests. */
+const env = {
+  ...process.env,
+  ORRERY_ELECTRON: electronBinary,
+  ORRERY_COLD: undefined,
+  ORRERY_CODE_CACHE: undefined,
+  ORRERY_PACKAGED_APP: undefined,
+}
+
+export function resolveCommit(root: string, name: string): string {
+  const args = ['rev-parse', '--verify', '--quiet', '--end-of-options', `${name}^{commit}`]
+  const { status, stdout } = spawnSync('git', args, { cwd: root, encoding: 'utf8' })
+  if (status !== 0) throw new Error(`--against needs a commit of this repository, not '${name}'.`)
+  return stdout.trim()
+}
+
+/** Returns a cached folder with the files and dependencies of a commit. */
+export function checkOutCommit(root: string, commit: string): string {
+  const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache')
+  const folder = path.join(cache, 'orrery-benchmarks', commit)
+  if (existsSync(folder)) return folder
+  console.log(`Preparing ${folder} …`)
+  const partial = `${folder}.partial`
+  rmSync(partial, { recursive: true, force: true })
+  mkdirSync(partial, { recursive: true })
+  const input = execFileSync('git', ['archive', commit], { cwd: root, maxBuffer: 1 << 30 })
+  execFileSync('tar', ['-xf', '-'], { cwd: partial, input })
+  const readLock = (from: string) => readFileSync(path.join(from, 'package-lock.json'), 'utf8')
+  if (readLock(partial) === readLock(root)) {
+    const options = { recursive: true, verbatimSymlinks: true }
+    cpSync(path.join(root, 'node_modules'), path.join(partial, 'node_modules'), options)
+  } else {
+    const shell = process.platform === 'win32'
+    execFileSync('npm', ['ci', '--ignore-scripts'], { cwd: partial, stdio: 'inherit', shell })
+  }
+  renameSync(partial, folder)
+  return folder
+}
+
+export function updateBuild(folder: string, target: 'workers' | 'all'): void {
+  const args = ['scripts/build.mjs', '--quiet', target]
+  execFileSync(process.execPath, args, { cwd: folder, env, stdio: 'inherit' })
+}
+
+/**
+ * Bundles a suite of this checkout with the `app` and `workers` of a build, so that the same code
+ * measures both builds. Returns a function that takes one sample in a new process.
+ *
+ * Each suite has its own bundle, because the libraries of other suites would enlarge the heap and
+ * so lengthen the garbage collections that a trace's buffers cause.
+ */
+export async function loadSuite(root: string, folder: string, name: string): Promise<() => Sample> {
+  const sources = path.join(root, 'bench')
+  const file = path.join(folder, 'out', '.bench', `${name}.mjs`)
+  const resolveId = (id: string, importer = '') => {
+    const isMeasured = path.dirname(importer) === sources && /^\.\.\/(app|workers)\//.test(id)
+    return isMeasured ? path.join(folder, 'bench', id) : null
+  }
+  await build({
+    input: path.join(sources, `${name}.ts`),
+    platform: 'node',
+    external: (id) => !id.startsWith('.') && !path.isAbsolute(id),
+    plugins: [{ name: 'measured-build', resolveId }],
+    output: { file, codeSplitting: false },
+  })
+  const args = [path.join(sources, 'take-sample.mjs'), pathToFileURL(file).href]
+  return () =>
+    JSON.parse(
+      execFileSync(process.execPath, args, {
+        cwd: folder,
+        env,
+        encoding: 'utf8',
+        stdio: ['ignore', 'pipe', 'inherit'],
+      }),
+    )
+}

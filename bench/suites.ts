@@ -1,0 +1,117 @@
+/**
+ * Declares the benchmarks. A suite is the file in this folder that has its name. It exports
+ * `measure`, which returns one sample of the build in the working directory.
+ */
+
+/** The values of one round, by the IDs of rows and baselines. A lower value is better. */
+export type Sample = Readonly<Record<string, number>>
+
+export interface Row {
+  readonly id: string
+  readonly title: string
+  /** The default is milliseconds of elapsed time. */
+  readonly unit?: 'ms of CPU time' | 'MB'
+  /** Another implementation of the same work. */
+  readonly baseline?: { readonly id: string; readonly name: string }
+  /** The highest intended ratio to {@link goalCommit}. */
+  readonly goal?: number
+}
+
+export interface Suite {
+  readonly name: string
+  readonly needsWindow?: true
+  readonly rows: readonly Row[]
+}
+
+export const goalCommit = '84fae8aa'
+
+const cpu = 'ms of CPU time'
+const queue = { unit: cpu, baseline: { id: 'queue-simjs', name: 'simjs' } } as const
+const calls = { unit: cpu, baseline: { id: 'calls-simjs', name: 'simjs' } } as const
+
+export const suites: readonly Suite[] = [
+  {
+    name: 'start',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'start-home',
+        title: 'Cold start, until the home page shows its figure and its labs',
+        goal: 0.7,
+      },
+      {
+        id: 'start-editor',
+        title: 'Cold start in Solve, until the editor shows a typed character',
+        goal: 0.7,
+      },
+    ],
+  },
+  {
+    name: 'app',
+    needsWindow: true,
+    rows: [
+      { id: 'open', title: 'Opening a typical lab, until its first figure' },
+      { id: 'open-slowest', title: 'Opening the slowest lab, until its first figure', goal: 0.5 },
+      { id: 'slider', title: 'Moving a slider, until the updated figure' },
+    ],
+  },
+  {
+    name: 'grading',
+    needsWindow: true,
+    rows: [
+      { id: 'grade-app', title: 'Grading a correct extension in the app', goal: 0.6 },
+      { id: 'grade-command', title: 'Grading a correct extension on the command line', goal: 0.6 },
+    ],
+  },
+  { name: 'sweeps', rows: [{ id: 'sweep', title: 'Sweeping 20 seeds of a lab with SQL' }] },
+  { name: 'challenges', rows: [{ id: 'submit', title: 'Submitting a design' }] },
+  {
+    name: 'engine',
+    rows: [
+      { id: 'queue', title: 'M/M/1 queue with 120,000 customers', ...queue },
+      { id: 'queue-traced', title: 'The same queue with a full trace', ...queue },
+      { id: 'calls', title: '120,000 requests and responses', ...calls },
+      { id: 'calls-traced', title: 'The same requests with a full trace', ...calls },
+    ],
+  },
+  {
+    name: 'sql',
+    rows: [
+      {
+        id: 'sql',
+        title: 'A run with 3,000 SQL statements',
+        unit: cpu,
+        baseline: { id: 'sql-alone', name: 'the bare statements' },
+      },
+    ],
+  },
+  {
+    name: 'large',
+    rows: [
+      {
+        id: 'large-time',
+        title: '600,000 requests over six services on 2,000 machines',
+        unit: cpu,
+      },
+      { id: 'large-memory', title: 'Peak memory of that run', unit: 'MB' },
+    ],
+  },
+  {
+    name: 'memory',
+    rows: [
+      { id: 'memory-process', title: 'A lab process with one database', unit: 'MB' },
+      { id: 'memory-database', title: 'Each additional database', unit: 'MB' },
+    ],
+  },
+  {
+    name: 'idle',
+    needsWindow: true,
+    rows: [
+      {
+        id: 'idle-memory',
+        title: 'The app, two minutes after a sweep and the ACID lab',
+        unit: 'MB',
+      },
+    ],
+  },
+]

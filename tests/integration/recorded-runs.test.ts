@@ -1,0 +1,79 @@
+/** Compares recorded runs with executed ones, and tests when a recording must not be used. */
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { RunSpec } from '../../app/protocol/run-types.ts'
+import { createSupervisor, type Supervisor } from '../../app/supervisor/supervisor.ts'
+import { TraceReader } from '../../app/trace/reader.ts'
+import { getRecordedRunName, readRecordedRun, recordRun } from '../../main/labs/recorded-runs.ts'
+import { createLabProcessForker, systemClock } from '../../workers/fork-lab-process.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { createRealSupervisor } from '../support/build.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-recorded-'))
+const lab = readLabFiles(path.join(repositoryRoot, 'patterns'), 'transactional-outbox')
+const spec: RunSpec = {
+  lab,
+  variant: 'pattern',
+  scenario: 'crash-between',
+  seed: 1,
+  knobs: {},
+  history: true,
+}
+const live = createRealSupervisor()
+const fork = createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold')
+const findRecordedRun = (requested: RunSpec) => readRecordedRun(folder, requested)
+const recorded = createSupervisor({ fork, clock: systemClock, spares: 0, findRecordedRun })
+
+beforeAll(async () => {
+  await recordRun(live, folder, spec, null)
+}, 60_000)
+afterAll(() => {
+  live.close()
+  recorded.close()
+  rmSync(folder, { recursive: true })
+})
+
+async function observeRun(supervisor: Supervisor) {
+  const trace = new TraceReader()
+  const { run, result, ...report } = await supervisor.run(spec, (part) => {
+    if (part.type === 'trace') trace.append(part)
+  }).done
+  const { rows } = await supervisor.query(run, spec, {
+    service: 'order',
+    at: null,
+    sql: 'select * from orders',
+  })
+  const events = Array.from({ length: trace.count }, (_, index) => trace.event(index + 1))
+  return { ...report, result: { ...result, wallMs: 0 }, events, rows }
+}
+
+test('a recorded run has the trace, result, views, and tables of an executed one', async () => {
+  const defaults = { code: {}, faults: [], withoutScenarioFaults: false }
+  expect(findRecordedRun({ ...spec, ...defaults })).not.toBeNull()
+  const expected = await observeRun(live)
+  expect(expected.rows).not.toEqual([])
+  expect(await observeRun(recorded)).toEqual(expected)
+})
+
+test.each<[string, Partial<RunSpec>]>([
+  ['seed', { seed: 2 }],
+  ['knobs', { knobs: { rate: 1 } }],
+  ['code', { code: { 'order.ts': '' } }],
+  ['faults', { withoutScenarioFaults: true }],
+  ['host', { host: 'threads' }],
+  ['views', { lab: { ...lab, files: { ...lab.files, 'views.ts': '' } } }],
+  ['simulation version', { lab: { ...lab, simulation: 1 } }],
+])('a change to the %s needs a new run', (_, change) => {
+  expect(findRecordedRun({ ...spec, ...change })).toBeNull()
+})
+
+test('ignores a run from another version of PostgreSQL, and a damaged file', async () => {
+  const other = { ...spec, seed: 3 }
+  expect(await recordRun(live, folder, other, '9.6')).toBe(true)
+  expect(findRecordedRun(other)).toBeNull()
+  writeFileSync(path.join(folder, getRecordedRunName(other)), 'damaged')
+  expect(findRecordedRun(other)).toBeNull()
+})
