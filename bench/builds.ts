@@ -56,8 +56,8 @@ export function updateBuild(folder: string, target: 'workers' | 'all'): void {
  * Bundles a suite of this checkout with the `app` and `workers` of a build, so that the same code
  * measures both builds. Returns a function that takes one sample in a new process.
  *
- * Each suite has its own bundle, because the libraries of other suites would enlarge the heap and
- * so lengthen the garbage collections that a trace's buffers cause.
+ * Each suite has its own bundle, because a library such as Playwright enlarges the heap. V8 then
+ * frees old trace buffers less often, and the page faults of new ones slow down traced runs.
  */
 export async function loadSuite(root: string, folder: string, name: string): Promise<() => Sample> {
   const sources = path.join(root, 'bench')

@@ -10,7 +10,12 @@ import type { RaceCandidate } from '../protocol/race-types.ts'
 /** Each process has its own databases, so the count is limited to suit a small machine. */
 const maxProcesses = 8
 /** An assistant must first compile the lab, so it is worthwhile only for this much work. */
-const minWorkPerAssistantMs = 1_000
+const minWorkPerAssistantMs = 600
+/**
+ * A new process keeps a second core busy with V8's optimizing compiler for several seconds. With two
+ * cores, starting another one would therefore lengthen a job that is shorter than this.
+ */
+const minWorkOnTwoCoresMs = 3_000
 
 type Listener = (report: LabProcessReport) => void
 
@@ -18,18 +23,22 @@ interface GradingJobs<Job> {
   readonly start: (spec: ExerciseSubmission, listener: Listener) => Job
   /** Sends a result to the process of the job that it names. */
   readonly share: (result: SharedGradingRun) => void
+  /** Whether the supervisor has a second process regardless of grading. */
+  readonly hasSpare: boolean
   readonly now: () => number
 }
 
 export function gradeInParallel<Job extends { readonly id: number; stop(): void }>(
-  { start, share, now }: GradingJobs<Job>,
+  { start, share, hasSpare, now }: GradingJobs<Job>,
   spec: ExerciseSubmission,
   listener: Listener,
 ): Job {
   const maxAssistants = Math.min(spec.processes ?? 1, maxProcesses) - 1
+  const minWorkMs = hasSpare || maxAssistants > 1 ? minWorkPerAssistantMs : minWorkOnTwoCoresMs
   /** Null until assistants have started or are no longer useful. */
   let assistants: Job[] | null = null
   let progressAtMs = now()
+  let previousRunMs = 0
   const startAssistants = (count: number, races?: readonly RaceCandidate[]) =>
     Array.from({ length: count }, (_, index) =>
       start({ ...spec, assists: { index, of: count, races } }, (report) => {
@@ -39,9 +48,12 @@ export function gradeInParallel<Job extends { readonly id: number; stop(): void 
   const grader: Job = start(spec, (report) => {
     if (report.type === 'sweep-progress' && assistants === null) {
       const remainingRuns = report.total - report.done
-      const remainingMs = remainingRuns * (now() - progressAtMs)
+      const runMs = now() - progressAtMs
+      // One slow run can be due to compilation or to a new database.
+      const remainingMs = remainingRuns * Math.min(runMs, previousRunMs)
+      previousRunMs = runMs
       progressAtMs = now()
-      const count = Math.min(maxAssistants, remainingRuns / 2, remainingMs / minWorkPerAssistantMs)
+      const count = Math.min(maxAssistants, remainingRuns / 2, remainingMs / minWorkMs)
       if (count >= 1) assistants = startAssistants(Math.floor(count))
     }
     if (report.type === 'trials-done' || report.type === 'judged') {

@@ -666,12 +666,14 @@ describe('stopping jobs', () => {
 describe('grading', () => {
   const submission = { lab: spec.lab, exercise: 'tidy', code: {}, processes: 2 }
 
-  function startGrading(firstRunMs: number) {
+  function startGrading(runMs: number) {
     const { clock, processes, supervisor } = setUp({ spares: 0 })
     const { id: run } = supervisor.grade(submission)
     processes[0]!.report({ type: 'ready' })
-    clock.pass(firstRunMs)
-    processes[0]!.report({ type: 'sweep-progress', run, done: 1, total: 40, violations: 0 })
+    for (const done of [1, 2]) {
+      clock.pass(runMs)
+      processes[0]!.report({ type: 'sweep-progress', run, done, total: 40, violations: 0 })
+    }
     processes[1]?.report({ type: 'ready' })
     return processes
   }

@@ -219,6 +219,7 @@ class ProcessSupervisor implements Supervisor {
           this.#submit({ type: 'judge', run: this.#nextRun++, spec: part }, onReport),
         share: (result) =>
           [...this.#slots].find(({ job }) => job?.run === result.run)?.process.send(result),
+        hasSpare: this.#options.spares > 0,
         now: () => this.#options.clock.now(),
       },
       spec,

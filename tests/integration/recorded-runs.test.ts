@@ -44,9 +44,14 @@ async function observeRun(supervisor: Supervisor) {
   const { rows } = await supervisor.query(run, spec, {
     service: 'order',
     at: null,
+    rows: 100,
     sql: 'select * from orders',
   })
-  const events = Array.from({ length: trace.count }, (_, index) => trace.event(index + 1))
+  const events = Array.from({ length: trace.count }, (_, index) => [
+    trace.time(index + 1),
+    trace.name(index + 1),
+    trace.payload(index + 1),
+  ])
   return { ...report, result: { ...result, wallMs: 0 }, events, rows }
 }
 

@@ -5,6 +5,8 @@ import { readHttpRequest, readHttpResponse } from '../../trace/http-rows.ts'
 import type { TraceReader } from '../../trace/reader.ts'
 
 function parseJson(text: string): unknown {
+  // Many messages have no body, and a syntax error is slow to create.
+  if (text === '') return undefined
   try {
     return JSON.parse(text)
   } catch {
