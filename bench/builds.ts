@@ -24,6 +24,13 @@ export function resolveCommit(root: string, name: string): string {
   return stdout.trim()
 }
 
+function listLockedPackages(folder: string): string[] {
+  const { packages } = JSON.parse(readFileSync(path.join(folder, 'package-lock.json'), 'utf8'))
+  return Object.entries<{ version: string }>(packages).map(
+    ([name, { version }]) => `${name}@${version}`,
+  )
+}
+
 /** Returns a cached folder with the files and dependencies of a commit. */
 export function checkOutCommit(root: string, commit: string): string {
   const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache')
@@ -35,8 +42,8 @@ export function checkOutCommit(root: string, commit: string): string {
   mkdirSync(partial, { recursive: true })
   const input = execFileSync('git', ['archive', commit], { cwd: root, maxBuffer: 1 << 30 })
   execFileSync('tar', ['-xf', '-'], { cwd: partial, input })
-  const readLock = (from: string) => readFileSync(path.join(from, 'package-lock.json'), 'utf8')
-  if (readLock(partial) === readLock(root)) {
+  const installed = new Set(listLockedPackages(root))
+  if (listLockedPackages(partial).every((name) => installed.has(name))) {
     const options = { recursive: true, verbatimSymlinks: true }
     cpSync(path.join(root, 'node_modules'), path.join(partial, 'node_modules'), options)
   } else {
