@@ -12,7 +12,7 @@ import type { Sample } from './suites.ts'
 const slowLabs = ['indexing', 'cqrs', 'ambassador', 'acid-transactions']
 const typicalLab = 'load-balancer'
 /** A pause between actions, in which a learner would be reading. */
-const readingMs = 1_500
+const readingMs = 2_000
 
 /** Moves the core's slider three times, each time to a value whose run is not cached. */
 async function timeSlider(page: Page): Promise<number> {

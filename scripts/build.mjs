@@ -39,7 +39,7 @@ const progressAfterMs = 300
 
 /**
  * @typedef {object} Target
- * @property {'workers' | 'backend' | 'app' | 'all'} name The first command-line argument that includes it.
+ * @property {'workers' | 'backend' | 'app' | 'all'} name The first argument that includes it.
  * @property {string} title The name in progress messages and the key in the stamps file.
  * @property {() => string} stamp Computes the hash of the target's inputs.
  * @property {readonly string[]} [bundles] The bundles whose recorded inputs it also depends on.

@@ -66,7 +66,7 @@ export interface ExerciseSubmission {
   readonly enoughEvents?: number
   /** Repeats a failed run to add `context` to the verdict. */
   readonly explain?: boolean
-  /** The number of processes that grading may use, which cannot affect the verdict. Defaults to 1. */
+  /** The number of processes that grading may use. It cannot affect the verdict. Defaults to 1. */
   readonly processes?: number
   /** Set for a job that only executes a share of the runs for another job. It has no verdict. */
   readonly assists?: {

@@ -34,7 +34,7 @@ export class LabProcessJob {
   readonly kind: LabProcessJobKind
   readonly watch: JobWatchdog
   readonly limits: RunLimits
-  /** Jobs with the same key usually need the same databases or results of the reference solution. */
+  /** Jobs with the same key usually need the same databases or reference results. */
   readonly setupKey: string | null
   /** Whether the job only executes runs for a grading job. */
   readonly isAssistant: boolean

@@ -12,8 +12,8 @@ const maxProcesses = 8
 /** An assistant must first compile the lab, so it is worthwhile only for this much work. */
 const minWorkPerAssistantMs = 600
 /**
- * A new process keeps a second core busy with V8's optimizing compiler for several seconds. With two
- * cores, starting another one would therefore lengthen a job that is shorter than this.
+ * A new process keeps a second core busy with V8's optimizing compiler for several seconds. With
+ * two cores, starting another one would therefore lengthen a job that is shorter than this.
  */
 const minWorkOnTwoCoresMs = 3_000
 

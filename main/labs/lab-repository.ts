@@ -121,7 +121,7 @@ export class LabRepository {
     }
   }
 
-  /** Accepts labs that are read while the window opens, because its first request lists them all. */
+  /** Accepts labs that are read while the window opens, for its first listing. */
   preload(labs: Promise<readonly LoadedLab[]>): void {
     this.#preloading = labs.then((loaded) => this.#shippedLabs.addPreloaded(loaded))
     void this.glossary()
