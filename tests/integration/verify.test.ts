@@ -278,7 +278,7 @@ describe('figures', () => {
   /** This view draws a parameter, guesses from a private name, and ignores what the code does. */
   const views = `export default [{
   kind: 'gate',
-  title: 'Limiter',
+  title: 'Token bucket',
   exceptions: { 'exercise hold-them': 'Waits are not drawn.', obsolete: 'It once applied.' },
   data(run) {
     if (run.events('crash').length > 0) throw new Error('No crash was expected.')
