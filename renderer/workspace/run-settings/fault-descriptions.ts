@@ -60,6 +60,10 @@ export function formatFaultDescription(fault: Fault): string {
       return t('faults.skew', { target, at: formatSeconds(fault.atMs), parts, step, drift })
     }
     case 'partition':
+      if (fault.a === '*' || fault.b === '*') {
+        const target = fault.a === '*' ? fault.b : fault.a
+        return t('faults.isolation', { target, during: formatInterval(fault) })
+      }
       return t('faults.partition', { a: fault.a, b: fault.b, during: formatInterval(fault) })
     case 'drop':
       return t('faults.drop', { message: formatMessage(fault) })
