@@ -74,6 +74,19 @@ export default [
     variants: { naive: 'No shard map', pattern: 'Shard map' },
     data: describeServers,
     captions: {
+      'peak-load/pattern?axis=clones&dataSize=small': () => [
+        { event: 0, text: 'Any of the six clones can take any request.' },
+      ],
+      'peak-load/pattern?axis=clones&dataSize=small&replicas=4': () => [
+        { event: 0, text: 'Twice as many clones complete twice as many requests.' },
+      ],
+      'peak-load/naive': () => [
+        { event: 0, text: 'Each clone needs all three catalogs, but its cache holds only one.' },
+      ],
+      'peak-load/pattern': () => [{ event: 0, text: sharded }],
+      'peak-load/pattern?dataSize=large-function-data&axis=function': () => [
+        { event: 0, text: decomposed },
+      ],
       'hot-shop/naive': describeSpike(
         'Every server is a clone that serves all three shops.',
         'One shop’s spike fills every queue, so the other two shops wait as well.',

@@ -67,7 +67,7 @@ export default [
       'one-big/pattern?cores=8': (run) => [
         {
           event: 0,
-          text: 'Eight cores share one counter in memory, so they only render invoices.',
+          text: 'One machine renders eight invoices at a time, one on each core.',
         },
         describeOutage(run),
       ],
@@ -95,6 +95,9 @@ export default [
           event: run.eventAt(4_000),
           text: 'Merging takes little time, so throughput grows with the number of machines.',
         },
+      ],
+      'machine-crash/pattern?cores=16&readMs=0': () => [
+        { event: 0, text: 'All machines wait for the same number service.' },
       ],
       'machine-crash/pattern': (run) => [
         { event: 0, text: 'Four machines share the orders.' },
