@@ -224,7 +224,7 @@ export default [
     id: 'paying-goes-on',
     alias: 'protect-checkout',
     level: 'extension',
-    section: 'how-it-works',
+    section: 'isolate-a-traffic-spike',
     title: 'Keep checkout available during a spike',
     task: 'Six clones share all functions, so a spike in browse or search delays checkout. Change `router.ts` so that it protects checkout and wastes little capacity.',
     checklist: [
@@ -302,7 +302,7 @@ export default [
     id: 'full-house',
     alias: 'share-spare-capacity',
     level: 'extension',
-    section: 'how-it-works',
+    section: 'isolate-a-traffic-spike',
     title: 'Protect other shops without wasting capacity',
     task: 'Six clones share all shops, so a spike in any one shop delays the others. Shards would leave most servers idle during the spike. Change `router.ts` so that it protects the other shops and still lets the hot shop use spare capacity.',
     checklist: [
