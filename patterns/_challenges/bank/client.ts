@@ -162,7 +162,7 @@ runWorkload({
     const read = (account: number) =>
       session.send('summary', { customer: Math.floor(account / 10) })
     const write = (account: number) => send(session, createTransfer(account, pickSavings(session)))
-    const probe = { limitMs: summaryAgeLimitMs, create, read, write }
+    const probe = { limitMs: summaryAgeLimitMs, fillsOnAllInstances: true, create, read, write }
     return probeStaleness(probe, atMs, session.trial.faults !== undefined)
   },
   async audit(session) {

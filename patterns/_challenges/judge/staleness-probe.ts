@@ -4,6 +4,8 @@ import { sleep } from 'orrery'
 /** The challenge's invariants judge the responses, so these functions only send requests. */
 export interface StalenessProbe<Item> {
   readonly limitMs: number
+  /** Ensures that a fault on any instance delays a fill, at the cost of more requests. */
+  readonly fillsOnAllInstances?: boolean
   /** Returns an item that has not been read recently, or undefined if it could not be created. */
   create(): Promise<Item | undefined>
   /** Sends a read that can be cached. */
@@ -60,7 +62,7 @@ export function probeStaleness<Item>(
     // The fault delays a fill, which then stores the old value after the invalidation.
     check(async (item) => {
       await sleepUntil(faultMs - leadMs)
-      fills.push(probe.read(item))
+      fills.push(probe.fillsOnAllInstances ? readAll(item) : probe.read(item))
       await sleepUntil(faultMs + leadMs)
     }),
     // The fault occurs between a commit and its invalidation.
