@@ -88,7 +88,7 @@ function listCaptions(figure: PlayedFigure, positions: readonly Playhead[]): Pac
 export const getCaptionAt = (figure: PlayedFigure, playhead: Playhead): string =>
   getFigureCaption(figure.plan, getFrameAt(figure, playhead))
 
-/** Moves the start of a cue past the scenes before its own. The last event stands for all scenes. */
+/** Moves the start of a cue past the scenes before its own. The last event plays all scenes. */
 export function skipEarlierScenes(
   figure: PlayedFigure,
   from: Playhead | null,

@@ -24,8 +24,7 @@ export function useAnswerKeys(area: RefObject<HTMLElement | null>): void {
       event.preventDefault()
       const open = questions.filter((question) => !question.matches('.judged'))
       const question = open.find((other) => other.matches('.current')) ?? open[0]
-      if (!event.repeat)
-        question?.querySelectorAll<HTMLElement>(':scope > ol button')[index]?.click()
+      if (!event.repeat) question?.querySelectorAll<HTMLElement>('[aria-pressed]')[index]?.click()
     }
     // The document receives a key before the window, which runs the commands.
     document.addEventListener('keydown', handleKeyDown)
