@@ -54,6 +54,9 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
         link.closest('p')!.getBoundingClientRect().top - text.getBoundingClientRect().top
       text.scrollBy(0, topPx - 0.37 * text.clientHeight)
     })
+    // A short scroll advances by one step, and a run block precedes this paragraph.
+    await expect(question).not.toHaveClass(/current/)
+    await note.getByRole('article').evaluate((text) => text.scrollBy(0, 30))
     await expect(moment('in the table')).toHaveAttribute('aria-current', 'location')
     await expect(panes.table('orders')).toContainText('o-505')
     await page.keyboard.press('Shift+ArrowRight')
