@@ -39,14 +39,24 @@ function listReads(run: ViewRun): CopyRead[] {
   })
 }
 
+/** Maps each cache key, such as `product:51`, to the product whose reads look it up. */
+function mapKeysToIds(run: ViewRun): Map<unknown, unknown> {
+  const ids = new Map(
+    listRequests(run, 'getProduct').map((call) => [call.request, call.payload.id]),
+  )
+  const lookups = run.calls('cache', 'get').filter(({ request }) => ids.has(request))
+  return new Map(lookups.map(({ payload, request }) => [payload?.key, ids.get(request)]))
+}
+
 /** Reads the entries from `state.lru`, which lib/lru.ts sets on each use and removal. */
 function listStoredCopies(run: ViewRun): CopyChange[] {
   const restarts = run.events('restart').filter(({ instance }) => instance === 'cache')
+  const ids = mapKeysToIds(run)
   const previous = new Map<string, string>()
   return listLruRecords(run).flatMap(({ event, atMs, payload }): CopyChange | [] => {
     // The cache's `performance.now()` counts from the start of its process.
     const originMs = restarts.findLast((restart) => restart.event < event)?.atMs ?? 0
-    const key = formatKey(payload.key)
+    const key = formatKey(ids.get(payload.key) ?? payload.key)
     if (previous.get(key) === originMs + payload.entry) return []
     previous.set(key, originMs + payload.entry)
     const entry = JSON.parse(payload.entry)
@@ -186,6 +196,7 @@ function findCapacity(run: ViewRun): number | undefined {
 /** The narrow slots of this layout show the IDs without a prefix. */
 function describeEviction(run: ViewRun): CopiesData {
   const data = describeEntries(run)
+  const ids = mapKeysToIds(run)
   const shorten = <Item extends { key: string }>(item: Item) => ({
     ...item,
     key: item.key.slice(1),
@@ -201,7 +212,7 @@ function describeEviction(run: ViewRun): CopiesData {
     reads: data.reads.map(shorten),
     orders: listLruRecords(run).map(({ event, payload }) => ({
       event,
-      keys: payload.order.map(String).reverse(),
+      keys: payload.order.map((key: unknown) => String(ids.get(key) ?? key)).reverse(),
     })),
     hitRatioLookups: 250,
   }
