@@ -25,7 +25,9 @@ app.once('browser-window-created', (_, { webContents }) => {
     } else {
       await loadUrl(`${url}#rate-limiting?layout=solve`)
       await waitFor('.view-line')
-      await webContents.executeJavaScript(`document.querySelector('.monaco-editor [role=textbox]').focus()`)
+      await webContents.executeJavaScript(
+        `document.querySelector('.monaco-editor [role=textbox]').focus()`,
+      )
       await webContents.insertText('~')
       await waitFor('.view-lines', '~')
     }

@@ -123,18 +123,15 @@ export function findFailedRequests(run: Run, fromMs = 0): Witness | undefined {
   const requests = run.requests().filter(({ sentMs }) => sentMs >= fromMs)
   const failed = requests.filter((request) => !isOk(request))
   if (failed.length === 0) return undefined
-  const { event, method, error, outcome, request, payload } = failed[0]!
+  const { event, method, error, outcome, request } = failed[0]!
   const declined = run
     .calls('store', 'read')
-    .filter((read) => read.request === request && read.result === null)
-    .map(
-      ({ to, startedMs }) =>
-        `${to} declined it at position ${run.state(to, startedMs).applied ?? 'unknown'}`,
-    )
+    .findLast((read) => read.request === request && read.result === null)
+  const applied = declined && run.state(declined.to, declined.startedMs).applied
   const positions =
-    declined.length === 0
+    applied === undefined
       ? ''
-      : ` It needed position ${payload.position}, and ${[...new Set(declined)].join(', and ')}.`
+      : ` ${declined!.to} had applied position ${applied} and declined a read of position ${declined!.payload.position ?? 0}.`
   const because = `${failed.length} of ${requests.length} requests failed, but none may fail. The first was \`${method}\`, with the error “${error ?? outcome}”.${positions}`
   return { event, because }
 }
