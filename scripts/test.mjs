@@ -1,7 +1,7 @@
 /**
  * `npm test` runs the static checks, the unit tests, one run of every lab, the integration tests
- * that `test-plan.mjs` names, and the window test that is tagged `@smoke`. `--ci` adds Knip and this
- * commit's share of all other tests. A failed step does not stop later steps, except with `--bail`.
+ * that `test-plan.mjs` names, and the window test that is tagged `@smoke`. `--ci` adds Knip and
+ * this commit's share of all other tests. Only with `--bail` does a failure stop the later steps.
  */
 import { getSampleSeed, planRotation } from './test-plan.mjs'
 import {

@@ -90,7 +90,7 @@ function buildSpan(context: ExportContext, span: ExportSpan) {
   }
 }
 
-/** By the HTTP conventions, a 4xx response is an error of the client's span but not the server's. */
+/** By convention, a 4xx response is an error of the client's span but not the server's. */
 function findErrorType(
   trace: TraceReader,
   { role, endRow, failure }: ExportSpan,

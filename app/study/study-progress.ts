@@ -51,8 +51,8 @@ export function findWorkedThroughLabs(
 
 /**
  * Returns the cards that can become due: those whose section has been read, custom cards, and cards
- * that have been reviewed. The core of a lab that is worked through counts as read. A card whose lab
- * no longer exists cannot be shown.
+ * that have been reviewed. The core of a lab that is worked through counts as read. A card whose
+ * lab no longer exists cannot be shown.
  */
 export function selectScheduledCards(
   cards: readonly StudyCard[],

@@ -17,7 +17,7 @@ export interface KeyPress {
  * modifier is held.
  */
 export function keyPressToChord(press: KeyPress, mac: boolean): string {
-  // Some keyboards type a symbol such as `[` with Option, or with AltGr, which reports Ctrl and Alt.
+  // Some keyboards type symbols such as `[` with Option, or with AltGr, which reports Ctrl and Alt.
   const typesSymbol = press.altKey && !press.metaKey && press.ctrlKey !== mac
   if (typesSymbol && /^[[\]{}@|\\~]$/.test(press.key)) return press.key
   const mod = mac ? press.metaKey : press.ctrlKey

@@ -42,7 +42,7 @@ export interface Preferences {
   lastRuns: Readonly<Record<string, LastLabState>>
   /** The chosen study path, which is the ID of a course or `interview`. */
   course: string | null
-  /** The labs that the user has marked, by ID, and the sections that were read, as `lab/section`. */
+  /** The labs that are marked, by ID, and the sections that were read, as `lab/section`. */
   workedThrough: Readonly<Record<string, boolean>>
   /** The daily limit of cards, including new ones. */
   cardsADay: number

@@ -1,4 +1,4 @@
-/** Repeats the stages of a lab's verification whose inputs have changed, and records the results. */
+/** Repeats the stages of a verification whose inputs have changed, and records the results. */
 import { describeFingerprintChanges } from '../../determinism/runs.ts'
 import { checkLesson } from './check-lesson.ts'
 import { checkScenarios } from './check-scenarios.ts'
@@ -14,15 +14,15 @@ import {
   stageNames,
 } from './stage-inputs.ts'
 
-const records = readLabRecords()
 const acceptsEngineChange = process.env.ORRERY_ENGINE_CHANGED === '1'
 const regrades = process.env.ORRERY_REGRADE === '1'
 const missingServerAdvice =
   'needs race tests. Run `npm run orrery -- postgres install`, or set ORRERY_POSTGRES.'
 
-/** A stage or an exercise is recorded only if it passes, so a failure does not repeat the others. */
+/** Each stage and exercise that passes is recorded, so a failure does not repeat the others. */
 export const renewRecord: LabCheck = async (session) => {
   const { lab, description } = session
+  const records = readLabRecords()
   const record = records[lab.id]
   const { fingerprints, problems } =
     record === undefined ||
