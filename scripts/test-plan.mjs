@@ -98,7 +98,8 @@ export const listUnitTestFiles = () =>
  * A file that replaces a module or a global cannot share its modules with other files.
  * @param {string} file
  */
-export const needsIsolation = (file) => /\bvi\.(mock|doMock|stub|resetModules)/.test(readText(file))
+export const needsIsolation = (file) =>
+  /\bvi\.(mock|doMock|stub|resetModules|spyOn|useFakeTimers)/.test(readText(file))
 
 /** Returns the Vitest files of `npm test`. */
 export const listQuickFiles = () => [

@@ -189,6 +189,8 @@ export const sdkTypeExports: readonly string[] = [
   'EventView',
   'MetricView',
   'Outage',
+  'OverlapOptions',
+  'CommitHold',
   'Run',
   'Edit',
   'Trial',

@@ -78,7 +78,7 @@ test('formats every kind of fault as text', () => {
       "order#1 is paused from 1 s to 2 s",
       "order#1 takes 5 times as long from 1 s to 2 s",
       "the clock of order#1 steps back by 1 s at 1 s",
-      "order#1 and * are partitioned from 1 s to 2 s",
+      "order#1 is cut off from all other nodes from 1 s to 2 s",
       "the 1st message from order#1 to broker is lost",
       "the 1st message from order#1 to broker is duplicated",
       "the 1st message from order#1 to broker is delayed by 500 ms",
