@@ -154,8 +154,10 @@ test('JSON output has the IDs of checks and comparisons', async () => {
 })
 
 test('rewording an item without its ID, or editing the released text, is reported', () => {
-  const reword = (items: readonly { id: string }[]) =>
-    items.map(({ id }) => ({ id, text: `${id}?` }))
+  const reword = (items: readonly { id: string; retired?: string; options?: object }[]) =>
+    items
+      .filter(({ retired }) => retired === undefined)
+      .map(({ id, options = {} }) => ({ id, text: `${id}?`, options: Object.values(options) }))
   const current = {
     cards: reword(retryIds.cards),
     predictions: reword(retryIds.predictions),
@@ -171,6 +173,8 @@ test('rewording an item without its ID, or editing the released text, is reporte
   expect(findProblems({}, { predictions: [], checks: current.checks.slice(1) })).toHaveLength(
     retryIds.predictions.length + 1,
   )
+  const predictions = current.predictions.map((item) => ({ ...item, options: [] }))
+  expect(findProblems({}, { predictions })[0]).toContain('It has no option')
   expect(findProblems(retired, forgotten)).toEqual([])
   expect(findProblems(retired, {})).toEqual([expect.stringContaining('still uses')])
   expect(findProblems({ cards: others }, forgotten)).toEqual([

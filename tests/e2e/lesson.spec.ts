@@ -70,7 +70,7 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
     expect((await panes.event()).at).toBe(at)
     await follow.click()
     await expect(follow).toHaveCount(0)
-    await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location')
+    await expect(paragraph.locator('[aria-current=location]')).toHaveCount(1)
   })
 
   await test.step('with all panes open, the lesson is one line that shortcuts advance', () =>

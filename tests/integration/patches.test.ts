@@ -179,5 +179,5 @@ test('an author writes the answers of an exercise to its folder and grades one',
   expect(read('store/exercises/two/wrong.patch')).toMatch(/^=== wrong-three\ntitle: Return 3\n/)
   await orrery('patch', './store', 'two', 'wrong-three', '--to', 'three')
   expect(read('three/api.ts')).toBe(service(3))
-  expect((await orrery('exercise', './store', 'two', '--code', 'three')).out).toContain('not 2')
+  expect((await orrery('exercise', './store', 'two', '--code', 'three')).out).toContain('Not 2')
 })

@@ -52,7 +52,11 @@ describe.skipIf(installedPostgresBinaries === null)('the probes behave as on Nod
     const { result, texts } = outcome
     expect(result).toMatchObject({ error: null, uncaught: [] })
     // On threads, a busy machine can cause a warning about transactions that waited.
-    if (host === 'simulation') expect(result.remarks).toEqual([])
+    if (host === 'simulation')
+      expect(result.remarks.map(({ message }) => message)).toEqual([
+        expect.stringContaining("no database at the host 'ignored'"),
+        expect.stringContaining('no effect in the simulation: password'),
+      ])
     const results = JSON.parse(texts.join(''))
     for (const name of names) expect.soft(results[name], name).toEqual(expected[name])
   })
