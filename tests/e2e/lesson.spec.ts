@@ -66,11 +66,13 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
     const before = await paragraph.getAttribute('data-moment')
     await note.getByRole('article').evaluate((text) => text.scrollBy(0, -500))
     await expect(paragraph).not.toHaveAttribute('data-moment', before!)
+    await note.getByRole('article').evaluate((text) => text.scrollBy(0, -30))
+    await expect(question).toHaveClass(/current/)
     await panes.waitForRender()
     expect((await panes.event()).at).toBe(at)
     await follow.click()
     await expect(follow).toHaveCount(0)
-    await expect(paragraph.locator('[aria-current=location]')).toHaveCount(1)
+    await expect(moment('the fifth order')).toHaveAttribute('aria-current', 'location')
   })
 
   await test.step('with all panes open, the lesson is one line that shortcuts advance', () =>

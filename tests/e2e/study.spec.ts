@@ -23,7 +23,7 @@ test('follows a path, schedules finished labs, and prints a review', async ({ or
   const page = await orrery.open()
 
   await test.step('a lab that was only run has no due cards', async () => {
-    await expect(page.getByRole('region', { name: 'No cards today' })).toContainText('exercises')
+    await expect(page.getByRole('region', { name: 'No cards today' })).toContainText('have read')
   })
 
   await test.step('the path continues from the end of a lesson', async () => {
