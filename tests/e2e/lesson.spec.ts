@@ -66,8 +66,6 @@ test('pauses at a question, answers it with the run, and follows the lesson', as
     const before = await paragraph.getAttribute('data-moment')
     await note.getByRole('article').evaluate((text) => text.scrollBy(0, -500))
     await expect(paragraph).not.toHaveAttribute('data-moment', before!)
-    await note.getByRole('article').evaluate((text) => text.scrollBy(0, -30))
-    await expect(question).toHaveClass(/current/)
     await panes.waitForRender()
     expect((await panes.event()).at).toBe(at)
     await follow.click()

@@ -357,7 +357,8 @@ function findCurrentMoment(area: HTMLElement, distancePx: number): number {
       const topPx = getRelativeTop(area, element)
       return { at: Number(element.dataset.moment), topPx, bottomPx: topPx + element.offsetHeight }
     })
-  const { at } = readingPositionStore.get()
+  // At the top, no further scroll could reach the remaining steps one by one.
+  const at = scrollTop === 0 ? -1 : readingPositionStore.get().at
   return chooseReadingStep(steps, { at, distancePx, linePx, heightPx })
 }
 
