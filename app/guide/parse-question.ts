@@ -1,4 +1,4 @@
-/** Parses the block quote of a worksheet's question. `docs/guides.md` describes the syntax. */
+/** Parses the block quote of a worksheet's question. `docs/extending.md` describes the syntax. */
 import { validateMarkerIds } from '../lab/id-marker.ts'
 import { createParseResult, type ParseResult } from '../lab/parse-result.ts'
 import { slugify } from '../lab/slugify.ts'

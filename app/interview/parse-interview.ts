@@ -1,4 +1,4 @@
-/** Parses a challenge's `interview.md`. `docs/interviews.md` describes the syntax. */
+/** Parses a challenge's `interview.md`. `docs/whiteboard-kits.md` describes the syntax. */
 import { parseQuestion } from '../guide/parse-question.ts'
 import type { ChoiceQuestion, Question } from '../guide/question-types.ts'
 import { validateMarkerIds } from '../lab/id-marker.ts'

@@ -865,11 +865,11 @@ export interface LabSpec {
   loadScale?: Record<string, number | string>
   /** Custom charts of the metrics that the services record. */
   charts?: ChartSpec[]
-  /** Hash rings, replica logs, time windows, and histories, which appear next to the map. */
+  /** The figures of the lab. A view in `views.ts` replaces one with the same title. */
   views?: readonly ViewSpec[]
   /**
    * The faults that the reference solution cannot tolerate. `orrery verify` excuses the matching
-   * failures, and the app shows each reason below the lesson.
+   * failures, and the app shows each reason under Sources.
    */
   untoleratedFaults?: readonly UntoleratedFault[]
 }

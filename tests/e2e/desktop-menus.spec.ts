@@ -56,7 +56,7 @@ test('every menu item works without an error', async ({ orrery }) => {
   for (const id of others) {
     await choose(id)
     // These items hide panes that later items need.
-    if (id === 'whole' || id === 'maximize-code') await choose(id)
+    if (id === 'toggle-lesson' || id === 'maximize-code') await choose(id)
   }
   await panes.show('Code')
   await panes.replaceCode('while (true) Array(1e6).fill(0)')

@@ -60,6 +60,6 @@ async function seekToFirstFailure(panes: AppPageObject): Promise<void> {
 
 /** Lists what the map highlights, so that the log identifies the labs that show nothing. */
 async function describeMap({ bar }: AppPageObject): Promise<string> {
-  const texts = await bar.locator('.run-status b, .map-badge, .map-says').allTextContents()
+  const texts = await bar.locator('.run-status b, .map-badge, .map-label').allTextContents()
   return [...new Set(texts.map((text) => text.trim()))].join(' | ') || 'NOTHING IS HIGHLIGHTED'
 }

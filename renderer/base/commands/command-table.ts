@@ -10,9 +10,9 @@ import { studyCommands } from './study-commands.ts'
  * Where a shortcut is active.
  * - `anywhere`: everywhere, including text fields.
  * - `window`: outside text fields, the editor, and controls that handle the key themselves.
- * - `told`: listed in the shortcuts dialog, but handled elsewhere.
+ * - `display-only`: listed in the shortcuts dialog, but handled elsewhere.
  */
-export type ShortcutScope = 'anywhere' | 'window' | 'told'
+export type ShortcutScope = 'anywhere' | 'window' | 'display-only'
 
 /** A command. Its label is the translation of `actions.<id>`. */
 export interface CommandDefinition {
@@ -33,7 +33,7 @@ export const commandTable = [
   { id: 'knobs', group: 'Run', keys: ['k'], scope: 'window' },
   { id: 'faults', group: 'Run', keys: ['f'], scope: 'window' },
   { id: 'inject-fault', group: 'Run', keys: ['Shift+F'], scope: 'window' },
-  { id: 'map-menu', group: 'Run', keys: ['Shift+F10'], scope: 'told' },
+  { id: 'map-menu', group: 'Run', keys: ['Shift+F10'], scope: 'display-only' },
   {
     id: 'undo-faults',
     group: 'Run',
@@ -131,7 +131,7 @@ export const commandTable = [
     scope: 'window',
   },
   {
-    id: 'parting',
+    id: 'first-difference',
     group: 'Time',
     keys: ['d'],
     scope: 'window',
@@ -149,13 +149,13 @@ export const commandTable = [
     scope: 'window',
   },
   {
-    id: 'read-on',
+    id: 'next-step',
     group: 'Time',
     keys: ['j'],
     scope: 'window',
   },
   {
-    id: 'read-back',
+    id: 'previous-step',
     group: 'Time',
     keys: ['Shift+J'],
     scope: 'window',
@@ -210,7 +210,7 @@ export const commandTable = [
     id: 'leave-editor',
     group: 'Code',
     keys: ['Escape Tab'],
-    scope: 'told',
+    scope: 'display-only',
   },
 
   ...exportCommands,
@@ -221,7 +221,7 @@ export const commandTable = [
   { id: 'layout-explore', group: 'Window', keys: ['Mod+3'], scope: 'anywhere' },
   { id: 'layout-cards', group: 'Window', keys: ['Mod+4'], scope: 'anywhere' },
   {
-    id: 'whole',
+    id: 'toggle-lesson',
     group: 'Window',
     keys: ['i'],
     scope: 'window',

@@ -84,7 +84,7 @@ export function findCommandForChord(
   chord: string,
   context: { typing: boolean; taken: boolean; singleKeys: boolean },
 ): CommandDefinition | undefined {
-  const action = table.find(({ keys, scope }) => scope !== 'told' && keys.includes(chord))
+  const action = table.find(({ keys, scope }) => scope !== 'display-only' && keys.includes(chord))
   if (!action) return undefined
   if (action.scope === 'anywhere') return action
   if (context.typing || context.taken) return undefined

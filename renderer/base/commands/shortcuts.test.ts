@@ -34,7 +34,7 @@ test('defines only chords that a key press can produce', () => {
     }
   }
   for (const { keys, scope } of table) {
-    if (scope === 'told') continue
+    if (scope === 'display-only') continue
     for (const chord of keys) expect(keyPressToChord(toKeyPress(chord), false)).toBe(chord)
   }
 })

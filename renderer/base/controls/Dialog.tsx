@@ -24,7 +24,7 @@ export function Dialog(props: {
   return (
     <Base.Root open={props.open} onOpenChange={(open) => !open && props.onClose()}>
       <Base.Portal>
-        <Base.Backdrop className="veil" />
+        <Base.Backdrop className="backdrop" />
         <Base.Popup
           ref={popup}
           className={`dialog ${props.className ?? ''}`}

@@ -20,7 +20,7 @@ export function CostComparisonTable({ diff, names }: { diff: RunDiff; names: Com
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard
     <section className="scroll" tabIndex={0} aria-label={t('compare.costs')}>
-      {isTruncated && <p className="compare-parting dim">{t('compare.truncatedMetrics')}</p>}
+      {isTruncated && <p className="compare-message dim">{t('compare.truncatedMetrics')}</p>}
       <table className="costs">
         <thead>
           <tr>

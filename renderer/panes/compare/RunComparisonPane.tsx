@@ -109,7 +109,7 @@ function ComparisonResult(props: { diff: RunDiff; onEnd: () => void; keepFocus: 
     move()
   }
   const moves = {
-    parting: inEventsSection(() => runComparison.goToDivergence()),
+    'first-difference': inEventsSection(() => runComparison.goToDivergence()),
     'next-difference': inEventsSection(() => runComparison.goToDifference(1)),
     'previous-difference': inEventsSection(() => runComparison.goToDifference(-1)),
   }
@@ -136,14 +136,14 @@ function ComparisonResult(props: { diff: RunDiff; onEnd: () => void; keepFocus: 
         </Button>
       </div>
       {otherDifferences.length > 0 && (
-        <p className="compare-parting dim">
+        <p className="compare-message dim">
           {t('compare.otherDifferences', { others: otherDifferences.join(', ') })}
         </p>
       )}
       {section === 'events' && (
         <DivergenceSummary
           diff={diff}
-          onNavigate={moves.parting}
+          onNavigate={moves['first-difference']}
           onRequest={() => runComparison.selectLine(diff.firstRequestDifference)}
         />
       )}
@@ -213,7 +213,7 @@ function DivergenceSummary(props: {
   const { alignment, divergence, firstRequestDifference } = diff
   const names = getComparedRunNames(diff)
   return (
-    <p className="compare-parting">
+    <p className="compare-message">
       {describeRunDivergence(alignment, divergence, names)}{' '}
       {divergence !== null && (
         <button type="button" className="link" onClick={onNavigate}>

@@ -33,7 +33,7 @@ export function RunOutcomeTables(props: {
         const reason = error?.message ?? (truncated ? t('compare.reachedLimit') : null)
         return (
           reason !== null && (
-            <p key={side} className="compare-parting compare-problem">
+            <p key={side} className="compare-message compare-problem">
               <CodeText text={t('compare.incompleteRun', { name: names[side], reason })} />
             </p>
           )

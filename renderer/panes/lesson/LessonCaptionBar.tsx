@@ -37,17 +37,17 @@ function CaptionLine({ contents }: { contents: LabContents }) {
       <IconButton
         icon="back"
         label={t('note.previousStep')}
-        keys={formatShortcut('read-back')}
+        keys={formatShortcut('previous-step')}
         disabled={at <= 0}
-        onClick={() => runCommand('read-back')}
+        onClick={() => runCommand('previous-step')}
       />
       <span className="num">{t('note.stepPosition', { at: at + 1, count: captions.length })}</span>
       <IconButton
         icon="forward"
         label={t('note.nextStep')}
-        keys={formatShortcut('read-on')}
+        keys={formatShortcut('next-step')}
         disabled={at >= captions.length - 1}
-        onClick={() => runCommand('read-on')}
+        onClick={() => runCommand('next-step')}
       />
       <IconButton
         icon="jump"

@@ -39,7 +39,7 @@ export function LessonStepBar({ blocks }: { blocks: readonly MarkdownBlock[] }) 
       </span>
       <IconButton
         icon="up"
-        label={t('actions.read-back')}
+        label={t('actions.previous-step')}
         disabled={at === 1}
         onClick={() => goToAdjacentCaption(-1)}
       />
@@ -49,7 +49,7 @@ export function LessonStepBar({ blocks }: { blocks: readonly MarkdownBlock[] }) 
         onClick={() => (leadsToSummary ? showLessonHeading('summary') : goToAdjacentCaption(1))}
       >
         {t(leadsToSummary ? 'note.goToSummary' : 'note.goToNextStep')}
-        {!leadsToSummary && <kbd>{formatShortcut('read-on')}</kbd>}
+        {!leadsToSummary && <kbd>{formatShortcut('next-step')}</kbd>}
       </Button>
     </div>
   )

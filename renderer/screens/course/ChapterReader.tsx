@@ -65,8 +65,8 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
     else if (next) location.hash = nextHash
   }
   useCommandHandlers({
-    'read-on': readOn,
-    'read-back': () => select(current - 1, true),
+    'next-step': readOn,
+    'previous-step': () => select(current - 1, true),
     'follow-text': () => setCue({ note }),
   })
   useNoteRun(cue)

@@ -64,10 +64,10 @@ export function SimulationToolbar() {
         weight="quiet"
         icon="panel"
         tooltip={showsAllPanes ? t('stage.showLessonTooltip') : t('stage.allPanesTooltip')}
-        keys={formatShortcut('whole')}
+        keys={formatShortcut('toggle-lesson')}
         aria-label={lessonLabel}
         aria-pressed={!showsAllPanes}
-        onClick={() => runCommand('whole')}
+        onClick={() => runCommand('toggle-lesson')}
       >
         <span className="long">{lessonLabel}</span>
       </Button>

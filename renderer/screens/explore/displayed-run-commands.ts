@@ -17,8 +17,8 @@ export function useDisplayedRunCommands(): void {
   useCommandHandlers({
     uncover: skipQuestion,
     'make-card': () => draftCardFromFailure(),
-    'read-on': () => goToAdjacentCaption(1),
-    'read-back': () => goToAdjacentCaption(-1),
+    'next-step': () => goToAdjacentCaption(1),
+    'previous-step': () => goToAdjacentCaption(-1),
     'follow-text': resumeLessonFollowMode,
   })
 }

@@ -68,7 +68,7 @@ function toggleAllPanes(): void {
 export function useLayoutCommands(): void {
   const contents = useStore(labStore, (state) => state.contents)
   const layout = useStore(labLayoutStore, (state) => state.layout)
-  const handlers: CommandHandlers = contents === null ? {} : { whole: toggleAllPanes }
+  const handlers: CommandHandlers = contents === null ? {} : { 'toggle-lesson': toggleAllPanes }
   for (const id of listLabLayouts(contents, layout)) handlers[`layout-${id}`] = () => showLayout(id)
   useCommandHandlers(handlers)
 

@@ -32,7 +32,7 @@ export function RunBranchBar() {
       <ol ref={list}>
         {flattenRunTree(family).map(({ run, rails }) => (
           <li key={run.id}>
-            {run !== root && <span className="twig">{'└'.padStart(rails.length, ' ')}</span>}
+            {run !== root && <span className="branch-line">{'└'.padStart(rails.length, ' ')}</span>}
             <BranchButton run={run} isDisplayed={run.id === displayedId} original={run === root} />
           </li>
         ))}
@@ -79,7 +79,7 @@ function BranchButton({
   return (
     <button
       type="button"
-      className="twig-run"
+      className="branch-run"
       aria-current={isDisplayed ? 'true' : undefined}
       title={stripCodeSpans(tooltipLines.join('\n'))}
       onClick={() => showCachedRun(run.id)}

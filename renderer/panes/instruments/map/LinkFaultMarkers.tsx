@@ -39,7 +39,7 @@ export function LinkFaultMarkers(props: { map: MapLayout; lanes: LanesByMapNode;
         </span>
         {area && (
           <span
-            className="map-says"
+            className="map-label"
             style={{ left: area.x + area.w / 2, top: area.y + area.h / 2 }}
             aria-hidden="true"
           >

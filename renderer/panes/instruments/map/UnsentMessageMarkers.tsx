@@ -44,7 +44,7 @@ function GhostMessage({ path, id }: { path: string; id: string }) {
         {id === '' ? '?' : id}
       </span>
       {track.length >= minCaptionPathPx && (
-        <span className="map-says" style={{ left: x, top: y + 18 }}>
+        <span className="map-label" style={{ left: x, top: y + 18 }}>
           {t('map.neverSent')}
         </span>
       )}
