@@ -1,7 +1,6 @@
 /** Generates the text of a brief. Every judged number comes from the data that the judge uses. */
 import { type Challenge, listStageTrials } from './challenge-library.ts'
 import type { ChallengeSpec, ChallengeTrial, FaultRole } from './challenge-types.ts'
-import { findEstimatedTrial } from './design-workspace.ts'
 import { challengePlatform as platform } from './platform.ts'
 
 const seconds = (ms: number): string => `${ms / 1000} s`
@@ -64,20 +63,6 @@ function formatStage({ stages, trials }: ChallengeSpec, stage: number): string {
     stage > 1 ? ' The trials of all earlier stages also apply, but their budgets do not.' : ''
   const list = ids.map((id) => describeTrial(trials[id]!)).join('\n')
   return `${about} The budget is $${budget} per month.${earlier}\n\n${list}`
-}
-
-/** Returns the load, the limits, and the budget of a stage's busiest trial, in Markdown. */
-export function formatStageOverview(spec: ChallengeSpec, stage: number): string {
-  const { about, budget } = spec.stages[stage - 1]!
-  const trial = spec.trials[findEstimatedTrial(spec, stage)]!
-  const faults = describeFaults(trial)
-  return [
-    `${about}\n`,
-    `- **Load:** ${describeLoad(trial)} per second`,
-    ...(faults === '' ? [] : [`- **Faults:** ${faults}`]),
-    `- **Limits:** ${formatShare(trial.success)} of requests succeed, with a P99 latency of at most ${trial.p99Ms} ms`,
-    `- **Budget:** $${budget} per month`,
-  ].join('\n')
 }
 
 /** Returns the Markdown list of all trials that a stage requires. */

@@ -28,12 +28,7 @@ import {
   SharedFaultFlags,
 } from './shared-fault-flags.ts'
 import { SharedTraceRecorder } from './shared-recorder.ts'
-import { maxRunThreads, SharedTrace, type SharedTraceMemory } from './trace-memory.ts'
-
-/**
- * Lane numbers also serve as thread numbers. The last 32 thread numbers are reserved for databases.
- */
-export const maxThreadLanes = maxRunThreads - 32
+import { SharedTrace, type SharedTraceMemory } from './trace-memory.ts'
 
 /** The resources that the host provides for a run. */
 export interface MultithreadedRunOptions {

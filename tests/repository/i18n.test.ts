@@ -216,3 +216,32 @@ function findPlaceholderMismatches(file: string): string[] {
 test('every message receives the values for its placeholders', () => {
   expect(programs.flatMap(findPlaceholderMismatches)).toEqual([])
 })
+
+/** A computed key counts as used if each of its variable parts occurs in the code as a string. */
+function findUnusedKeys(keys: readonly string[], code: string): string[] {
+  const strings = new Set(code.match(/(?<=['"])[\w.-]+(?=['"])/g))
+  const templates = [...new Set(code.match(/(?<=`)\w+\.[\w.-]*\$\{[^`\n}]+\}[\w.${}]*(?=`)/g))].map(
+    (text) => new RegExp(`^${text.replaceAll('.', '\\.').replace(/\$\{.*?\}/g, '(.+)')}$`),
+  )
+  const isComputed = (key: string): boolean =>
+    templates.some((template) =>
+      template
+        .exec(key)
+        ?.slice(1)
+        .every((part) => strings.has(part)),
+    )
+  return keys.filter((key) => !strings.has(key) && !isComputed(key))
+}
+
+test('detects unused messages', () => {
+  const code = `t('run.stop'); const view = 'log'; t(\`views.\${view}\`)`
+  const keys = ['run.stop', 'run.start', 'views.log', 'views.map']
+  expect(findUnusedKeys(keys, code)).toEqual(['run.start', 'views.map'])
+})
+
+test('every message is used', () => {
+  const code = repositorySourceFiles
+    .filter((file) => /^(app|main|renderer)\//.test(file) && !file.includes('.test.'))
+    .map((file) => readRepositoryFile(file).replace(/^ *(\/\/|\/?\*).*/gm, ''))
+  expect(findUnusedKeys([...english.keys()], code.join('\n'))).toEqual([])
+})

@@ -9,7 +9,6 @@ export function NumberField(props: {
   step?: number
   /** The width in characters. The default is 8. */
   width?: number
-  disabled?: boolean
   onChange: (value: number) => void
 }) {
   const bounds = {
@@ -21,7 +20,6 @@ export function NumberField(props: {
       {...bounds}
       value={props.value}
       step={props.step ?? 1}
-      disabled={!!props.disabled}
       format={{ useGrouping: false, maximumFractionDigits: 6 }}
       onValueChange={(value) => value !== null && props.onChange(value)}
     >

@@ -8,42 +8,26 @@ export function Popover(props: {
   trigger: ReactElement<Record<string, unknown>>
   /** The heading, which is also the accessible name. */
   title: string
-  side?: 'top' | 'bottom' | 'left' | 'right'
-  align?: 'start' | 'center' | 'end'
   open?: boolean
   onOpenChange?: (open: boolean) => void
-  /**
-   * Focuses the panel itself. Use this when the first control has a tooltip, which Esc would close
-   * instead of the panel.
-   */
-  focusPane?: boolean
-  /** Controls shown to the right of the heading. */
-  tools?: ReactNode
   children: ReactNode
 }) {
   const state =
     props.open === undefined ? {} : { open: props.open, onOpenChange: props.onOpenChange }
-  const pane = useRef<HTMLDivElement>(null)
   return (
     <Base.Root {...state}>
       <Base.Trigger render={props.trigger} />
       <Base.Portal>
         <Base.Positioner
           sideOffset={6}
-          side={props.side ?? 'top'}
-          align={props.align ?? 'start'}
+          side="top"
+          align="start"
           collisionPadding={8}
           className="above"
         >
-          <Base.Popup
-            className="popover"
-            ref={pane}
-            {...(props.focusPane ? { initialFocus: pane } : {})}
-          >
+          <Base.Popup className="popover">
             <div className="popover-head">
               <Base.Title>{props.title}</Base.Title>
-              <span className="grow" />
-              {props.tools}
             </div>
             {props.children}
           </Base.Popup>

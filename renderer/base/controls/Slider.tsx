@@ -11,7 +11,6 @@ export function Slider(props: {
   max: number
   step: number
   text?: string
-  disabled?: boolean
   onChange: (value: number) => void
 }) {
   return (
@@ -21,7 +20,6 @@ export function Slider(props: {
       min={props.min}
       max={props.max}
       step={props.step}
-      disabled={!!props.disabled}
       onValueChange={(value) => props.onChange(value as number)}
     >
       <Base.Control className="slider-control">

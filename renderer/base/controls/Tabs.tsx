@@ -1,11 +1,10 @@
 import { Tabs as Base } from '@base-ui/react/tabs'
 import type { ReactNode } from 'react'
 
-/** A tab. `id` is its value, and `colour` adds a service's swatch before the label. */
+/** A tab. `id` is its value. */
 export interface TabItem {
   id: string
   label: ReactNode
-  colour?: string
   /** Appears after the label. */
   badge?: ReactNode
   /** Keeps the panel mounted while it is hidden. */
@@ -35,7 +34,6 @@ export function Tabs(props: {
         <Base.List className="tabs" aria-label={props.label}>
           {props.items.map((item) => (
             <Base.Tab key={item.id} value={item.id} className="tab">
-              {item.colour && <i className="swatch" style={{ background: item.colour }} />}
               {item.label}
               {item.badge}
             </Base.Tab>

@@ -16,14 +16,13 @@ export function TooltipProvider({ children }: { children: ReactNode }) {
 export function WithTooltip(props: {
   label: ReactNode
   keys?: string | undefined
-  side?: 'top' | 'bottom' | 'left' | 'right'
   children: ReactElement<Record<string, unknown>>
 }) {
   return (
     <Tooltip.Root>
       <Tooltip.Trigger render={props.children} />
       <Tooltip.Portal>
-        <Tooltip.Positioner sideOffset={6} side={props.side ?? 'top'} className="above">
+        <Tooltip.Positioner sideOffset={6} side="top" className="above">
           <Tooltip.Popup className="tip" role="tooltip">
             {props.label}
             {props.keys && <kbd>{props.keys}</kbd>}

@@ -25,7 +25,7 @@ const buildTranslator = (locale: string, messages: UiMessages) =>
   createTranslator({ locale, messages })
 
 /**
- * `t('front.labs')` returns a string, `t('front.done', { done: 3 })` fills in values, and `t.rich`
+ * `t('pages.labs')` returns a string, `t('runs.seed', { seed: 3 })` fills in values, and `t.rich`
  * also accepts elements. Call it while rendering, because a string that is computed when a module
  * loads stays in English.
  */

@@ -42,7 +42,7 @@ const getTraceItems = (): readonly { format: TraceExportFormat; label: string }[
 const maxTables = 12
 
 /** The menu that exports a view as an image or as its underlying data. */
-export function ExportViewMenu({ view, inToolbar }: { view: ExportableView; inToolbar?: boolean }) {
+export function ExportViewMenu({ view }: { view: ExportableView }) {
   const hasNoComparison = useStore(runComparison.store, ({ diff }) => diff === null)
   const empty = useRun((run) => run.rows === 0) || (view === 'compare' && hasNoComparison)
   const open = useStore(exportMenuStore, (state) => state.open === view)
@@ -59,7 +59,6 @@ export function ExportViewMenu({ view, inToolbar }: { view: ExportableView; inTo
           label={t('save.save', { name })}
           keys={isTabbedView(view) ? formatShortcut('save-view') : undefined}
           disabled={empty}
-          {...(inToolbar ? { inToolbar } : {})}
         />
       }
     >

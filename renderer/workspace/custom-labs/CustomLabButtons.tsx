@@ -6,7 +6,7 @@ import { useStore } from '../../create-store.ts'
 
 export function NewLabButton() {
   return (
-    <Button icon="plus" className="new-lab" onClick={() => runCommand('new-lab')}>
+    <Button icon="plus" onClick={() => runCommand('new-lab')}>
       {t('own.newLab')}
     </Button>
   )

@@ -19,7 +19,7 @@ const collapsedRows = 5
 const expandedRows = 500
 
 /** Shows each service's tables as they are after the event at the cursor. */
-export function DatabaseTablesView(props: { service?: string; table?: string }) {
+export function DatabaseTablesView() {
   const tables = useRun((run) => run.tables)
   const cursorRow = useRun((run) => run.cursorRow)
   const reader = useRun((run) => run.reader)
@@ -27,13 +27,7 @@ export function DatabaseTablesView(props: { service?: string; table?: string }) 
   const isRecording = useRun((run) => run.phase === 'done' && run.run === null)
   if (tables === null) return <NoTables phase={phase} />
   const services = listServicesInColorOrder(reader)
-  const shown = tables
-    .seek(cursorRow)
-    .filter(
-      ({ service, table }) =>
-        (props.service === undefined || props.service === service) &&
-        (props.table === undefined || props.table === table),
-    )
+  const shown = tables.seek(cursorRow)
   if (shown.length === 0) {
     return (
       <EmptyState>
