@@ -1,4 +1,5 @@
 /** Creates and removes custom cards. Each one stores the settings that reproduce a failed run. */
+
 import type { FlashcardFailingRun, StudyCard } from '../../../app/contract/study.ts'
 import { type CheckResult, isRealTimeHost } from '../../../app/protocol/run-types.ts'
 import { toStandardWording } from '../../../app/trace/text/standard-wording.ts'
@@ -6,6 +7,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { findOpenLabScenario } from '../../base/store/lab.ts'
 import { getRpcClient, showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { patternVariantName } from '../../base/store/variant-files.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { windowViewStore } from '../../base/store/window-view.ts'
 import { isWorkspaceVariant } from '../../base/store/workspaces.ts'
 import { locateFailedChecks } from '../../workspace/current-run/locate-failed-checks.ts'
@@ -65,7 +67,12 @@ function createDraft(check: CheckResult): StudyCard {
   const because = toStandardWording(check.witness?.because ?? t('study.conditionNotMet'))
   return {
     lab,
-    question: t('study.failureCardQuestion', { title, variant, seed, atMs }),
+    question: t('study.failureCardQuestion', {
+      title,
+      variant: getVariantLabel(variant, scenario),
+      seed,
+      atMs,
+    }),
     answer: t('study.failureCardAnswer', { name: check.name, because: because.replace(/\.$/, '') }),
     run,
   }

@@ -112,6 +112,7 @@ function TreeLines({ leaf }: { leaf: RunTreeRow<RunRecord> }) {
 function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => void }) {
   const { run, isDisplayed, onRename } = props
   const { variant, code } = run.spec
+  const label = getVariantLabel(variant, run.spec.scenario)
   const edited = variant !== userVariant && code !== undefined
   const when = run.branch
     ? t('runs.fromEvent', { event: formatCount(run.branch.event) })
@@ -126,14 +127,9 @@ function RunRow(props: { run: RunRecord; isDisplayed: boolean; onRename: () => v
         onClick={() => showCachedRun(run.id)}
       >
         <span className="cut" title={run.title}>
-          {stripVariantFromTitle(run.title, variant)}
+          {stripVariantFromTitle(run.title, label)}
         </span>
-        <RunListColumns
-          variant={getVariantLabel(variant, run.spec.scenario)}
-          edited={edited}
-          when={when}
-          {...summarizeRunVerdict(run)}
-        />
+        <RunListColumns variant={label} edited={edited} when={when} {...summarizeRunVerdict(run)} />
       </button>
       <IconButton
         icon="pencil"

@@ -10,7 +10,7 @@ import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { useStore } from '../../create-store.ts'
 import { finishedRunCache } from './finished-runs.ts'
 import { formatRunTimestamp, RunListColumns } from './RunListColumns.tsx'
-import { stripVariantFromTitle } from './run-title.ts'
+import { replaceVariantInTitle, stripVariantFromTitle } from './run-title.ts'
 import { openPastRun } from './saved-runs.ts'
 import './runs.css'
 
@@ -74,27 +74,29 @@ function PastRunList({ runs, withLab }: { runs: readonly PastRun[]; withLab?: bo
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   return (
     <ul className="past">
-      {runs.map((run) => (
-        <li key={run.at}>
-          <button type="button" className="kept-name" onClick={() => openPastRun(run)}>
-            <span className="cut" title={run.title}>
-              {withLab && `${getLabTitle(catalogue, run.lab)} `}
-              <span className={withLab ? 'hidden-text' : undefined}>
-                {stripVariantFromTitle(run.title, getVariant(run))}
+      {runs.map((run) => {
+        const variant = getVariant(run)
+        const lab = catalogue?.labs.find(({ id }) => id === run.lab)
+        const label = getVariantLabel(variant, '', lab)
+        const title = replaceVariantInTitle(run.title, variant, label)
+        return (
+          <li key={run.at}>
+            <button
+              type="button"
+              className="kept-name"
+              onClick={() => openPastRun({ ...run, title })}
+            >
+              <span className="cut" title={title}>
+                {withLab && `${getLabTitle(catalogue, run.lab)} `}
+                <span className={withLab ? 'hidden-text' : undefined}>
+                  {stripVariantFromTitle(title, label)}
+                </span>
               </span>
-            </span>
-            <RunListColumns
-              {...run}
-              variant={getVariantLabel(
-                getVariant(run),
-                '',
-                catalogue?.labs.find(({ id }) => id === run.lab),
-              )}
-              when={formatRunTimestamp(run.at)}
-            />
-          </button>
-        </li>
-      ))}
+              <RunListColumns {...run} variant={label} when={formatRunTimestamp(run.at)} />
+            </button>
+          </li>
+        )
+      })}
     </ul>
   )
 }

@@ -83,7 +83,7 @@ beforeEach(() => {
   harness = new Harness()
 })
 const titles = () =>
-  harness.runCache.state.runs.map(({ title }) => title.replace(/^naive · | · rush$/g, ''))
+  harness.runCache.state.runs.map(({ title }) => title.replace(/^Naive · | · rush$/g, ''))
 
 test('stores each finished run and preserves its position and title when it is repeated', async () => {
   await harness.run(1)
@@ -160,7 +160,7 @@ test('evicts and reports the oldest run, but not the ancestors of the displayed 
   harness.runCache.start(spec(4), { parent: 1, event: 2, change: 'dropped' })
   await harness.end('f4')
   expect(titles()).toEqual(['seed 1', 'delayed', 'dropped'])
-  expect(harness.runCache.state.evictedTitles).toEqual(['naive · seed 2 · rush'])
+  expect(harness.runCache.state.evictedTitles).toEqual(['Naive · seed 2 · rush'])
   harness.runCache.open('saga')
   expect(harness.runCache.state.evictedTitles).toEqual([])
 })

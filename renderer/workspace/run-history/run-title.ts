@@ -1,11 +1,12 @@
 import type { ApiParams } from '../../../app/contract/api.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { getExerciseWorkspace } from '../../base/store/workspaces.ts'
 import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
 
 /**
- * Returns a run's default title, such as `naive · seed 42 · rate 150 · <fault> · <scenario>`. The
+ * Returns a run's default title, such as `Naive · seed 42 · rate 150 · <fault> · <scenario>`. The
  * parts that distinguish runs come first, because narrow lists truncate the rest.
  */
 export function formatRunTitle(spec: ApiParams<'startRun'>): string {
@@ -16,7 +17,7 @@ export function formatRunTitle(spec: ApiParams<'startRun'>): string {
   const workspace = spec.code && getExerciseWorkspace(contents, spec.exercise)
   const exercise = contents?.summary.description?.exercises?.find(({ id }) => id === workspace)
   return [
-    spec.variant,
+    getVariantLabel(spec.variant, spec.scenario),
     ...(exercise ? [exercise.title] : []),
     t('runs.seed', { seed: spec.seed }),
     ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${id} ${value}`),
@@ -31,3 +32,7 @@ export function formatRunTitle(spec: ApiParams<'startRun'>): string {
 /** Removes the leading variant from a title, for lists that have a variant column. */
 export const stripVariantFromTitle = (title: string, variant: string): string =>
   title.startsWith(`${variant} · `) ? title.slice(variant.length + 3) : title
+
+/** Converts between a variant's label and its ID, which the history stores in every language. */
+export const replaceVariantInTitle = (title: string, from: string, to: string): string =>
+  title.startsWith(`${from} · `) ? to + title.slice(from.length) : title

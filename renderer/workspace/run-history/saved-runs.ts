@@ -1,11 +1,14 @@
 /** Saves finished runs to the persistent history and reopens them as replays. */
+
 import type { PastRun } from '../../../app/contract/run-history.ts'
 import { isCheckViolated, isRealTimeHost } from '../../../app/protocol/run-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { openReplay } from '../replay/replay-verification-store.ts'
 import { formatCheckSummary } from './branch-tree.ts'
 import type { RunRecord } from './finished-runs.ts'
+import { replaceVariantInTitle } from './run-title.ts'
 
 const topic = 'history'
 
@@ -21,9 +24,11 @@ export function summarizeRunVerdict({ result }: Pick<RunRecord, 'result'>): {
 }
 
 /** Saves a run to the history. Runs on real threads are skipped because they cannot be replayed. */
-export function saveRunToHistory({ run, title, result }: RunRecord): void {
+export function saveRunToHistory({ run, title, result, spec }: RunRecord): void {
   if (run === null || isRealTimeHost(result.host)) return
-  const summary = { title: title.slice(0, 300), ...summarizeRunVerdict({ result }) }
+  const label = getVariantLabel(spec.variant, spec.scenario)
+  const stored = replaceVariantInTitle(title, label, spec.variant)
+  const summary = { title: stored.slice(0, 300), ...summarizeRunVerdict({ result }) }
   getRpcClient()
     .keepPastRun({ run, ...summary })
     .catch((error) => showError(error, topic))

@@ -1,8 +1,10 @@
 /**
  * Builds the caption of an exported image, which identifies the run so that it can be reproduced.
  */
+
 import { isRealTimeHost } from '../../../../app/protocol/run-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
+import { getVariantLabel } from '../../../base/store/variant-label.ts'
 import type { RunState } from '../../../workspace/current-run/run-state.ts'
 
 export interface ImageCaption {
@@ -13,7 +15,7 @@ export interface ImageCaption {
    * measured.
    */
   readonly run: string
-  /** The full description, for screen readers. */
+  /** The full description, for screen readers. It has the IDs that the command line takes. */
   readonly description: string
 }
 
@@ -28,7 +30,8 @@ export function createImageCaption(title: string, { spec, result }: RunState): I
   const fingerprintParts =
     fingerprint === '' ? [] : [t('picture.fingerprint', { print: fingerprint.slice(0, 16) })]
   const knobs = Object.entries(result?.knobs ?? {}).map(([id, value]) => `${id} ${value}`)
-  const summaryParts = [lab, variant, scenario, t('picture.seed', { seed })]
+  const label = getVariantLabel(variant, scenario)
+  const summaryParts = [lab, label, scenario, t('picture.seed', { seed })]
   const descriptionParts = [
     t('picture.runDescription', { lab, variant, scenario, seed }),
     ...(knobs.length > 0 ? [t('picture.knobs', { knobs: knobs.join(', ') })] : []),
