@@ -89,7 +89,7 @@ test('builds a system from a blank lab', async ({ orrery }) => {
   await panes.waitForRunEnd()
   await expect(page.locator('.transport')).toContainText('1 passed')
   await expect(panes.code.getByRole('tab', { name: 'api.ts', selected: true })).toBeVisible()
-  await expect(panes.note.getByRole('link', { name: /continue with/i })).toHaveCount(0)
+  await expect(panes.note.getByRole('link', { name: /continue (with|your)/i })).toHaveCount(0)
 
   await test.step('services and scenarios change together with lab.ts', async () => {
     await panes.chooseInLabMenu('Manage lab')

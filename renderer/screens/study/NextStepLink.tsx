@@ -7,10 +7,14 @@ import './study.css'
 /** Leads to the next step of the path after the lab or guide `after`, or at its end to Review. */
 export function NextStepLink({ after }: { after?: string | undefined }) {
   const next = useNextStep(after)
-  const label = next ? t('paths.continueWith', { title: next.title }) : t('paths.openReview')
+  const label = next
+    ? t('paths.continueWith', { kind: next.kind, title: next.title })
+    : t('paths.openReview')
   return (
     <a className="btn primary next-step-link" href={next?.href ?? formatPageUrlHash('review')}>
-      <span className="cut">{label}</span>
+      <span className="cut" title={label}>
+        {label}
+      </span>
       <Icon name="jump" size={14} />
     </a>
   )

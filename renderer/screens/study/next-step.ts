@@ -27,11 +27,22 @@ export function useLastCourse(): { course: CourseSummary | undefined; isFollowed
   return { course, isFollowed: course !== undefined && prefersCourse }
 }
 
+interface NextStep {
+  readonly kind: 'course' | 'guide' | 'challenge' | 'lab'
+  readonly title: string
+  readonly href: string
+}
+
 /** Returns what follows the lab or guide `after`, or undefined at the end of the path. */
-export function useNextStep(after?: string): { title: string; href: string } | undefined {
+export function useNextStep(after?: string): NextStep | undefined {
   const { course, isFollowed } = useLastCourse()
   const next = findNextStep(useSubjects().steps, after)
   if (course && isFollowed)
-    return { title: getCourseTitle(course.id), href: formatCourseUrlHash({ course: course.id }) }
-  return next && { title: formatSubjectTitle(next), href: next.href }
+    return {
+      kind: 'course',
+      title: getCourseTitle(course.id),
+      href: formatCourseUrlHash({ course: course.id }),
+    }
+  const kind = next?.guide ? 'guide' : next?.challenge ? 'challenge' : 'lab'
+  return next && { kind, title: formatSubjectTitle(next), href: next.href }
 }
