@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { LiveNumber } from '../../../app/note/markdown-inline-types.ts'
 import { formatLiveNumber } from '../../../app/note/number-format.ts'
@@ -14,6 +14,7 @@ import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { type KnobDescription, resolveKnobValue } from '../../base/store/run-settings.ts'
 import { InlineKnobValue } from './InlineKnobValue.tsx'
 import { getSliderValues, resolveLessonRun, sliderMeasurements } from './lesson-sliders.ts'
+import type { RenderAfterNumber } from './MarkdownBlocks.tsx'
 import {
   describeRunDifference,
   isExactLessonRun,
@@ -28,9 +29,11 @@ import {
  */
 export function InlineRunMeasurement({
   part,
+  renderAfter,
   contents,
 }: {
   part: LiveNumber
+  renderAfter: RenderAfterNumber
   contents: LabContents
 }) {
   const { description, id } = contents.summary
@@ -38,50 +41,57 @@ export function InlineRunMeasurement({
   const run = useMatchingRun(target, id)
   const shown = useRunValue(part, run, contents)
   const knob = useLessonKnob(part, contents)
-  if (target === null || description === null) return part.text
+  const appendText = (number: ReactNode): ReactNode => (
+    <>
+      {number}
+      {renderAfter(knob?.text ?? shown ?? part.text)}
+    </>
+  )
+  if (target === null || description === null) return appendText(part.text)
   const hasSlider = part.run?.sliderParagraph !== undefined
   if (knob !== null && hasSlider) {
     // A popover would start a run without the values of the paragraph's sliders.
     const className = isSliderTitle(part.title) ? 'run-number adjustable' : 'run-number'
-    return <span className={className}>{knob.text}</span>
+    return appendText(<span className={className}>{knob.text}</span>)
   }
   if (knob !== null) {
-    return (
+    return appendText(
       <InlineKnobValue {...knob} lessonRun={target}>
         {knob.text}
-      </InlineKnobValue>
+      </InlineKnobValue>,
     )
   }
   const isExact = run !== null && isExactLessonRun(run, target)
   if (hasSlider && (run === null || isExact))
-    return <SliderMeasurement part={part} target={target} shown={shown} />
+    return <SliderMeasurement part={part} target={target} shown={shown} renderAfter={renderAfter} />
   const isVariation = run !== null && shown !== undefined && !isExact
   if (!isVariation) {
-    return (
+    return appendText(
       <WithTooltip label={t('note.measured', { meant: formatResolvedRunReference(target) })}>
         <span className="run-number">{shown ?? part.text}</span>
-      </WithTooltip>
+      </WithTooltip>,
     )
   }
   const label = describeVariation(part.text, shown, run, target)
-  return (
+  return appendText(
     <WithTooltip label={label}>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: focus opens a tooltip */}
       <span className="run-number own" tabIndex={0}>
         {shown ?? part.text}
         <span className="hidden-text"> ({label})</span>
       </span>
-    </WithTooltip>
+    </WithTooltip>,
   )
 }
 
 /** A number in a paragraph with a slider, which keeps its value while another run is displayed. */
 function SliderMeasurement(props: {
   part: LiveNumber
+  renderAfter: RenderAfterNumber
   target: ResolvedRunReference
   shown: string | null | undefined
 }) {
-  const { part, target, shown } = props
+  const { part, target, shown, renderAfter } = props
   const meant = formatResolvedRunReference(target)
   const key = `${meant} ${part.source} ${part.text}`
   const isMoved = Object.keys(getSliderValues(part.run) ?? {}).length > 0
@@ -92,11 +102,14 @@ function SliderMeasurement(props: {
   if (value !== undefined) previous.current = value ?? '–'
   const isPending = value === undefined
   return (
-    <WithTooltip label={isPending ? t('note.notMeasuredYet') : t('note.measured', { meant })}>
-      <span className="run-number dependent" aria-busy={isPending}>
-        {previous.current}
-      </span>
-    </WithTooltip>
+    <>
+      <WithTooltip label={isPending ? t('note.notMeasuredYet') : t('note.measured', { meant })}>
+        <span className="run-number dependent" aria-busy={isPending}>
+          {previous.current}
+        </span>
+      </WithTooltip>
+      {renderAfter(previous.current)}
+    </>
   )
 }
 

@@ -12,6 +12,7 @@ import type { EventLink } from '../../../app/note/resolve-event-link.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { WithTooltip } from '../../base/controls/Tooltip.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { agreeWithNumber } from './agree-with-number.ts'
 import { CodeBlock } from './CodeBlock.tsx'
 import { canHighlight } from './highlight-code.ts'
 import { showLessonHeading } from './note-navigation.ts'
@@ -21,13 +22,16 @@ export const LazyDiagram = createLazyComponent(
   async () => (await import('./Diagram.tsx')).MermaidDiagram,
 )
 
+/** Renders the text after a number so that it agrees with the displayed value. */
+export type RenderAfterNumber = (shown: string) => ReactNode
+
 /** The lab-specific data and renderers that lesson text needs. */
 export interface LessonContext {
   /** Maps each glossary term to its plain-text definition. */
   readonly definitions: ReadonlyMap<string, string>
   onFootnote(number: number): void
-  /** Renders a number link, such as `[21](=stillOut)`. */
-  number(part: LiveNumber): ReactNode
+  /** Renders a number link, such as `[21](=stillOut)`, and the text that follows it. */
+  number(part: LiveNumber, renderAfter: RenderAfterNumber): ReactNode
   /** Renders the control of a number link whose title is `slider`. */
   slider?(part: LiveNumber, paragraph: readonly MarkdownInline[]): ReactNode
   /** Renders a code block that quotes the lab's code. */
@@ -52,7 +56,12 @@ export const emptyLessonContext: LessonContext = {
   footnotes: new Set(),
   moments: new Map(),
   onFootnote: () => {},
-  number: ({ text }) => text,
+  number: ({ text }, renderAfter) => (
+    <>
+      {text}
+      {renderAfter(text)}
+    </>
+  ),
   renderEventLink: (_at, children) => children,
   question: (question, context) => (
     <StaticPredictionQuestion question={question} context={context} />
@@ -191,9 +200,11 @@ export function InlineMarkdown({
   inlines: readonly MarkdownInline[]
   context: LessonContext
 }) {
-  return inlines.map((part, index) => (
-    <Fragment key={index}>{renderInline(part, context)}</Fragment>
-  ))
+  return inlines.map((part, index) => {
+    const isRenderedByNumber = part.kind === 'text' && inlines[index - 1]?.kind === 'number'
+    if (isRenderedByNumber) return null
+    return <Fragment key={index}>{renderInline(part, context, inlines[index + 1])}</Fragment>
+  })
 }
 
 /** A quantity such as "10 ms" does not break across lines. */
@@ -209,7 +220,11 @@ function keepUnitsWithNumbers(text: string): ReactNode {
   )
 }
 
-function renderInline(part: MarkdownInline, context: LessonContext): ReactNode {
+function renderInline(
+  part: MarkdownInline,
+  context: LessonContext,
+  next?: MarkdownInline,
+): ReactNode {
   switch (part.kind) {
     case 'text':
       return keepUnitsWithNumbers(part.text)
@@ -248,7 +263,11 @@ function renderInline(part: MarkdownInline, context: LessonContext): ReactNode {
         </a>
       )
     case 'number':
-      return context.number(part)
+      return context.number(part, (shown) =>
+        next?.kind === 'text'
+          ? keepUnitsWithNumbers(agreeWithNumber(next.text, part.text, shown))
+          : null,
+      )
     case 'instant':
       return context.renderEventLink(
         part.at,

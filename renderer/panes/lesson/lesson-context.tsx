@@ -67,7 +67,9 @@ export function useLessonContext(contents: LabContents): LessonContext {
         if (location && listLabVariants(contents).includes(location.variant))
           revealSourceLocation(location)
       },
-      number: (part) => <InlineRunMeasurement part={part} contents={contents} />,
+      number: (part, renderAfter) => (
+        <InlineRunMeasurement part={part} renderAfter={renderAfter} contents={contents} />
+      ),
       slider: (part, paragraph) => (
         <ParagraphSlider paragraph={paragraph} part={part} contents={contents} />
       ),

@@ -29,8 +29,12 @@ export function NoteSection({ note, isCurrent, shownLink, onSelect }: NoteSectio
   const contents = useStore(labStore, (state) => (state.id === lab ? state.contents : null))
   const context: LessonContext = {
     ...emptyLessonContext,
-    number: (part) =>
-      contents ? <InlineRunMeasurement part={part} contents={contents} /> : part.text,
+    number: (part, renderAfter) =>
+      contents ? (
+        <InlineRunMeasurement part={part} renderAfter={renderAfter} contents={contents} />
+      ) : (
+        emptyLessonContext.number(part, renderAfter)
+      ),
     renderEventLink: (link, children) => (
       <a
         className="instant"
