@@ -16,8 +16,8 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
+import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import { temporaryFileSuffix } from '../storage/atomic-writer.ts'
-import { renameWithRetriesSync } from '../storage/retry-rename.ts'
 
 export interface ConsentRecords {
   /** Hashes of code that the user wrote or approved. */

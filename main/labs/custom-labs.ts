@@ -6,10 +6,10 @@ import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { blankLabFiles } from '../../app/lab/lab-templates.ts'
 import { labIdSchema } from '../../app/protocol/input-schemas.ts'
+import { renameWithRetries } from '../../workers/retry-rename.ts'
 import { AtomicWriter, temporaryFileSuffix } from '../storage/atomic-writer.ts'
 import { backUpUnlessUtf8 } from '../storage/backup-copies.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
-import { renameWithRetries } from '../storage/retry-rename.ts'
 import { TextFileStore } from '../storage/text-files.ts'
 
 /** File contents by path within the lab folder. */

@@ -8,8 +8,8 @@ import { mkdir, open, rm } from 'node:fs/promises'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { systemClock } from '../../workers/fork-lab-process.ts'
+import { renameWithRetries, renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import { describeFsError } from './fs-errors.ts'
-import { renameWithRetries, renameWithRetriesSync } from './retry-rename.ts'
 
 /** The delay between the last change and the write. */
 const debounceMs = 250

@@ -15,11 +15,11 @@ import {
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import type { LabFileMap } from '../../app/lab/lab-files.ts'
+import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import { AtomicWriter, syncFolderNow, temporaryFileSuffix } from './atomic-writer.ts'
 import { findUnusedFilePath } from './backup-copies.ts'
 import { describeFsError } from './fs-errors.ts'
 import { listNames } from './list-folder.ts'
-import { renameWithRetriesSync } from './retry-rename.ts'
 
 export interface StoredCodeBackup
   extends Pick<CodeBackup, 'id' | 'reason' | 'stage' | 'at' | 'files'> {

@@ -7,10 +7,10 @@ import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { decodeTextFile } from '../../app/formats/decode-text.ts'
 import { hashText } from '../../app/formats/text-hash.ts'
+import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import type { NotifyUser } from './json-file.ts'
-import { renameWithRetriesSync } from './retry-rename.ts'
 
 /** How a save deals with a version of the file that its author has not seen. */
 export interface TextFileSaveOptions {

@@ -53,6 +53,7 @@ const layers: readonly Layer[] = [
       'workers/lab-archive.ts',
       'workers/read-challenges.ts',
       'workers/read-courses.ts',
+      'workers/retry-rename.ts',
       'workers/postgres/server/managed-installation.ts',
       'workers/servers/list-missing-programs.ts',
     ],

@@ -6,13 +6,13 @@ import {
   createWriteStream,
   existsSync,
   mkdirSync,
-  renameSync,
   rmSync,
   statSync,
 } from 'node:fs'
 import path from 'node:path'
 import { Readable } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
+import { renameWithRetries } from '../../retry-rename.ts'
 import { UsageError } from '../args/parse.ts'
 
 /**
@@ -66,7 +66,7 @@ export async function writeFileFromChunks(
   try {
     await pipeline(Readable.from(chunks), createWriteStream(temporary))
     const replaced = existsSync(file)
-    renameSync(temporary, file)
+    await renameWithRetries(temporary, file)
     return replaced
   } finally {
     rmSync(temporary, { force: true })
