@@ -47,6 +47,13 @@ function findTimeouts(run: Run): Witness[] {
     }))
 }
 
+/** An outage can outlast the retries of checkout, and the customers do not retry at all. */
+function canRetriesHideFaults(run: Run): boolean {
+  const hasOutage = ['crash', 'pause', 'partition'].some((kind) => run.events(kind).length > 0)
+  const affectedByDrops = run.events('drop').flatMap(({ instance, peer }) => [instance, peer])
+  return !hasOutage && !affectedByDrops.includes('customers')
+}
+
 export default [
   // An `always` check returns its violations, so it passes if the list is empty. An invariant
   // must also hold under every fault that `orrery verify` adds.
@@ -59,12 +66,11 @@ export default [
     role: 'invariant',
   }),
 
-  // Without this check, a design that rejects every order would pass. It does not apply to runs
-  // with a crash, because a crash of checkout fails the requests that are in flight.
+  // Without this check, a design that rejects every order would pass.
   always('every order succeeds', findFailedOrders, {
     id: 'no-failed-orders',
     role: 'performance',
-    when: (run) => run.events('crash').length === 0,
+    when: canRetriesHideFaults,
   }),
 
   // A `sometimes` check confirms that the scenario reaches the case that you want to test.

@@ -69,6 +69,12 @@ test('new creates a lab that type-checks and passes, and the tutorial bug fails 
   expect(failed.error).toContain('The check "no order is charged twice" failed.')
 })
 
+test.each(['basic', 'http'])('the %s template passes a sweep of mixed faults', async (template) => {
+  await orrery('new', template, '--template', template)
+  const sweep = await orrery('sweep', template, '--mode=mix', '--max=20', '--fail-on-violation')
+  expect(sweep.code, sweep.out).toBe(0)
+})
+
 test('new overwrites nothing, and types updates only the declarations', async () => {
   write('existing', { 'tsconfig.json': '{}' })
   const refused = await orrery('new', 'existing')
