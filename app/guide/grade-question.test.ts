@@ -54,3 +54,11 @@ test.each([
 ])('rejects invalid question %#', (marker, list, message) => {
   expect(() => create(marker, list)).toThrow(message)
 })
+
+test('accepts a yearly rate only for the total of one year', () => {
+  const question = create('{within=2} {per=year}', estimate)
+  for (const text of ['730 TB/year', '0.73 PB per year', '730 TB a year', '2 TB * 365/yr'])
+    expect(gradeQuestion(question, [text]).value, text).toBe(730)
+  expect(gradeQuestion(question, ['2 TB/day']).isComplete).toBe(false)
+  expect(gradeQuestion(create('{within=2}', estimate), ['30 TB/year']).isComplete).toBe(false)
+})

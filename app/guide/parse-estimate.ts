@@ -42,13 +42,16 @@ class EstimateError extends Error {
   }
 }
 
-/** Returns the value in `unit`, such as `TB` or `views/s`. A bare number already has that unit. */
-export function parseEstimate(input: string, unit: string): ParsedEstimate {
+/**
+ * Returns the value in `unit`, such as `TB` or `views/s`. A bare number already has that unit. The
+ * total of the period `per`, such as `year`, can also be written as a rate for that period.
+ */
+export function parseEstimate(input: string, unit: string, per = ''): ParsedEstimate {
   try {
     if (input.length > maxEstimateLength) throw new EstimateError('tooLong')
     const tokens = tokenize(input)
     if (tokens.length === 0) throw new EstimateError('empty')
-    const value = convert(tokens, unit)
+    const value = convert(tokens, unit, per)
     if (value > 0 && value < 1e30) return { ok: true, value: Number(value.toPrecision(12)) }
     throw new EstimateError('outOfRange')
   } catch (error) {
@@ -80,7 +83,7 @@ function readNumber(token: string): number {
   return Number(token.replace(/[,'’_ ]/g, ''))
 }
 
-function convert(tokens: readonly string[], unit: string): number {
+function convert(tokens: readonly string[], unit: string, per = ''): number {
   const unitTokens = tokenize(`1 ${unit}`)
   const target = evaluate(unitTokens, (word) => findUnit(word) ?? createCount(1))
   rejectAmbiguity(tokens, target, /bit|bps/.test(unit))
@@ -100,6 +103,11 @@ function convert(tokens: readonly string[], unit: string): number {
   }
   if (hasSameDimension(result, target)) return result.value / target.value
   const periods = new Set(units.filter(({ time }) => time !== 0).map(({ value }) => value))
+  const duration = findUnit(per)
+  if (duration && periods.has(duration.value)) {
+    const total = multiplyQuantities(result, duration)
+    if (hasSameDimension(total, target)) return total.value / target.value
+  }
   // People omit the "per second" of a rate, as in 15k * 200 KB.
   if (result.data === target.data && periods.size === 0 && target.time === -1)
     return convert(tokens, unit.replace(/\/.*|ps$/, ''))

@@ -1,10 +1,12 @@
 /** Parses the block quote of a worksheet's question. `docs/extending.md` describes the syntax. */
+
 import { validateMarkerIds } from '../lab/id-marker.ts'
 import { createParseResult, type ParseResult } from '../lab/parse-result.ts'
 import { slugify } from '../lab/slugify.ts'
 import { getErrorFactor, gradeQuestion } from './grade-question.ts'
 import { parseEstimate } from './parse-estimate.ts'
 import type { EstimateQuestion, Question, QuestionItem } from './question-types.ts'
+import { findUnit } from './units.ts'
 
 interface OutlineNode {
   readonly text: string
@@ -13,7 +15,7 @@ interface OutlineNode {
 }
 
 const markerPattern = / \{(#|[a-z]+)=?"?([^{}"]*)"?\}/g
-const knownMarkers = '# within label sort order ask select mark correct example hint'.split(' ')
+const knownMarkers = '# within per label sort order ask select mark correct example hint'.split(' ')
 
 /** `prompt` is the Markdown before the list, without its markers. */
 export function parseQuestion(
@@ -64,6 +66,7 @@ function createQuestion({ text: prompt, markers, children }: OutlineNode): Quest
       label: markers.get('label') ?? '',
       value: Number(number.replaceAll(',', '')),
       unit: unit.join(' '),
+      per: markers.get('per'),
       within: Number(markers.get('within')),
     }
   }
@@ -117,12 +120,14 @@ function validateQuestion(question: Question): string[] {
 
 function validateEstimate(question: EstimateQuestion): string[] {
   if (!(question.within > 1)) return ['{within} must be a factor above 1, such as {within=2}.']
+  if (question.per !== undefined && findUnit(question.per)?.time !== 1)
+    return ['{per} must be a unit of time, such as {per=year}.']
   return question.items.flatMap(({ text, feedback, isCorrect }) => {
     if (!isCorrect) {
       const { isMissed } = gradeQuestion(question, [text])
       return isMissed ? [] : `the mistake "${text}" is unreadable or within the tolerance.`
     }
-    const result = parseEstimate(feedback, question.unit)
+    const result = parseEstimate(feedback, question.unit, question.per)
     if (!result.ok) return `the calculation "${feedback}" cannot be read (${result.problem}).`
     const isRoundedUp = question.value > 1 && Math.ceil(result.value) === question.value
     const isClose = isRoundedUp || getErrorFactor(result.value, question.value) <= 1.05

@@ -27,6 +27,8 @@ export interface EstimateQuestion extends BaseQuestion {
   readonly label: string
   readonly value: number
   readonly unit: string
+  /** The period whose total the question asks for, such as `year`. */
+  readonly per?: string | undefined
   /** The factor by which an accepted estimate can differ from the value. */
   readonly within: number
 }
