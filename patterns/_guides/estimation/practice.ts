@@ -61,7 +61,7 @@ A ${title.toLowerCase()} has ${millions} million daily users. On average, each u
 > - ${format(peak / capacity)} servers
 >   - That number leaves too little headroom.
 
-> Count one copy. **How much space do the ${items} of one year take?** {#${id}-storage} {within=2} {label="Storage"}
+> Count one copy. **How much space do the ${items} of one year take?** {#${id}-storage} {within=2} {per=year} {label="Storage"}
 > - ${format(storageTb)} TB {correct}
 >   - ${millions} million users × ${writes} writes × ${sizeKb} KB × 365 days
 > - ${format(storageTb * factor)} TB
