@@ -5,9 +5,7 @@ import { parsePgRowText } from '../wire/decode-values.ts'
 import type { EmbeddedConnection } from './connection.ts'
 import { type CachedSchema, type CatalogTable, listCatalogTables } from './schema-cache.ts'
 
-/**
- * The maximum number of rows per table in a run's result. Longer tables are truncated and reported.
- */
+/** The maximum number of rows per table in a run's result. Checks receive every row. */
 export const finalRowsLimit = 10_000
 
 /**
@@ -100,12 +98,10 @@ export type LazyTableRows = Record<string, RowsByServiceTable[string] | undefine
 export interface EndOfRunTables {
   /** Rows by service and table name. Each table is read on first access. */
   readonly tables: RowsByServiceTable
-  /** The same rows for display. Timestamps are strings, because a `Date` has no microseconds. */
+  /** The first rows for display. Timestamps are strings, because a `Date` has no microseconds. */
   readonly displayTables: RowsByServiceTable
   /** The schema of every table, including tables created during the run, without rows. */
   readonly tableDefinitions: readonly TableDefinition[]
-  /** The accessed entries of {@link tables} that were truncated. */
-  readonly truncatedTables: readonly TableLocation[]
 }
 
 /**
@@ -120,29 +116,24 @@ export function readFinalTables(
   const tables: RowsByServiceTable = {}
   const displayTables: RowsByServiceTable = {}
   const tableDefinitions: TableDefinition[] = []
-  const truncatedTables: TableLocation[] = []
   for (const row of listCatalogTables(connection, initialSchema)) {
     const location = locateTable(row.schema, row.table)
-    const sql = `select orrery_row.* ${buildFromSql(row)} limit ${finalRowsLimit + 1}`
-    const read = (times?: null) => {
-      const rows = connection.queryAsOwner(sql, times)
-      if (rows.length > finalRowsLimit) {
-        rows.length = finalRowsLimit
-        if (times !== null) truncatedTables.push(location)
-      }
-      return rows
-    }
+    const sql = `select orrery_row.* ${buildFromSql(row)}`
+    const limitedSql = `${sql} limit ${finalRowsLimit}`
+    let firstRows: unknown[] | undefined
     tableDefinitions.push(toTableDefinition(toTableState(row, []), locateTable))
     tables[location.service] ??= {}
     displayTables[location.service] ??= {}
-    const serviceTables = tables[location.service]!
-    defineLazy(serviceTables, location.table, read)
+    defineLazy(tables[location.service]!, location.table, () => {
+      firstRows ??= connection.queryAsOwner(limitedSql)
+      return firstRows.length < finalRowsLimit ? firstRows : connection.queryAsOwner(sql)
+    })
     defineLazy(displayTables[location.service]!, location.table, () => {
-      const rows = serviceTables[location.table]!
-      return rows.some(hasTime) ? read(null) : rows
+      firstRows ??= connection.queryAsOwner(limitedSql)
+      return firstRows.some(hasTime) ? connection.queryAsOwner(limitedSql, null) : firstRows
     })
   }
-  return { tables, displayTables, tableDefinitions, truncatedTables }
+  return { tables, displayTables, tableDefinitions }
 }
 
 const hasTime = (row: unknown): boolean => Object.values(row as object).some(isTime)

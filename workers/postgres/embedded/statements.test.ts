@@ -212,7 +212,7 @@ test('orders final tables by key and excludes an open transaction', () => {
     [21, insert, [9]],
   ])
   scheduler.run()
-  const { tables, truncatedTables, tableDefinitions } = scheduler.actor.finalTables()
+  const { tables, tableDefinitions } = scheduler.actor.finalTables()
   expect(tableDefinitions).toEqual(state.tableDefinitions)
   expect(tables).toEqual({
     order: {
@@ -220,7 +220,6 @@ test('orders final tables by key and excludes an open transaction', () => {
       lines: [],
     },
   })
-  expect(truncatedTables).toEqual([])
 })
 
 test('displays final timestamps with the microseconds that a Date drops', () => {
@@ -235,11 +234,11 @@ test('displays final timestamps with the microseconds that a Date drops', () => 
   expect(displayTables.order!.times).toEqual([{ at: [iso('123456'), 'infinity', iso('120')] }])
 })
 
-test('truncates and reports a table that exceeds the row limit', () => {
+test('gives checks every row of a large table, and displays its first rows', () => {
   scheduler.query(sessionA, 'insert into orders select generate_series(1, 10001)')
-  const { tables, truncatedTables } = scheduler.actor.finalTables()
-  expect(tables.order!.orders!.length).toBe(10_000)
-  expect(truncatedTables).toEqual([{ service: 'order', table: 'orders' }])
+  const { tables, displayTables } = scheduler.actor.finalTables()
+  expect(tables.order!.orders!.length).toBe(10_001)
+  expect(displayTables.order!.orders!.length).toBe(10_000)
 })
 
 test('describes the columns, keys, and initial rows of each table', async () => {

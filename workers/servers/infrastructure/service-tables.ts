@@ -96,10 +96,9 @@ export async function readFinalTables(
       for (const entry of await listOwnTables(client)) {
         const { service, table } = locateTable(entry.schema, entry.table)
         const isCopied = copiedNames.includes(table)
-        const limit = isCopied ? '' : ` limit ${finalRowsLimit}`
-        const all = await queryAsText(client, `select orrery_row.* ${buildFromSql(entry)}${limit}`)
+        const all = await queryAsText(client, `select orrery_row.* ${buildFromSql(entry)}`)
         const shown = { ...all, rows: all.rows.slice(0, finalRowsLimit) }
-        tables[service] = { ...tables[service], [table]: decodeRows(shown, Date) }
+        tables[service] = { ...tables[service], [table]: decodeRows(all, Date) }
         displayTables[service] = { ...displayTables[service], [table]: decodeRows(shown, null) }
         tableDefinitions.push(toTableDefinition(toTableState(entry, []), locateTable))
         const columns = columnLists.find((row) => row[0] === entry.schema && row[1] === table)?.[2]
