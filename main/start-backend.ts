@@ -13,8 +13,8 @@ import { guardSupervisorWithConsent } from './consent/require-consent.ts'
 import { createApiHandlers } from './handlers/create-handlers.ts'
 import type { DesktopHandlers } from './handlers/desktop.ts'
 import { CustomLabStore } from './labs/custom-labs.ts'
-import type { LoadedLab } from './labs/lab-folders.ts'
 import { LabRepository } from './labs/lab-repository.ts'
+import type { PreloadedContent } from './labs/preload-labs.ts'
 import { readRecordedRun } from './labs/recorded-runs.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
 import { StudyStore } from './storage/flashcard-store.ts'
@@ -31,7 +31,7 @@ export interface BackendOptions {
   readonly descriptionsFile?: string
   /** The runs that the build recorded. */
   readonly recordedRunsFolder?: string
-  readonly preloadedLabs?: Promise<readonly LoadedLab[]>
+  readonly preloadedLabs?: Promise<PreloadedContent>
   readonly commitFile?: string
   readonly fork: () => LabProcess
   /** The directory of the PostgreSQL server that an installer includes. */

@@ -71,9 +71,11 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
       searchService.prepareSoon()
       const summaries = listChallengeSummaries(challenges, options.study.challenges)
       const courses = listCourseSummaries(options.catalogue.courseChapters, options.study.courses)
+      // The guides are preloaded together with the labs.
+      const labs = await labService.catalogue()
       const guides = listGuideSummaries(options.catalogue.guides, options.study.guides)
       return {
-        ...(await labService.catalogue()),
+        ...labs,
         ...(guides[0] && { guides }),
         ...(courses[0] && { courses }),
         ...(summaries[0] && { challenges: summaries }),

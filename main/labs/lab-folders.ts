@@ -28,7 +28,7 @@ export interface LoadedLab {
 /** The chapter that lists labs whose errors prevent them from being ordered. */
 export const invalidLabsChapterName = 'Labs with errors'
 
-/** The first listing within this time uses the preloaded labs without reading them again. */
+/** A listing within this time uses the preloaded labs without reading them again. */
 const startupMs = 5_000
 
 /**
@@ -51,7 +51,6 @@ export class LabFolderReader {
   /** Returns every lab, or throws if the folder cannot be read. */
   readAll(): LoadedLab[] {
     const isFresh = performance.now() < this.#preloadedUntilMs
-    this.#preloadedUntilMs = 0
     return this.#listIds().flatMap((id) => (isFresh && this.#cache.get(id)) || this.read(id) || [])
   }
 

@@ -16,6 +16,7 @@ import { ChallengeLabs } from './challenge-labs.ts'
 import type { CustomLabStore } from './custom-labs.ts'
 import { invalidLabsChapterName, LabFolderReader, type LoadedLab, parseLab } from './lab-folders.ts'
 import { describeHiddenLabs, listMisnamedLabs } from './misnamed-labs.ts'
+import type { PreloadedContent } from './preload-labs.ts'
 import { type LoadedGuide, readGuides } from './read-guides.ts'
 import { readReleasedIdTable } from './released-id-tables.ts'
 
@@ -136,8 +137,11 @@ export class LabRepository {
   }
 
   /** Accepts labs that are read while the window opens, for its first listing. */
-  preload(labs: Promise<readonly LoadedLab[]>): void {
-    this.#preloading = labs.then((loaded) => this.#shippedLabs.addPreloaded(loaded))
+  preload(content: Promise<PreloadedContent>): void {
+    this.#preloading = content.then(({ labs, guides }) => {
+      this.#shippedLabs.addPreloaded(labs)
+      this.#guides ??= guides
+    })
     void this.glossary()
   }
 
@@ -184,10 +188,7 @@ export class LabRepository {
   #readArchive(id: string): readonly LoadedRevision[] {
     const archive =
       this.#archives.get(id) ??
-      readLabArchive(this.#folder, id).map((revision) => ({
-        ...revision,
-        lab: parseLab({ id, files: revision.files, simulation: revision.simulation }, false),
-      }))
+      readLabArchive(this.#folder, id).map((revision) => parseOnDemand(id, revision))
     this.#archives.set(id, archive)
     return archive
   }
@@ -284,6 +285,21 @@ export class LabRepository {
   /** Resolves when the cache is on disk. */
   flush(): Promise<void> {
     return this.#writer.flush()
+  }
+}
+
+/** Every lab that opens lists its revisions, but few users ever open an archived one. */
+function parseOnDemand(
+  id: string,
+  revision: ReturnType<typeof readLabArchive>[number],
+): LoadedRevision {
+  let lab: LoadedLab | undefined
+  return {
+    ...revision,
+    get lab() {
+      lab ??= parseLab({ id, files: revision.files, simulation: revision.simulation }, false)
+      return lab
+    },
   }
 }
 

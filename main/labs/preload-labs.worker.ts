@@ -1,5 +1,11 @@
 /** The thread of `preload-labs.ts`. */
 import { parentPort, workerData } from 'node:worker_threads'
 import { LabFolderReader } from './lab-folders.ts'
+import type { PreloadedContent } from './preload-labs.ts'
+import { readGuides } from './read-guides.ts'
 
-parentPort!.postMessage(new LabFolderReader(workerData as string, null).readAll())
+const folder = workerData as string
+parentPort!.postMessage({
+  labs: new LabFolderReader(folder, null).readAll(),
+  guides: readGuides(folder),
+} satisfies PreloadedContent)

@@ -19,6 +19,9 @@ const OpeningFigure = createLazyComponent(
   async () => (await import('./OpeningFigure.tsx')).OpeningFigure,
 )
 
+/** Both figures share most of their code, which can load while the page waits for its labs. */
+export const preloadHomeFigure = (): void => void DemoFigure.fetch()
+
 /** Shows the figure of a lab and invites a new learner to predict how its run continues. */
 export function Introduction({ first }: { first: PathStep }) {
   return (

@@ -33,6 +33,7 @@ import { useStore } from '../../create-store.ts'
 import { autosaveReadingPosition } from '../../panes/lesson/autosave-reading-position.ts'
 import { loadSavedAnswersOnLabOpen } from '../../panes/lesson/quiz-answers.ts'
 import { isDesktopApp } from '../../platform.ts'
+import { preloadHomeFigure } from '../../screens/home/HomeBanner.tsx'
 import {
   exitLessonFollowMode,
   installLessonFollowModeListeners,
@@ -72,7 +73,6 @@ export async function startRenderer(client: ApiClient): Promise<void> {
   client.on('saveRequested', () => void flushPendingSaves().finally(() => client.confirmSaved()))
   preferencesStore.subscribe(() => void applyAppearance())
   const preferences = loadPreferences().catch(showError)
-  void loadCatalogue()
   const address = parseLabUrlHash(location.hash)
   const { lab } = address
   if (lab !== null) {
@@ -80,6 +80,7 @@ export async function startRenderer(client: ApiClient): Promise<void> {
     // editor waits, because evaluating it blocks the page and would delay the lesson.
     const loadEditor = () => void import('../../panes/editor/CodeEditor.tsx').catch(() => {})
     showLayoutOf(address)
+    if (labLayoutStore.get().layout === 'solve') loadEditor()
     void preferences.then(() => {
       showLayoutOf(address)
       preloadLabLayout()
@@ -88,7 +89,8 @@ export async function startRenderer(client: ApiClient): Promise<void> {
     whenLabIsOpen(() => {
       if (labLayoutStore.get().layout !== 'read') loadEditor()
     })
-  }
+  } else preloadHomeFigure()
+  void loadCatalogue()
   const appearanceReady = preferences.then(applyAppearance)
   await Promise.race([
     appearanceReady,
