@@ -10,6 +10,7 @@ import { ExercisePageObject } from './exercise-page.ts'
 import { expect, desktopTest as test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
+import { defineReleasedDataTests } from './released-data.ts'
 import { canOperateSystemDialogs, chooseInSystemDialog } from './system-dialog.ts'
 import { TestProcess } from './test-process.ts'
 
@@ -169,4 +170,5 @@ if (process.env.ORRERY_SUITE === 'full' || packagedApp !== undefined)
     test.slow()
     defineWindowTest()
     defineCommandTests()
+    defineReleasedDataTests(withoutPrograms)
   })

@@ -1,0 +1,121 @@
+/** Opens the data folder, the replays, and the export of each release in the packaged app. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { type ApiClient, type ApiTransport, createApiClient } from '../../app/contract/client.ts'
+import { expect, desktopTest as test } from './fixtures.ts'
+import { e2eRepositoryRoot } from './orrery.ts'
+import { AppPageObject } from './panes.ts'
+
+type DataFiles = Readonly<Record<string, string>>
+
+const sampleFolders = {
+  '5028829': '.',
+  '57951d8': '57951d8',
+  '2c0eb50f': '2c0eb50f',
+  '84fae8aa': '84fae8aa',
+}
+/** Opening a lab or repeating a run rewrites these files. */
+const rewrittenFiles = /^(cache\/|consent\/|(preferences|progress|revisions)\.json)/
+
+/** Calls the backend through the page, and leaves its events to the page. */
+const connect = (page: Page): ApiClient =>
+  createApiClient({
+    call: (...args) =>
+      page.evaluate(
+        (args) => (window as unknown as { orrery: ApiTransport }).orrery.call(...args),
+        args,
+      ),
+    receive: () => {},
+  })
+
+async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promise<void> {
+  const countLines = (file: string) => stored[file]?.trim().split('\n').length ?? 0
+  const { reviews, cards } = await client.study()
+  expect(reviews).toHaveLength(countLines('reviews.jsonl'))
+  expect(cards.filter(({ run }) => run)).toHaveLength(countLines('cards.jsonl'))
+  expect((await client.pastRuns({})).runs).toHaveLength(countLines('history.jsonl'))
+  const savedRuns = Object.keys(stored).filter((name) => name.startsWith('runs/'))
+  expect((await client.keptReplays()).replays).toHaveLength(savedRuns.length)
+  for (const lab of Object.keys(JSON.parse(stored['answers.json'] ?? '{}')))
+    expect(Object.keys((await client.openLab({ lab })).answers), lab).toHaveLength(1)
+  for (const [name, text] of Object.entries(stored)) {
+    const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
+    if (lab === undefined) continue
+    const { edits, exerciseCode = [] } = await client.openLab({ lab })
+    const workspaces = [edits, ...exerciseCode.map((answer) => answer.edits)]
+    expect(workspaces.flatMap(Object.values), name).toContain(text)
+  }
+}
+
+async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<void> {
+  const { page } = panes
+  const visit = async (address: string) => {
+    await panes.showPage('Labs')
+    await page.evaluate((hash) => location.assign(hash), `#${address}`)
+  }
+  for (const [name, text] of Object.entries(stored)) {
+    const [folder, lab, exercise] = name.replace(/@\d+|\.md$/, '').split('/')
+    if (folder === 'notes') {
+      await visit(`${lab}?layout=read`)
+      await panes.chooseInLabMenu('My note')
+      await expect(page.locator('.own-note')).toContainText(text.match(/\p{L}{4,}/gu)!.at(-1)!)
+    } else if (folder === 'answers') {
+      await visit(`${lab}?exercise=${exercise}`)
+      await expect(page.locator('[data-exercise]')).toContainText('Solved')
+    } else if (folder === 'labs' && name.endsWith('/lab.ts')) {
+      await visit(`${lab}?layout=read`)
+      await expect(page.locator('figure[data-run]')).toBeVisible()
+    } else if (folder === 'workspace' && name.endsWith('/system.ts')) {
+      await visit(lab!)
+      await expect(page.getByRole('button', { name: /^Stage [24] of 4/ })).toBeVisible()
+      await expect(page.getByRole('region', { name: 'Architecture' })).toContainText('main')
+    }
+  }
+}
+
+function expectFiles(dataFolder: string, files: DataFiles): void {
+  for (const [name, text] of Object.entries(files))
+    if (!rewrittenFiles.test(name))
+      expect(readFileSync(path.join(dataFolder, name), 'utf8'), name).toContain(text)
+}
+
+export function defineReleasedDataTests(env: Readonly<Record<string, string>>): void {
+  for (const [release, name] of Object.entries(sampleFolders))
+    test(`opens the data of release ${release}`, async ({ orrery }) => {
+      const samples = path.join(e2eRepositoryRoot, 'tests/compatibility', name)
+      const read = (file: string) => readFileSync(path.join(samples, file), 'utf8')
+      const stored: DataFiles = JSON.parse(read('data-folder.json'))
+      for (const [file, text] of Object.entries(stored)) {
+        mkdirSync(path.join(orrery.dataFolder, path.dirname(file)), { recursive: true })
+        writeFileSync(path.join(orrery.dataFolder, file), text)
+      }
+      const panes = new AppPageObject(await orrery.open('', { env, reducedMotion: 'reduce' }))
+      await expectRecordsAndCode(connect(panes.page), stored)
+      await expectPages(panes, stored)
+
+      for (const file of readdirSync(samples).filter((file) => file.endsWith('.orrery')))
+        await test.step(file, async () => {
+          expect(await orrery.spawn({ args: [path.join(samples, file)] }).ended).toBe(0)
+          const status = panes.page.locator('.replay-line', { hasText: file })
+          const verdict = status.getByRole('status').getByText(/identical|diverge/)
+          const approval = panes.page.getByRole('button', { name: 'Run their code' })
+          await status.waitFor()
+          await verdict.or(approval).waitFor()
+          if (await approval.isVisible()) await approval.click()
+          await expect(status).toContainText(/identical|diverged.*run was recorded/)
+          await expect.poll(async () => (await panes.event()).of).toBeGreaterThan(0)
+        })
+      await orrery.quit()
+      expectFiles(orrery.dataFolder, stored)
+
+      if (!existsSync(path.join(samples, 'export.json'))) return
+      const dataFolder = path.join(orrery.folder, 'imported')
+      const client = connect((await orrery.launch({ env, dataFolder })).page)
+      await client.uploadImport({ offset: 0, bytes: new TextEncoder().encode(read('export.json')) })
+      expect((await client.previewImport()).rejected).toEqual([])
+      while ((await client.applyImport({})).remaining > 0);
+      await orrery.quit()
+      expectFiles(dataFolder, JSON.parse(read('export.json')).files)
+    })
+}
