@@ -3,10 +3,8 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { WebSocket } from 'ws'
-import { createApiClient } from '../../app/contract/client.ts'
-import { createSocketTransport } from '../../renderer/transport.ts'
 import { type BundledProgram, bundleTestProgram } from '../fixtures/bundle-program.ts'
+import { connectToNodeHost } from '../fixtures/connect-to-node-host.ts'
 
 let program: BundledProgram
 let data: string
@@ -54,16 +52,6 @@ function start(...parameters: string[]): Promise<Started> {
 
 const parseUrl = (line: string) => new URL(line.replace(/^Orrery is at /, ''))
 
-function connect(url: URL) {
-  const address = `${url}socket`.replace('http', 'ws')
-  const dial = () => {
-    const socket = new WebSocket(address, 'orrery.1', { origin: url.origin })
-    return socket.on('error', () => {})
-  }
-  const transport = createSocketTransport(dial as unknown as () => globalThis.WebSocket)
-  return { client: createApiClient(transport), close: () => transport.close() }
-}
-
 test('serves the page and gives its URL to a second instance', async () => {
   const first = await start()
   expect(first.line).toMatch(/^Orrery is at http:\/\/127\.0\.0\.1:\d+\/t\/[\w-]{43}\/$/)
@@ -78,7 +66,7 @@ test('serves the page and gives its URL to a second instance', async () => {
 
 test('saves the last edit when it receives SIGTERM', async () => {
   const { child, line, ended } = await start()
-  const { client, close } = connect(parseUrl(line))
+  const { client, close } = connectToNodeHost(parseUrl(line))
   const { edited } = (await client.catalogue()).labs[0]!
   expect(edited).toBe(false)
   await client.openLab({ lab: 'load-balancer' }).catch(() => {})

@@ -1,0 +1,81 @@
+/** Runs the Windows build of Node.js under Wine, in a private Wine prefix. */
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
+import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+
+const installation = path.join(os.homedir(), '.cache', 'orrery-windows-node')
+const node = process.env.ORRERY_WINDOWS_NODE || path.join(installation, 'node.exe')
+const isInstalled = (program: string): boolean => spawnSync(program, ['--version']).status === 0
+
+function findMissingProgram(): string | null {
+  if (!isInstalled('wine')) return 'Install Wine. On Debian, its packages are wine and wine64.'
+  if (existsSync(node) || isInstalled('micromamba')) return null
+  return 'Install micromamba, or set ORRERY_WINDOWS_NODE to the path of node.exe.'
+}
+
+const missing = findMissingProgram()
+if (missing !== null) process.stderr.write(`The tests under Wine are skipped. ${missing}\n`)
+export const canRunWine = missing === null
+
+export const toWindowsPath = (file: string): string => `Z:${file.replaceAll('/', '\\')}`
+
+interface WindowsProcess {
+  readonly readOutput: () => string
+  readonly readErrors: () => string
+  readonly exitCode: Promise<number | null>
+}
+
+export class Wine {
+  /** The working directory of every process, which also contains the prefix. */
+  readonly folder = mkdtempSync(path.join(os.tmpdir(), 'orrery für Windows '))
+  readonly #env = {
+    PATH: process.env.PATH,
+    HOME: this.folder,
+    // Wine names the user's profile after this variable.
+    USER: 'Übung 1',
+    LC_ALL: 'C.UTF-8',
+    ORRERY_COLD: '1',
+    WINEPREFIX: path.join(this.folder, 'prefix'),
+    WINEDEBUG: '-all',
+    // Otherwise, Wine would offer to download .NET and a browser, and it would add menu entries.
+    WINEDLLOVERRIDES: 'mscoree,mshtml,winemenubuilder.exe=',
+  }
+  #processCount = 0
+
+  /** Downloads Node.js from conda-forge if it is missing, and creates the prefix. */
+  install(): void {
+    const source = ['--platform', 'win-64', '-c', 'conda-forge', 'nodejs=22']
+    if (!process.env.ORRERY_WINDOWS_NODE && !existsSync(node))
+      execFileSync('micromamba', ['create', '-y', '-q', '-p', installation, ...source])
+    execFileSync('wine', ['winecfg', '-v', 'win10'], { env: this.#env, stdio: 'ignore' })
+  }
+
+  /** Starts a script. Its output goes to files, because Node.js cannot open a Unix pipe here. */
+  start(script: string, ...args: string[]): WindowsProcess {
+    const name = path.join(this.folder, `process-${++this.#processCount}`)
+    const files = [openSync(`${name}.out`, 'w'), openSync(`${name}.err`, 'w')]
+    const child = spawn('wine', [node, toWindowsPath(script), ...args], {
+      cwd: this.folder,
+      env: this.#env,
+      stdio: ['ignore', ...files],
+    })
+    for (const file of files) closeSync(file)
+    return {
+      readOutput: () => readFileSync(`${name}.out`, 'utf8'),
+      readErrors: () => readFileSync(`${name}.err`, 'utf8'),
+      exitCode: once(child, 'exit').then(([code]) => code),
+    }
+  }
+
+  /** Ends every process of this prefix. */
+  killAll(): void {
+    for (const option of ['--kill', '--wait']) spawnSync('wineserver', [option], { env: this.#env })
+  }
+
+  remove(): void {
+    this.killAll()
+    rmSync(this.folder, { recursive: true, force: true })
+  }
+}
