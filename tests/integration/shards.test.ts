@@ -70,7 +70,9 @@ describe('sweep', () => {
     const [whole, merged] = [await orrery(command), await orrery('merge crashes')]
     const omitSpeed = (text: string) => text.replace(/\(.* per second\)/, '')
     expect(merged.out).toContain('run ./counter --scenario steady')
-    expect([merged.code, omitSpeed(merged.out)]).toEqual([0, omitSpeed(whole.out)])
+    // Merging a sweep runs no code, so it has no run from which to draw the history.
+    const withoutHistory = whole.out.replace(/^History\n.*?\n\n/ms, '')
+    expect([merged.code, omitSpeed(merged.out)]).toEqual([0, omitSpeed(withoutHistory)])
   })
 
   test('a result contains no source code and survives reformatting', async () => {
