@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { viewKinds } from '../../app/runtime/views/view-kinds.ts'
 import type { StepsData } from '../../app/sdk/orrery.d.ts'
-import { thinRequests } from '../../renderer/panes/figure/parts/tracks.tsx'
+import { thinRequests } from '../../renderer/panes/figure/parts/charts.tsx'
 import { drawSample, listTexts, readSample, sampleNames } from './view-samples.ts'
 
 test.for(sampleNames)('%s', (name) => {
@@ -18,11 +18,28 @@ test.for([
   ['clocks', 'chat#2'],
   ['copies-eviction', 'cache'],
   ['messages-routings', 'broker'],
+  ['logs-topic', 'broker'],
+  ['messages', 'broker'],
   ['pages-stores', 'till'],
+  ['replicas-separate', 'balancer'],
+  ['split', 'database/main'],
+  ['steps', 'orchestrator'],
   ['spans-tree', 'gateway'],
   ['tape-ledger', 'ledger'],
 ] as const)('%s has the machine %s to click', ([name, machine]) => {
   expect(drawSample(readSample(name), 1)).toContain(`data-machine="${machine}"`)
+})
+
+test.for(sampleNames)('%s shows a crash of each machine that can be clicked', (name) => {
+  const sample = readSample(name)
+  const draw = (crashed?: string) => {
+    sample.run.listOutages = (machine) =>
+      machine === crashed ? [{ kind: 'crash', from: 1, to: Infinity, peer: '' }] : []
+    return drawSample(sample, 0.5)
+  }
+  const healthy = draw()
+  const machines = new Set(healthy.match(/(?<=data-machine=")[^"]+/g))
+  expect([...machines].filter((machine) => draw(machine) === healthy)).toEqual([])
 })
 
 test('flow', () => {

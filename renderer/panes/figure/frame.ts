@@ -120,6 +120,10 @@ export interface FrameInput {
 export interface Frame extends FrameInput {
   /** Returns the position of a time on the axis. It stays within the axis. */
   getX(ms: number): number
+  /** Returns the position of an event on the axis. */
+  getEventX(event: number | undefined): number
+  /** Returns the position of an event or, until it happens, that of the playhead. */
+  getElapsedX(event: number | undefined): number
   /** Returns whether an event has happened. */
   has(event: number | undefined): boolean
   /**
@@ -152,10 +156,13 @@ export function createFrame(input: FrameInput): Frame {
   const hopMs = spanMs * hopShare
   const has = (event: number | undefined) => event !== undefined && event <= row
   const focusRequest = run.getRequest(focusEvent)
+  const getX = (ms: number) =>
+    interpolate(axisLeftPx, input.width - marginPx, clamp((ms - period.fromMs) / spanMs, 0, 1))
   return {
     ...input,
-    getX: (ms) =>
-      interpolate(axisLeftPx, input.width - marginPx, clamp((ms - period.fromMs) / spanMs, 0, 1)),
+    getX,
+    getEventX: (event) => getX(run.getMs(event)),
+    getElapsedX: (event) => getX(Math.min(nowMs, run.getMs(event))),
     has,
     approach(event, hops = 1) {
       if (has(event)) return 1

@@ -20,7 +20,7 @@ const crossPitchPx = 8
 const formatMachine = (name: string): string =>
   name.replace(regionTargetPrefix, '').replace(/[#/]/g, ' ')
 
-function describeFault({ kind, target, peer, from, to }: FaultMark, frame: Frame): string {
+function describeMark({ kind, target, peer, from, to }: FaultMark, frame: Frame): string {
   const fault = t('faultTrack.fault', {
     kind: peer === '*' ? 'isolation' : kind,
     target: formatMachine(target),
@@ -60,7 +60,7 @@ export function FaultTrack({ frame }: { frame: Frame }) {
       .reverse()
       .map((failure) => [Math.round(getX(failure.endEvent) / crossPitchPx), failure]),
   )
-  const names = named.map((fault) => describeFault(fault, frame)).join(', ')
+  const names = named.map((fault) => describeMark(fault, frame)).join(', ')
   const own = failures.slice(0, failedCount).filter((request) => isDuring(named, request))
   const failed = own.length > 0 ? ` · ${describeFailures(frame, own)}` : ''
   const counts = { count: otherCount, failed: failedCount - own.length }

@@ -1,6 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react'
 import type { Ink } from './colors.ts'
-import { Cell, type Point, RequestDot } from './shapes.tsx'
+import type { Point } from './geometry.ts'
+import { Cell, RequestDot } from './shapes.tsx'
 import { Label, measureText } from './text.tsx'
 
 /** An item has one of `dot`, `cell`, `fill`, `line`, and `mark`. */
@@ -8,6 +9,7 @@ interface LegendItem {
   readonly text: string
   readonly ink?: Ink
   readonly machine?: string
+  readonly fault?: string
   readonly dot?: Omit<ComponentProps<typeof RequestDot>, keyof Point>
   readonly cell?: Pick<ComponentProps<typeof Cell>, 'tone' | 'state' | 'radius'>
   /** The color of a square. */
@@ -40,7 +42,7 @@ export function Legend({ x, y, pitch, anchor, maxWidth = 300, ...props }: Legend
       .slice(0, count)
       .reduce((sum, { text }) => sum + markPx + Math.min(maxWidth, measureText(text)) + gapPx, 0)
   const start = anchor === 'end' ? x + gapPx - measure(items.length) : x
-  return items.map(({ text, ink, machine, dot, cell, fill, line, mark }, i) => {
+  return items.map(({ text, dot, cell, fill, line, mark, ...label }, i) => {
     const [left, baseline] = pitch ? [x, y + i * pitch] : [start + measure(i), y]
     return (
       <g key={i}>
@@ -51,7 +53,7 @@ export function Legend({ x, y, pitch, anchor, maxWidth = 300, ...props }: Legend
           {line && <path d="M-6 0h12" stroke={line} strokeWidth={3} />}
           {mark}
         </g>
-        <Label x={left + markPx} y={baseline} ink={ink} machine={machine} maxWidth={maxWidth}>
+        <Label x={left + markPx} y={baseline} {...label} maxWidth={maxWidth}>
           {text}
         </Label>
       </g>

@@ -1,7 +1,8 @@
 import { t } from '../../../base/i18n/translate.ts'
+import { RowCell } from './cells.tsx'
 import type { Tone } from './colors.ts'
-import { type Box, Cell } from './shapes.tsx'
-import { Label, measureText } from './text.tsx'
+import type { Box } from './geometry.ts'
+import { Label } from './text.tsx'
 
 interface Result {
   readonly text: string
@@ -23,28 +24,18 @@ export function ResultList(props: Box & { event: number; results: readonly Resul
     <>
       {results
         .filter((result) => kept.includes(result))
-        .map(({ text, tone = 'subject', problem }, i) => {
-          const y = props.y + i * pitch
-          const note = problem ? t(`resultList.${problem}`) : ''
-          return (
-            <g key={i}>
-              <Cell
-                {...{ event, x, y, width }}
-                height={22}
-                tone={problem ? 'failure' : tone}
-                state={problem === 'missing' ? 'missing' : 'normal'}
-              />
-              <Label x={x + 7} y={y + 15.5} ink="strong" maxWidth={width - 18 - measureText(note)}>
-                {text}
-              </Label>
-              {problem && (
-                <Label x={x + width - 7} y={y + 15.5} anchor="end" ink="failure">
-                  {note}
-                </Label>
-              )}
-            </g>
-          )
-        })}
+        .map(({ text, tone, problem }, i) => (
+          <RowCell
+            key={i}
+            {...{ event, x, width, text }}
+            y={props.y + i * pitch}
+            height={22}
+            tone={problem ? 'failure' : tone}
+            state={problem === 'missing' ? 'missing' : 'normal'}
+            ink="strong"
+            note={problem && t(`resultList.${problem}`)}
+          />
+        ))}
       {(count > 0 || results.length === 0) && (
         <Label x={x} y={props.y + kept.length * pitch + 15}>
           {t('resultList.rest', { count })}

@@ -49,33 +49,3 @@ export function TimeAxis({ frame, top }: { frame: Frame; top: number }) {
     </>
   )
 }
-
-/** Names a row of the history to the left of the axis. `y` is the middle of the row. */
-export function TrackLabel(props: {
-  y: number
-  title: string
-  detail?: string
-  machine?: string | undefined
-}) {
-  const { y, title, detail, machine } = props
-  const maxWidth = axisLeftPx - marginPx - 8
-  return (
-    <>
-      <Label
-        x={marginPx}
-        y={detail === undefined ? y + 5 : y - 4}
-        machine={machine}
-        size={14}
-        isBold
-        maxWidth={maxWidth}
-      >
-        {title}
-      </Label>
-      {detail !== undefined && (
-        <Label x={marginPx} y={y + 15} maxWidth={maxWidth}>
-          {detail}
-        </Label>
-      )}
-    </>
-  )
-}

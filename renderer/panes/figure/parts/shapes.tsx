@@ -1,18 +1,7 @@
 /** Each kind of thing has one shape in every figure. */
-import type { ReactNode } from 'react'
-import { type Frame, marginPx } from '../frame.ts'
+import { clamp, type Frame, marginPx } from '../frame.ts'
 import { type Tone, tones } from './colors.ts'
-import { describeOutage } from './outage-words.ts'
-import { Label, measureText } from './text.tsx'
-
-export interface Point {
-  readonly x: number
-  readonly y: number
-}
-export interface Box extends Point {
-  readonly width: number
-  readonly height: number
-}
+import type { Box, Point } from './geometry.ts'
 
 /** A mark with an event leads to that event's history. Other elements can set `data-event`. */
 interface Traceable {
@@ -79,17 +68,19 @@ export function RequestDot(
   )
 }
 
-/** An outline with a tone: a row, a table cell, or a bar. Dashes mean that it is missing. */
-export function Cell(
-  props: Box &
-    Traceable & {
-      tone?: Tone
-      state?: 'normal' | 'missing' | 'stale' | 'violation'
-      radius?: number
-    },
-) {
+interface CellProps extends Box, Traceable {
+  readonly tone?: Tone
+  /** `missing` has dashes, `stale` has stripes, and `violation` has stripes and a red outline. */
+  readonly state?: 'normal' | 'solid' | 'hollow' | 'missing' | 'stale' | 'violation'
+  readonly radius?: number
+  readonly isFocus?: boolean
+}
+
+/** An outline with a tone: a row, a table cell, or a bar. */
+export function Cell(props: CellProps) {
   const { x, y, width, height, tone = 'subject', state = 'normal', radius = 2 } = props
-  const isStriped = state === 'stale' || state === 'violation'
+  const { line, fill } = tones[tone]
+  const fills = { normal: fill, solid: line, hollow: 'var(--paper)', missing: 'none' }
   return (
     <rect
       data-event={props.event}
@@ -98,186 +89,68 @@ export function Cell(
       width={Math.max(0, width)}
       height={Math.max(0, height)}
       rx={radius}
-      fill={state === 'missing' ? 'none' : isStriped ? getStripes(tone) : tones[tone].fill}
-      stroke={tones[state === 'violation' ? 'failure' : tone].line}
+      fill={state === 'stale' || state === 'violation' ? getStripes(tone) : fills[state]}
+      stroke={state === 'violation' ? tones.failure.line : line}
       strokeWidth={state === 'violation' ? 2 : 1.25}
       strokeDasharray={state === 'missing' ? '4 3' : undefined}
+      className={props.isFocus ? 'figure-focus' : undefined}
     />
   )
 }
 
-/** A message with its payload, centered on a point. */
-export function MessagePill(props: Point & Traceable & { text: string; tone?: Tone }) {
-  const { x, y, text, tone, event } = props
-  const width = Math.min(180, measureText(text, { isMono: true })) + 20
-  return (
-    <>
-      <Cell
-        event={event}
-        x={x - width / 2}
-        y={y - 12}
-        width={width}
-        height={24}
-        radius={12}
-        tone={tone ?? 'subject'}
-      />
-      <Label x={x} y={y + 4.5} anchor="middle" ink="strong" isMono maxWidth={180}>
-        {text}
-      </Label>
-    </>
-  )
-}
+/** The background of a line of waiting requests or records. */
+export const Tray = (box: Box) => <rect {...box} rx={5} fill="var(--raised)" stroke="var(--line)" />
 
-/** A group of clients, which is outside the system. */
-export function ClientPill({
-  name,
-  tone,
+/** A bar that fills or drains, such as the rest of a TTL. */
+export function Meter({
+  share,
+  fill = 'var(--ink2)',
   ...box
-}: Box & { name: string; tone?: 'subject' | 'other' }) {
+}: Box & { share: number; fill?: string }) {
   return (
     <>
-      <rect
-        {...box}
-        rx={box.height / 2}
-        fill="var(--paper)"
-        stroke={tones.context.line}
-        strokeWidth={1.25}
-      />
-      <Label
-        x={box.x + box.width / 2}
-        y={box.y + box.height / 2 + 5}
-        anchor="middle"
-        size={14}
-        isBold
-        ink={tone ?? 'strong'}
-        maxWidth={box.width - 14}
-      >
-        {name}
-      </Label>
-    </>
-  )
-}
-
-/** An instance, which has red stripes while it is down. `note` appears in its top right corner. */
-export function InstanceBox(
-  props: Box & {
-    frame: Frame
-    name: string
-    title?: string
-    note?: string
-    /** The baseline of the title, for a low box with two lines. */
-    titleY?: number
-    children?: ReactNode
-  },
-) {
-  const { frame, name, x, y, width, height, title = name.replace('#', ' '), children } = props
-  const outage = frame.getOutage(name)
-  const isDown = outage === 'crash'
-  const isAbsent = outage === 'gone' || outage === 'starting'
-  const fault = describeOutage(outage ?? (frame.isCut(name, '*') ? 'partition' : null))
-  const baseline = props.titleY ?? y + Math.min(23, height / 2 + 5)
-  const titleWidth = Math.min(width - 37, measureText(title, { size: 14, isBold: true }))
-  const note = fault ?? props.note ?? ''
-  const noteWidth = width - titleWidth - 46
-  return (
-    <>
-      <rect
-        data-machine={name}
-        x={x}
-        y={y}
-        width={width}
-        height={height}
-        rx={8}
-        fill={isDown ? getStripes('failure') : isAbsent ? 'none' : tones.context.fill}
-        stroke={tones[fault ? 'failure' : 'context'].line}
-        strokeWidth={1.25}
-        strokeDasharray={isAbsent ? '4 3' : undefined}
-      />
-      <rect
-        x={x + 12}
-        y={baseline - 10}
-        width={10}
-        height={10}
-        rx={2.5}
-        fill={frame.run.getColor(name)}
-      />
-      <Label x={x + 29} y={baseline} size={14} isBold maxWidth={width - 37}>
-        {title}
-      </Label>
-      {note !== '' && noteWidth >= 30 && (
-        <Label
-          x={x + width - 11}
-          y={baseline}
-          anchor="end"
-          maxWidth={noteWidth}
-          isBold={fault !== undefined}
-          ink={fault === undefined ? 'normal' : 'failure'}
-        >
-          {note}
-        </Label>
-      )}
-      {children}
+      <rect {...box} rx={box.height / 2} fill="var(--line2)" opacity={0.35} />
+      <rect {...box} width={box.width * clamp(share, 0, 1)} rx={box.height / 2} fill={fill} />
     </>
   )
 }
 
 /** A server's core. The arc shows the progress of the request that it is working on. */
-export function BusyRing(props: Point & Traceable & { progress: number | null; tone?: Tone }) {
-  const { x, y, progress, event, tone = 'subject' } = props
-  const circumference = 2 * Math.PI * 11
+export function BusyRing(
+  props: Point &
+    Traceable & { progress: number | null; tone?: Tone; radius?: number; isFocus?: boolean },
+) {
+  const { x, y, progress, tone = 'subject', radius = 11 } = props
+  const circle = { cx: x, cy: y, r: radius, strokeWidth: 2.5 }
+  const length = 2 * Math.PI * radius
   return (
     <>
-      <circle cx={x} cy={y} r={11} stroke="var(--line)" strokeWidth={2.5} />
+      <circle {...circle} stroke="var(--line)" />
       {progress !== null && (
         <>
           <circle
-            cx={x}
-            cy={y}
-            r={11}
+            {...circle}
             stroke={tones[tone].line}
-            strokeWidth={2.5}
-            strokeDasharray={`${progress * circumference} ${circumference}`}
+            strokeDasharray={`${progress * length} ${length}`}
             transform={`rotate(-90 ${x} ${y})`}
           />
-          <RequestDot x={x} y={y} tone={tone} event={event} />
+          <RequestDot {...props} radius={radius / 2} />
         </>
       )}
     </>
   )
 }
 
-/** The tip of an arrow. At an angle of 0 degrees, it points to the right. */
-export function ArrowHead({
-  x,
-  y,
-  angle = 0,
-  tone = 'context',
-}: Point & { angle?: number; tone?: Tone }) {
-  return (
-    <path
-      d="M0 0l-8 -4.5v9z"
-      transform={`translate(${x} ${y}) rotate(${angle})`}
-      fill={tones[tone].line}
-    />
-  )
-}
-
-/** A straight arrow whose tip is at `to`. */
-export function Arrow(props: { from: Point; to: Point; tone?: Tone; width?: number }) {
-  const { from, to, tone = 'context', width = 1.5 } = props
-  const angle = Math.atan2(to.y - from.y, to.x - from.x)
-  const end = `${to.x - 6 * Math.cos(angle)} ${to.y - 6 * Math.sin(angle)}`
-  return (
-    <>
-      <path d={`M${from.x} ${from.y}L${end}`} stroke={tones[tone].line} strokeWidth={width} />
-      <ArrowHead {...to} angle={(angle * 180) / Math.PI} tone={tone} />
-    </>
-  )
-}
-
-/** Outlines a part while a lesson link names it. By default, it spans the drawing's width. */
-export function Highlight(props: Partial<Box> & { frame: Frame; part: string }) {
-  const { frame, part, y, height, x = marginPx - 8, width = frame.width - 2 * x } = props
+/** Outlines an area, or a `part` while a lesson link names it. It spans the width by default. */
+export function Highlight(props: Partial<Box> & { frame: Frame; part?: string }) {
+  const {
+    frame,
+    part = frame.part,
+    y,
+    height,
+    x = marginPx - 8,
+    width = frame.width - 2 * x,
+  } = props
   return (
     frame.part === part && <rect {...{ x, y, width, height }} rx={8} className="figure-highlight" />
   )

@@ -2,14 +2,13 @@
 import type { SVGProps } from 'react'
 import type { OutageKind } from '../../../../app/trace/indexes/outages.ts'
 import { axisLeftPx, type Frame, marginPx } from '../frame.ts'
+import { Bar } from './cells.tsx'
 import { tones } from './colors.ts'
-import { describeOutage } from './outage-words.ts'
-import { listPastOutages } from './past-outages.ts'
-import { Cell, type Point, RequestDot } from './shapes.tsx'
+import type { Point } from './geometry.ts'
+import { Stroke } from './lines.tsx'
+import { describeOutage, listPastOutages } from './outages.ts'
 import { axisHeightPx } from './TimeAxis.tsx'
-import { Label, measureText } from './text.tsx'
-
-const maxPlottedRequests = 800
+import { Label, measureText, Title } from './text.tsx'
 
 /** A line across the history: the base of a track, a level of its scale, or a limit. */
 export function TrackLine(props: { frame: Frame; y: number } & SVGProps<SVGPathElement>) {
@@ -41,90 +40,110 @@ export function OutageBand({ frame, ...box }: Point & { frame: Frame; width: num
   return <rect {...box} height={height} fill={tones.failure.fill} opacity={0.6} />
 }
 
-/** Draws the periods in which an instance could not work. */
-export function OutageBars(props: {
-  frame: Frame
-  name: string | undefined
-  y: number
-  height: number
-  kinds?: readonly OutageKind[]
+interface OutageProps {
+  readonly frame: Frame
+  readonly machine?: string
+  readonly y: number
+  readonly height: number
+  readonly kinds?: readonly OutageKind[]
   /** Returns whether the track has room for a word between two events. */
-  isClear?: (from: number, to: number) => boolean
-}) {
-  const { frame, name, y, height, kinds = ['crash', 'pause'], isClear = () => true } = props
-  const outages = name ? listPastOutages(frame, name, kinds) : []
+  readonly isClear?: (from: number, to: number) => boolean
+}
+
+/** Draws the periods in which an instance could not work. */
+export function OutageBars(props: OutageProps) {
+  const { frame, machine, y, height, kinds = ['crash', 'pause'], isClear = () => true } = props
+  const outages = machine ? listPastOutages(frame, machine, kinds) : []
   return outages.map(({ kind, from, to }, i) => {
-    const { x, width } = getElapsedSpan(frame, from, to)
-    if (width === 0) return null
-    const word = describeOutage(kind) ?? ''
+    const box = { ...getElapsedSpan(frame, from, to), y, height }
     const isCovered = (outages[i + 1]?.from ?? to) < to
+    const word = !isCovered && isClear(from, to) && describeOutage(kind)
+    return <Bar key={from} {...box} tone="failure" state="stale" texts={[word ?? '']} isBold />
+  })
+}
+
+interface TrackLabelProps {
+  /** The middle of the track. */
+  readonly y: number
+  readonly title: string
+  readonly detail?: string
+  readonly machine?: string
+  /** The machine's current fault, which replaces the detail or else follows the title. */
+  readonly fault?: string
+}
+
+/** Names a track, to the left of the axis. */
+export function TrackLabel({ y, title, detail, machine, fault }: TrackLabelProps) {
+  const place = { x: marginPx, maxWidth: axisLeftPx - marginPx - 8 }
+  if (detail === undefined)
     return (
-      <g key={from}>
-        <Cell {...{ x, y, width, height }} tone="failure" state="stale" />
-        {!isCovered && measureText(word) + 20 < width && isClear(from, to) && (
-          <Label x={x + 8} y={y + height / 2 + 4.5} isBold ink="failure">
-            {word}
-          </Label>
-        )}
-      </g>
+      <Title {...place} y={y + 5} machine={machine} fault={fault}>
+        {title}
+      </Title>
     )
-  })
+  return (
+    <>
+      <Title {...place} y={y - 4} machine={machine}>
+        {title}
+      </Title>
+      <Label {...place} y={y + 15} isFailure={fault !== undefined}>
+        {fault ?? detail}
+      </Label>
+    </>
+  )
 }
 
-/**
- * Keeps every `step`th request of each outcome. One count for all of them could skip every failure,
- * because round robin makes failures periodic.
- */
-export function thinRequests<Request>(
-  requests: readonly Request[],
-  step: number,
-  getOutcome: (request: Request) => unknown,
-): Request[] {
-  const counts = new Map<unknown, number>()
-  return requests.filter((request) => {
-    const count = counts.get(getOutcome(request)) ?? 0
-    counts.set(getOutcome(request), count + 1)
-    return count % step === 0
-  })
+/** Names a low track on one line, with a value next to the axis. */
+export function RowLabel(props: { y: number; title: string; value: string; isFailure?: boolean }) {
+  const { y, title, value, isFailure } = props
+  return (
+    <>
+      <Label x={marginPx} y={y + 4.5} isBold maxWidth={66}>
+        {title}
+      </Label>
+      <Label x={axisLeftPx - 8} y={y + 4.5} anchor="end" isFailure={isFailure}>
+        {value}
+      </Label>
+    </>
+  )
 }
 
-interface TimedRequest {
-  readonly event: number
-  readonly endEvent?: number
-  readonly isFailure?: boolean
-  readonly isRejected?: boolean
-  readonly outcome?: 'wrong' | 'failed'
+/** A label with its line. The line of a chart is at `floor`, and any other is in the middle. */
+export function Track({
+  frame,
+  floor,
+  ...label
+}: TrackLabelProps & { frame: Frame; floor?: number }) {
+  return (
+    <>
+      <TrackLabel {...label} />
+      <TrackLine frame={frame} y={floor ?? label.y} />
+    </>
+  )
 }
 
-const getDotState = ({ outcome, isFailure, isRejected }: TimedRequest) =>
-  outcome ?? (isFailure ? 'failed' : isRejected ? 'hollow' : 'normal')
+interface TimeMarkProps extends Point {
+  readonly frame: Frame
+  readonly text: string
+  /** Where the line starts. By default, it starts beside the text. */
+  readonly top?: number
+  readonly tone?: 'context' | 'other' | 'cost' | 'failure'
+  /** Puts the text before the line. Otherwise, it follows the line if it fits there. */
+  readonly isBefore?: boolean
+}
 
-/** Plots the latency of each request that has ended, at the time of its start or its end. */
-export function LatencyDots(props: {
-  frame: Frame
-  requests: readonly TimedRequest[]
-  at: 'event' | 'endEvent'
-  ceiling: number
-  floor: number
-  maxMs: number
-}) {
-  const { frame, requests, at, ceiling, floor, maxMs } = props
-  const { run } = frame
-  const radii = { normal: requests.length > 60 ? 2.5 : 3.5, hollow: 4, failed: 4, wrong: 6 }
-  return thinRequests(requests, Math.ceil(requests.length / maxPlottedRequests), getDotState)
-    .filter(({ endEvent }) => frame.has(endEvent))
-    .map((request) => {
-      const { event, endEvent } = request
-      const state = getDotState(request)
-      const share = Math.min(1, (run.getMs(endEvent) - run.getMs(event)) / maxMs)
-      const [x, y] = [frame.getX(run.getMs(request[at])), floor - (floor - ceiling) * share]
-      return (
-        <RequestDot
-          key={event}
-          {...{ event, x, y, state }}
-          radius={radii[state]}
-          isFocus={frame.isFocus(event)}
-        />
-      )
-    })
+/** Marks a moment with a line down to the axis. `y` is the baseline of its text. */
+export function TimeMark(props: TimeMarkProps) {
+  const { frame, x, y, text, top = y - 11, tone = 'context' } = props
+  const isBefore = props.isBefore || x + measureText(text) + 12 > frame.width
+  const ink = tone === 'context' || tone === 'cost' ? 'strong' : tone
+  const place = isBefore ? ({ x: x - 7, anchor: 'end' } as const) : { x: x + 7 }
+  return (
+    <>
+      <Stroke d={`M${x} ${top}V${frame.height - axisHeightPx}`} tone={tone} width={1.5} isDashed />
+      <Label {...place} y={y} ink={ink} isBold={tone !== 'context'} maxWidth={300} hasHalo>
+        {text}
+      </Label>
+    </>
+  )
 }

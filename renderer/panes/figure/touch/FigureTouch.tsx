@@ -8,8 +8,7 @@ import {
 } from 'react'
 import { t } from '../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../frame.ts'
-import { padBox } from '../parts/geometry.ts'
-import type { Point } from '../parts/shapes.tsx'
+import { type Point, padBox } from '../parts/geometry.ts'
 import { type FigureTarget, findTargetAt, listTargets, orderTargets } from './figure-targets.ts'
 import './figure-touch.css'
 

@@ -1,5 +1,5 @@
 /** Finds the parts of a drawing that respond to a click. Drawings only set `data-` attributes. */
-import type { Box, Point } from '../parts/shapes.tsx'
+import type { Box, Point } from '../parts/geometry.ts'
 
 /** A machine's name or an event's number, with its box in pixels from the drawing's corner. */
 export interface FigureTarget extends Box {

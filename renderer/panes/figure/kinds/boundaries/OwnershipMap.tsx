@@ -6,10 +6,14 @@ import type {
 } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { MessagePill } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { Arrow, type Box, Cell, InstanceBox, MessagePill, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx } from '../../parts/TimeAxis.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { TimeMark } from '../../parts/tracks.tsx'
 import { connectBoxes } from './lay-out-boundaries.ts'
 
 const top = 48
@@ -53,20 +57,11 @@ export function OwnershipMap(props: { map: BoundaryMap; frame: Frame; lanesTop: 
         )
       })}
       {map.marks?.map(({ event, text }) => {
-        const x = frame.getX(frame.run.getMs(event))
+        const x = frame.getEventX(event)
         return (
           frame.has(event) &&
           x > axisLeftPx && (
-            <g key={event}>
-              <path
-                d={`M${x} ${lanesTop - 20}V${frame.height - axisHeightPx}`}
-                stroke={tones.other.line}
-                strokeWidth={1.5}
-              />
-              <Label x={x - 6} y={lanesTop - 8} anchor="end" ink="other" isBold>
-                {text}
-              </Label>
-            </g>
+            <TimeMark key={event} {...{ frame, x, text }} y={lanesTop - 8} tone="other" isBefore />
           )
         )
       })}
@@ -116,13 +111,7 @@ function Card({ card, frame, ...box }: Box & { card: BoundaryCard; frame: Frame 
   }
   return (
     <>
-      <rect
-        {...box}
-        fill="var(--paper)"
-        data-event={card.event}
-        stroke={tones.subject.line}
-        strokeWidth={1.25}
-      />
+      <Cell {...box} event={card.event} state="hollow" radius={0} />
       <Cell {...box} height={headerPx - 2} radius={0} />
       <Label x={x + 12} y={y + 19} {...heading}>
         {title}
@@ -132,13 +121,8 @@ function Card({ card, frame, ...box }: Box & { card: BoundaryCard; frame: Frame 
   )
 }
 
-function Lines({
-  x,
-  y,
-  width,
-  height,
-  lines,
-}: Box & { lines: NonNullable<BoundaryCard['lines']> }) {
+function Lines(props: Box & { lines: NonNullable<BoundaryCard['lines']> }) {
+  const { x, y, width, height, lines } = props
   const room = height - headerPx - 2
   const capacity = Math.max(1, Math.floor(room / 18))
   const more = { key: t('boundariesFigure.more', { count: lines.length - capacity + 1 }) }

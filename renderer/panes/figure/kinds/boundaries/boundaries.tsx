@@ -3,13 +3,16 @@ import { useMemo } from 'react'
 import type { BoundariesData, BoundaryRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { fitDotGrid, getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
-import { Cell, ClientPill, InstanceBox, MessagePill, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { clamp, type DrawingProps, type FigureKind } from '../../frame.ts'
+import { ClientPill, MessagePill, Placeholder } from '../../parts/cells.tsx'
+import { DotPile, TrackDot } from '../../parts/dots.tsx'
+import { getRoutePath, getRoutePoint } from '../../parts/geometry.ts'
+import { Ribbon } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { BigNumber, formatInstance, Label, LabelLines, measureText } from '../../parts/text.tsx'
+import { Track } from '../../parts/tracks.tsx'
 import { getDotStyle, groupOutcomes, listEnded } from './boundaries-state.ts'
 import {
   listFrames,
@@ -65,15 +68,13 @@ function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
   return (
     <>
       <BigNumber
-        x={marginPx}
-        y={30}
         value={formatCount(tally.length)}
         label={label}
         isFailure={tally.length > 0 && (verdict === 'violation' || verdict === 'failed')}
       />
       {listFrames(places).map(({ title, ...box }) => (
         <g key={title}>
-          <Cell {...box} radius={12} tone="context" state="missing" />
+          <Placeholder {...box} radius={12} />
           <Label x={box.x + 12} y={box.y + 18} maxWidth={box.width - 20}>
             {title}
           </Label>
@@ -96,20 +97,18 @@ function BoundariesDrawing({ data, frame }: DrawingProps<BoundariesData>) {
         const y = lanesTop + (i + 0.5) * lanePx
         return (
           <g key={name}>
-            <TrackLabel y={y} title={name} />
-            <TrackLine frame={frame} y={y} />
+            <Track frame={frame} y={y} title={name} />
             {ended.map(
               (request) =>
                 request.path[0] === name &&
                 frame.run.getMs(request.endEvent) >= frame.period.fromMs && (
-                  <RequestDot
+                  <TrackDot
                     key={request.event}
+                    {...{ frame, y }}
                     event={request.event}
-                    x={frame.getX(frame.run.getMs(request.endEvent))}
-                    y={y}
+                    at={request.endEvent}
                     radius={data.requests.length > maxLabeled ? 4.5 : 7}
                     {...getDotStyle(request)}
-                    isFocus={frame.isFocus(request.event)}
                   />
                 ),
             )}
@@ -148,15 +147,11 @@ function Wires({ data, frame, places }: PartProps) {
   return [...wires].map(([id, { request, hop, count, isHarm }]) => {
     const points = listHops(request, places)[hop] ?? []
     return (
-      <path
+      <Ribbon
         key={id}
-        d={points
-          .slice(1)
-          .map((point, i) => getCurvePath(points[i]!, point))
-          .join('')}
-        stroke={tones[isHarm ? 'failure' : request.isContrasted ? 'other' : 'subject'].line}
-        strokeWidth={clamp(1 + Math.sqrt(count), 2, 8)}
-        strokeLinecap="butt"
+        d={getRoutePath(points)}
+        tone={isHarm ? 'failure' : request.isContrasted ? 'other' : 'subject'}
+        width={clamp(1 + Math.sqrt(count), 2, 8)}
         opacity={isHarm ? 0.9 : 0.4}
       />
     )
@@ -194,21 +189,17 @@ function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode })
     (work) => work.node === name && frame.has(work.event) && !frame.has(work.endEvent),
   )
   const lastLine = contents.length + shown.length
-  const free = { width: width - 24, height: y + height - getY(lastLine) - 12 }
+  const freeY = getY(lastLine) + 2
+  const free = { x: x + 12, y: freeY, width: width - 24, height: y + height - freeY - 10 }
   const queue = busy.length > 3 && free.height > 12 ? busy : []
-  const grid = fitDotGrid(free, queue.length, 20)
   return (
     <InstanceBox
       {...{ x, y, width, height, frame }}
       name={instance}
-      title={name.replace('#', ' ')}
+      title={formatInstance(name)}
       note={busy.length > 3 ? t('boundariesFigure.busy', { count: busy.length }) : undefined}
     >
-      {contents.map((text, line) => (
-        <Label key={text} x={x + 12} y={getY(line)} maxWidth={width - 20}>
-          {text}
-        </Label>
-      ))}
+      <LabelLines x={x + 12} y={getY(0)} pitch={linePx} maxWidth={width - 20} lines={contents} />
       {shown.map(({ id, requests }, i) => {
         const first = requests[0]!
         const baseline = getY(contents.length + i)
@@ -241,7 +232,7 @@ function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode })
               size={size}
               anchor="end"
               isBold
-              ink={isHarm ? 'failure' : 'strong'}
+              isFailure={isHarm}
               maxWidth={width / 2}
             >
               {status}
@@ -249,16 +240,7 @@ function Service({ data, frame, node, ended }: PartProps & { node: PlacedNode })
           </g>
         )
       })}
-      {queue.slice(0, grid.capacity).map(({ event }, i) => (
-        <RequestDot
-          key={event}
-          event={event}
-          x={x + 12 + ((i % grid.columns) + 0.5) * grid.pitch}
-          y={y + height - 10 - (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
-          radius={grid.radius}
-          tone="cost"
-        />
-      ))}
+      <DotPile frame={frame} items={queue} box={free} side="bottom" maxPitch={20} tone="cost" />
       {omitted > 0 && lastLine < lines && (
         <Label x={x + 29} y={getY(lastLine)} ink="faint">
           {t('boundariesFigure.more', { count: omitted })}

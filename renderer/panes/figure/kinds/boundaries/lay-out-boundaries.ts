@@ -1,7 +1,7 @@
 /** Places the nodes on their grid and routes the wires between them. */
 import type { BoundaryNode } from '../../../../../app/sdk/orrery.d.ts'
 import { marginPx } from '../../frame.ts'
-import type { Box, Point } from '../../parts/shapes.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
 
 export type PlacedNode = BoundaryNode & Box
 export type Places = ReadonlyMap<string, PlacedNode>

@@ -9,17 +9,18 @@ import {
   marginPx,
   type Period,
 } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
+import { ScaleLabel } from '../../parts/charts.tsx'
+import { getRoundedPath } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { ArrowHead, RequestDot } from '../../parts/shapes.tsx'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { labelMachine } from '../../parts/machines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { formatInstance, Label, measureText, shortenText, Title } from '../../parts/text.tsx'
 import { type IssuedId, isAhead, isMisordered, readClock } from './clocks-state.ts'
 
 /** In a period up to this length, the line shows that a clock counts whole milliseconds. */
 const maxStairsMs = 30
-
-export const formatName = (instance: string): string => instance.replace('#', ' ')
 
 /** The time in which a clock runs without a step. */
 interface Stretch extends Period {
@@ -86,20 +87,15 @@ export function ClockChart({ data, frame, ids, pair, top }: ChartProps) {
           isOnly={steps.length === 1}
         />
       ))}
-      <path d={`M${axisLeftPx} ${ceiling}V${frame.height - axisHeightPx}`} stroke="var(--line2)" />
+      <Stroke d={`M${axisLeftPx} ${ceiling}V${frame.height - axisHeightPx}`} />
       {ticks
         .filter((ms) => ms <= maxMs)
         .map((ms) => (
-          <Label
+          <ScaleLabel
             key={ms}
-            x={axisLeftPx - 8}
-            y={getY(ms) + 4}
-            anchor="end"
-            ink="faint"
-            maxWidth={66}
-          >
-            {`${Number(ms.toPrecision(9))}`}
-          </Label>
+            y={getY(ms)}
+            text={shortenText(`${Number(ms.toPrecision(9))}`, 66)}
+          />
         ))}
       {t('clocksFigure.verticalAxis')
         .split('\n')
@@ -108,9 +104,9 @@ export function ClockChart({ data, frame, ids, pair, top }: ChartProps) {
             {line}
           </Label>
         ))}
-      <Label x={marginPx} y={frame.height - 5} size={14} isBold>
+      <Title x={marginPx} y={frame.height - 5}>
         {t('clocksFigure.trueTime')}
-      </Label>
+      </Title>
       <TimeAxis frame={frame} top={ceiling} />
       {stretches
         .filter(({ reading }) => frame.has(reading.event))
@@ -126,27 +122,16 @@ export function ClockChart({ data, frame, ids, pair, top }: ChartProps) {
         const other = id.original ?? id.question
         if (other === undefined || !isInPeriod(other.atMs)) return null
         const [from, to] = [getPoint(other), getPoint(id)]
-        const stroke = tones[id.original || isMisordered(id) ? 'failure' : 'context'].line
-        return (
-          <path
-            key={id.event}
-            d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
-            stroke={stroke}
-            strokeWidth={1.5}
-          />
-        )
+        const tone = id.original || isMisordered(id) ? 'failure' : 'context'
+        return <Stroke key={id.event} d={getRoundedPath([from, to])} tone={tone} width={1.5} />
       })}
       {visible
         .filter((id) => id.question && isAhead(id))
         .map((id) => {
           const { x, y } = getPoint(id)
-          const path = `M${x} ${getY(id.timestampMs - id.leadMs)}V${y + radius + 6}`
-          return (
-            <g key={id.event}>
-              <path d={path} stroke={tones.other.line} strokeDasharray="4 3" />
-              <ArrowHead x={x} y={y + radius + 1} angle={-90} tone="other" />
-            </g>
-          )
+          const from = { x, y: getY(id.timestampMs - id.leadMs) }
+          const to = { x, y: Math.min(from.y - 1, y + radius + 1) }
+          return <Arrow key={id.event} from={from} to={to} tone="other" width={1} isDashed />
         })}
       {visible
         .toSorted(
@@ -212,7 +197,7 @@ function RepeatedBand({ step, frame, getY, isOnly }: StepProps & { isOnly: boole
 function StepLabel({ step, frame, getY }: StepProps) {
   const { stepMs, fromMs, read, reading } = step
   const text = t('clocksFigure.step', {
-    name: formatName(reading.name),
+    name: formatInstance(reading.name),
     direction: stepMs < 0 ? 'back' : 'forward',
     time: formatMs(Math.round(Math.abs(stepMs))),
   })
@@ -240,7 +225,7 @@ function ClockLine(props: Omit<StepProps, 'step'> & { stretch: Stretch; isEmphas
   const tone = isEmphasized ? 'subject' : 'context'
   return (
     <>
-      <path d={path} stroke={tones[tone].line} strokeWidth={1.5} />
+      <Stroke d={path} tone={tone} width={1.5} />
       {Math.abs(stepMs) >= 1 && <ArrowHead x={x} y={y} angle={stepMs < 0 ? 90 : -90} tone={tone} />}
     </>
   )
@@ -251,8 +236,8 @@ function ClockLegend({ data, frame, ids, top }: Omit<ChartProps, 'pair'>) {
   const wrong = { state: 'wrong' } as const
   const entries = [
     ...names.map((name, i) => ({
-      text: t('clocksFigure.clock', { name: formatName(name) }),
-      machine: name,
+      text: t('clocksFigure.clock', { name: formatInstance(name) }),
+      ...labelMachine(frame, name),
       dot: { tone: i === 0 ? 'subject' : 'context' } as const,
     })),
     ids.some(isAhead) && { text: t('clocksFigure.ahead'), dot: { tone: 'other' } as const },

@@ -2,10 +2,11 @@
 import type { ClocksData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import type { Tone } from '../../parts/colors.ts'
-import { Cell, Highlight } from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
-import { ClockChart, formatName } from './ClockChart.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { BigNumber, formatInstance, Label, Title } from '../../parts/text.tsx'
+import { ClockChart } from './ClockChart.tsx'
 import {
   choosePair,
   compareIds,
@@ -48,7 +49,6 @@ function ClocksDrawing({ data, frame }: DrawingProps<ClocksData>) {
   return (
     <>
       <BigNumber
-        x={marginPx}
         y={58}
         value={data.measure === 'lead' ? `${count} ms` : String(count)}
         label=""
@@ -70,16 +70,15 @@ function ClocksDrawing({ data, frame }: DrawingProps<ClocksData>) {
           ),
       )}
       {later && (
-        <Label
+        <Title
           x={left + cardWidth + cardGap / 2}
           y={61}
           anchor="middle"
           size={30}
-          isBold
-          ink={order >= 0 ? 'failure' : 'strong'}
+          isFailure={order >= 0}
         >
           {['<', '=', '>'][order + 1]!}
-        </Label>
+        </Title>
       )}
       <Highlight
         frame={frame}
@@ -94,23 +93,15 @@ function ClocksDrawing({ data, frame }: DrawingProps<ClocksData>) {
   )
 }
 
-function IdCard({
-  id,
-  subject,
-  x,
-  tone,
-}: {
-  id: IssuedId
-  subject: string
-  x: number
-  tone: Tone
-}) {
+function IdCard(props: { id: IssuedId; subject: string; x: number; tone: Tone }) {
+  const { id, subject, x, tone } = props
   const fields = [
     { name: t('clocksFigure.timestamp'), value: id.timestampMs, left: 0, width: 102 },
     { name: t('clocksFigure.counter'), value: id.counter, left: 104, width: 66 },
     { name: t('clocksFigure.node'), value: id.node, left: 172, width: 56 },
   ]
-  const values = { role: subject, name: formatName(id.clock), ms: Math.floor(id.atMs) }
+  const field = { event: id.event, y: 30, height: 42, tone, size: 17, isBold: true, isMono: true }
+  const values = { role: subject, name: formatInstance(id.clock), ms: Math.floor(id.atMs) }
   return (
     <>
       <Label x={x} y={21} machine={id.clock} isBold maxWidth={cardWidth + 16}>
@@ -118,18 +109,7 @@ function IdCard({
       </Label>
       {fields.map(({ name, value, left, width }) => (
         <g key={left}>
-          <Cell event={id.event} x={x + left} y={30} width={width} height={42} tone={tone} />
-          <Label
-            x={x + left + width / 2}
-            y={57}
-            anchor="middle"
-            size={17}
-            isBold
-            isMono
-            maxWidth={width - 4}
-          >
-            {String(value)}
-          </Label>
+          <TextCell {...field} x={x + left} width={width} text={String(value)} />
           <Label x={x + left + width / 2} y={90} anchor="middle">
             {name}
           </Label>

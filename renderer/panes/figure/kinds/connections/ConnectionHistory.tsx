@@ -2,13 +2,14 @@
 import type { ClientConnection, ConnectionsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { Bar } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { getElapsedSpan, TrackLine } from '../../parts/tracks.tsx'
-import { formatInstance, listMessages, type MessageState } from './connections-state.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { formatInstance } from '../../parts/text.tsx'
+import { getElapsedSpan, Track } from '../../parts/tracks.tsx'
+import { listMessages, type MessageState } from './connections-state.ts'
 
 export function ConnectionHistory(props: DrawingProps<ConnectionsData> & { top: number }) {
   const { data, frame, top } = props
@@ -41,8 +42,7 @@ export function ConnectionHistory(props: DrawingProps<ConnectionsData> & { top: 
         const y = top + 31 + (index + 0.5) * pitch
         return (
           <g key={name}>
-            <TrackLabel y={y} title={title} />
-            <TrackLine frame={frame} y={y} />
+            <Track frame={frame} y={y} title={title} machine={name} />
             {started
               .filter(({ client }) => client === name)
               .map((connection) => (
@@ -74,17 +74,8 @@ function ConnectionBar(props: { frame: Frame; connection: ClientConnection; y: n
   const { x, width } = getElapsedSpan(frame, event, endEvent)
   // The outcome of a request is unknown until it ends.
   const tone = barTones[type === 'socket' || frame.has(endEvent) ? type : 'request']
-  const name = formatInstance(server)
-  return (
-    <>
-      <Cell {...{ event, x, tone }} y={y - 8} width={Math.max(3, width - 2)} height={17} />
-      {measureText(name) + 10 < width && (
-        <Label x={x + 5} y={y + 4.5}>
-          {name}
-        </Label>
-      )}
-    </>
-  )
+  const box = { x, y: y - 8, width: Math.max(3, width - 2), height: 17 }
+  return <Bar {...box} event={event} tone={tone} ink="normal" texts={[formatInstance(server)]} />
 }
 
 function Wait({ frame, message, y }: { frame: Frame; message: MessageState; y: number }) {

@@ -2,19 +2,13 @@
 import type { ConnectionsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
-import {
-  Arrow,
-  type Box,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { centerText, Label, measureText } from '../../parts/text.tsx'
-import { formatInstance, isActive, isOverdue, listMessages } from './connections-state.ts'
+import { MessagePill, TextCell } from '../../parts/cells.tsx'
+import { type Box, getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { formatInstance, Label, measureText } from '../../parts/text.tsx'
+import { isActive, isOverdue, listMessages } from './connections-state.ts'
 import { type ConnectionsLayout, layOutConnections } from './lay-out-connections.ts'
 
 type PartProps = DrawingProps<ConnectionsData> & { layout: ConnectionsLayout }
@@ -161,17 +155,14 @@ function Client({ data, frame, layout, name, title }: PartProps & { name: string
         const socket = { x: x - socketWidth, y: y - height / 2, width: socketWidth, height }
         return (
           <g key={event}>
-            <path
+            <Stroke
               d={getCurvePath(...route)}
-              stroke={tones[isCut ? 'failure' : tone].line}
-              strokeWidth={2.5}
-              strokeDasharray={isCut ? '4 5' : undefined}
+              tone={isCut ? 'failure' : tone}
+              width={2.5}
+              isDashed={isCut}
             />
             {isCut && <RequestDot {...getCurvePoint(...route, 0.8)} state="failed" radius={7} />}
-            <Cell {...socket} event={event} tone={tone} />
-            <Label {...centerText(socket)} ink="strong" maxWidth={socketWidth - 4}>
-              {title}
-            </Label>
+            <TextCell {...socket} event={event} tone={tone} text={title} />
           </g>
         )
       })}
@@ -201,22 +192,15 @@ function Pills({ pills, ...box }: Box & { pills: readonly Pill[] }) {
           const x = box.x + (i % columns) * (width + 4)
           const pill = { x, y: box.y + Math.floor(i / columns) * pillPitch, width, height: 21 }
           return (
-            <g key={event}>
-              <Cell
-                {...pill}
-                event={event}
-                radius={10}
-                tone={isFailure ? 'failure' : 'subject'}
-                state={isMissing ? 'missing' : 'normal'}
-              />
-              <Label
-                {...centerText(pill)}
-                ink={isFailure ? 'failure' : 'strong'}
-                maxWidth={width - 8}
-              >
-                {text}
-              </Label>
-            </g>
+            <TextCell
+              key={event}
+              {...pill}
+              event={event}
+              radius={10}
+              tone={isFailure ? 'failure' : 'subject'}
+              state={isMissing ? 'missing' : 'normal'}
+              text={text}
+            />
           )
         })}
       {pills.length > capacity && (

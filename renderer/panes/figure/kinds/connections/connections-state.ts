@@ -8,8 +8,6 @@ export type MessageState = ConnectionsData['messages'][number] & {
   readonly isLate: boolean
 }
 
-export const formatInstance = (name: string): string => name.replace('#', ' ')
-
 export const isActive = (frame: Frame, span: { event: number; endEvent?: number }): boolean =>
   frame.has(span.event) && !frame.has(span.endEvent)
 

@@ -31,15 +31,12 @@ function ConnectionsDrawing({ data, frame }: DrawingProps<ConnectionsData>) {
   return (
     <>
       <BigNumber
-        x={marginPx}
-        y={32}
-        value={String(totals.delivered)}
+        value={totals.delivered}
         label={t('connectionsFigure.delivered', totals)}
         isFailure={totals.overdue > 0}
       />
       <BigNumber
         x={frame.width / 2}
-        y={32}
         anchor="middle"
         value={formatMs(totals.longestMs)}
         label={t('connectionsFigure.longest')}
@@ -47,9 +44,8 @@ function ConnectionsDrawing({ data, frame }: DrawingProps<ConnectionsData>) {
       />
       <BigNumber
         x={frame.width - marginPx}
-        y={32}
         anchor="end"
-        value={String(totals.requests)}
+        value={totals.requests}
         label={t('connectionsFigure.requests', totals)}
       />
       <ConnectionMap data={data} frame={frame} top={50} bottom={historyTop - 8} />

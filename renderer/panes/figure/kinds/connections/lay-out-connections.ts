@@ -1,6 +1,6 @@
 import type { ConnectionsData } from '../../../../../app/sdk/orrery.d.ts'
 import { type Frame, marginPx } from '../../frame.ts'
-import type { Box, Point } from '../../parts/shapes.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
 
 export interface ConnectionsLayout {
   /** The hub, the servers, and the clients, which form three columns. */

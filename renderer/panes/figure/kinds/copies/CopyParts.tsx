@@ -1,11 +1,12 @@
 /** The parts that the layouts of copies share. */
 import type { CopiesData, CopyChange, CopyRead } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { clamp, type DrawingProps, type Frame } from '../../frame.ts'
+import type { DrawingProps, Frame } from '../../frame.ts'
+import { Bar } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
+import { Cell, Meter, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
 import { getTone, type Histories, hasBegun, hasValue, type Span } from './copies-state.ts'
 
 export interface LayoutProps extends DrawingProps<CopiesData> {
@@ -23,29 +24,21 @@ export function getAgeMs({ event, expiresMs, ttlMs }: CopyChange, frame: Frame):
 /** A bar that drains until the copy expires. */
 export function TtlBar({ copy, frame, ...box }: Box & { copy: CopyChange; frame: Frame }) {
   if (copy.expiresMs === undefined || !copy.ttlMs) return null
-  const share = clamp((copy.expiresMs - frame.nowMs) / copy.ttlMs, 0, 1)
-  return (
-    <>
-      <rect {...box} rx={box.height / 2} fill="var(--line2)" opacity={0.35} />
-      <rect {...box} width={box.width * share} rx={box.height / 2} fill="var(--ink2)" />
-    </>
-  )
+  return <Meter {...box} share={(copy.expiresMs - frame.nowMs) / copy.ttlMs} />
+}
+
+/** Returns the properties of the cell that holds a copy. */
+export function getEntryStyle(span: Span | undefined) {
+  const event = span?.copy.event
+  if (span?.status === 'reserved') return { event, tone: 'cost', state: 'missing' } as const
+  if (!span || !hasValue(span))
+    return { event, tone: span?.isLostWrite ? 'failure' : 'context', state: 'missing' } as const
+  const state = span.status === 'stale' ? 'violation' : 'normal'
+  return { event, tone: getTone(span.copy.version), state } as const
 }
 
 export function EntryCell({ span, ...box }: Box & { span: Span | undefined; radius?: number }) {
-  if (span?.status === 'reserved')
-    return <Cell event={span.copy.event} {...box} tone="cost" state="missing" />
-  if (!span || !hasValue(span))
-    return (
-      <Cell
-        event={span?.copy.event}
-        {...box}
-        tone={span?.isLostWrite ? 'failure' : 'context'}
-        state="missing"
-      />
-    )
-  const state = span.status === 'stale' ? 'violation' : 'normal'
-  return <Cell event={span.copy.event} {...box} tone={getTone(span.copy.version)} state={state} />
+  return <Cell {...box} {...getEntryStyle(span)} />
 }
 
 /** The values that a copy has had, as a band along the time axis. */
@@ -62,22 +55,10 @@ export function CopyBand(props: {
     if (!hasBegun(span, frame) || !hasValue(span) || isSame(spans[i - 1], span)) return null
     let last = i
     while (isSame(spans[last + 1], span)) last++
-    const extent = getExtent(span.fromMs, spans[last]!.toMs, frame)
-    if (extent.width <= 0) return null
+    const box = { ...getExtent(span.fromMs, spans[last]!.toMs, frame), y, height }
     const { value = '' } = span.copy
-    const texts =
-      span.status === 'stale' ? [`${value} ${t('copiesFigure.staleValue')}`, value] : [value]
-    const text = texts.find((it) => measureText(it, { isMono: true }) + 10 < extent.width)
-    return (
-      <g key={`${span.event} ${span.fromMs}`}>
-        <EntryCell span={span} {...extent} y={y} height={height} />
-        {text && (
-          <Label x={extent.x + 6} y={y + height / 2 + 4.5} isMono ink="strong">
-            {text}
-          </Label>
-        )}
-      </g>
-    )
+    const texts = [span.status === 'stale' && `${value} ${t('copiesFigure.staleValue')}`, value]
+    return <Bar key={i} {...box} {...getEntryStyle(span)} texts={texts} isMono />
   })
 }
 

@@ -2,9 +2,10 @@
 import type { CopiesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
+import { ValueColumn } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
-import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Track, TrackLabel } from '../../parts/tracks.tsx'
 import { CopyBand, formatWholeMs, isInPeriod, type LayoutProps, ReadDot } from './CopyParts.tsx'
 
 type Edge = Omit<LayoutProps, 'frame'> & { edge: { name: string; place: string } }
@@ -54,14 +55,15 @@ export function EdgesHistory(
         const meanMs = reads.reduce((sum, { latencyMs = 0 }) => sum + latencyMs, 0) / reads.length
         return (
           <g key={edge.name}>
-            <TrackLabel
+            <Track
+              frame={frame}
+              floor={base}
               y={sourceBottom + (i + 0.55) * pitch}
               title={edge.place}
               detail={
                 reads.length > 0 ? t('copiesFigure.mean', { latency: formatWholeMs(meanMs) }) : ''
               }
             />
-            <TrackLine frame={frame} y={base} />
             {key !== undefined && (
               <CopyBand
                 spans={histories.get(key)?.spans ?? []}
@@ -71,16 +73,11 @@ export function EdgesHistory(
               />
             )}
             {reads.map((read) => {
-              const x = frame.getX(frame.run.getMs(read.event))
+              const x = frame.getEventX(read.event)
               const y = base - 2 - ((base - rowTop - 2) * (read.latencyMs ?? 0)) / scaleMs
               return (
                 <g key={read.event}>
-                  <path
-                    d={`M${x} ${base}V${y}`}
-                    stroke={tones.cost.line}
-                    strokeWidth={radius * 1.4}
-                    strokeLinecap="butt"
-                  />
+                  <ValueColumn x={x} y={base} width={radius * 1.4} height={base - y} tone="cost" />
                   <ReadDot x={x} y={y} radius={radius} read={read} frame={frame} />
                 </g>
               )
@@ -94,12 +91,8 @@ export function EdgesHistory(
 }
 
 /** Counts the queries that reached the source in short intervals, and their peak per second. */
-function Fetches({
-  data,
-  frame,
-  top,
-  bottom,
-}: DrawingProps<CopiesData> & { top: number; bottom: number }) {
+function Fetches(props: DrawingProps<CopiesData> & { top: number; bottom: number }) {
+  const { data, frame, top, bottom } = props
   const { period, run } = frame
   const stepMs = roundUp((period.toMs - period.fromMs) / 40)
   const times = data.queries
@@ -116,12 +109,13 @@ function Fetches({
   const unit = (bottom - top) / Math.max(10, stepMs / 22, ...counts.values())
   return (
     <>
-      <TrackLabel
+      <Track
+        frame={frame}
         y={(top + bottom) / 2}
+        floor={bottom}
         title={t('copiesFigure.within', { name: data.source.name })}
         detail={t('copiesFigure.peakRate', { count: peak })}
       />
-      <TrackLine frame={frame} y={bottom} />
       {[...counts].map(([ms, count]) => (
         <rect
           key={ms}

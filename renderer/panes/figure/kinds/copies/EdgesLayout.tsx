@@ -4,19 +4,22 @@ import type { CopiesData, CopyEdge } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type FigureRun, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { ClientPill, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { fitDotGrid } from '../../parts/geometry.ts'
+import { DotPile } from '../../parts/dots.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { BigNumber, centerText, Label, Title } from '../../parts/text.tsx'
 import {
-  type Box,
-  Cell,
-  ClientPill,
-  Highlight,
-  InstanceBox,
-  type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
-import { EntryCell, formatWholeMs, type LayoutProps, ReadDot, TtlBar } from './CopyParts.tsx'
+  EntryCell,
+  formatWholeMs,
+  getEntryStyle,
+  type LayoutProps,
+  ReadDot,
+  TtlBar,
+} from './CopyParts.tsx'
 import { collectHistories, getSpan, getTone, hasValue } from './copies-state.ts'
 import { EdgesHistory } from './EdgesHistory.tsx'
 
@@ -86,7 +89,7 @@ function Edge(props: EdgeProps & { box: Box; sourceX: number }) {
     : last?.result && t(`copiesFigure.${last.result}`)
   return (
     <>
-      <path d={`M${placeRight} ${y}H${sourceX}`} stroke="var(--line2)" />
+      <Stroke d={`M${placeRight} ${y}H${sourceX}`} />
       {lastQuery && (
         <path
           d={`M${right} ${y}H${sourceX}`}
@@ -105,16 +108,10 @@ function Edge(props: EdgeProps & { box: Box; sourceX: number }) {
       <ClientPill x={marginPx} y={y - 16} width={96} height={32} name={edge.place} />
       {last && (
         <>
-          <Label
-            x={marginPx + 4}
-            y={y - 25}
-            size={22}
-            isBold
-            ink={last.isFailure ? 'failure' : 'strong'}
-          >
+          <Title x={marginPx + 4} y={y - 25} size={22} isFailure={last.isFailure}>
             {last.isFailure ? t('copiesFigure.error') : formatWholeMs(last.latencyMs ?? 0)}
-          </Label>
-          <Label x={marginPx + 4} y={y + 35} ink={isHarm ? 'failure' : 'normal'} maxWidth={142}>
+          </Title>
+          <Label x={marginPx + 4} y={y + 35} isFailure={isHarm} maxWidth={142}>
             {[data.keys.length === 1 && last.value, outcome].filter(Boolean).join(', ')}
           </Label>
         </>
@@ -217,17 +214,11 @@ function Entry({ data, histories, frame, box }: EdgeProps & { box: Box }) {
   const span = getSpan(histories.get(key), frame)
   const cell = { ...box, height: box.height - 28 }
   const bottom = box.y + box.height
-  if (!span || !hasValue(span))
-    return (
-      <>
-        <EntryCell span={span} {...cell} />
-        <Label x={box.x + box.width / 2} y={cell.y + cell.height / 2 + 5} anchor="middle">
-          {span?.status === 'expired'
-            ? t('copiesFigure.state', { state: 'expired' })
-            : t('copiesFigure.noCopy')}
-        </Label>
-      </>
-    )
+  if (!span || !hasValue(span)) {
+    const state = span?.status
+    const text = state === 'expired' ? t('copiesFigure.state', { state }) : t('copiesFigure.noCopy')
+    return <TextCell {...cell} {...getEntryStyle(span)} ink="normal" text={text} />
+  }
   const { value, version, expiresMs = frame.nowMs } = span.copy
   const time = `${((expiresMs - frame.nowMs) / 1_000).toFixed(1)} s`
   return (
@@ -268,14 +259,7 @@ function Tiles({ data, histories, frame, box }: EdgeProps & { box: Box }) {
           />
         )}
         {hasValue(span) && rows === 1 && (
-          <Label
-            x={x + width / 2}
-            y={y + height / 2 + 5}
-            anchor="middle"
-            isMono
-            isBold
-            maxWidth={width}
-          >
+          <Label {...centerText({ x, y, width, height })} isMono isBold maxWidth={width}>
             {value}
           </Label>
         )}
@@ -294,12 +278,8 @@ function Source({ data, frame, box }: { data: CopiesData; frame: Frame; box: Box
   )
   const cell = { x: box.x + 10, y: box.y + 58, width: box.width - 20, height: 38 }
   const queue = { ...cell, y: box.y + 80, height: box.height - 128 }
-  const grid = fitDotGrid(queue, waiting.length, 18)
   return (
-    <InstanceBox {...box} frame={frame} name={name}>
-      <Label x={box.x + 12} y={box.y + 43} maxWidth={box.width - 20}>
-        {capacity ?? ''}
-      </Label>
+    <InstanceBox {...box} frame={frame} name={name} lines={[capacity]}>
       {original ? (
         <>
           <Cell event={original.event} {...cell} tone={getTone(original.version)} />
@@ -307,25 +287,10 @@ function Source({ data, frame, box }: { data: CopiesData; frame: Frame; box: Box
         </>
       ) : (
         <>
-          <Label
-            x={box.x + 12}
-            y={box.y + 72}
-            size={14}
-            isBold
-            ink={waiting.length > 8 ? 'failure' : 'strong'}
-          >
+          <Title x={box.x + 12} y={box.y + 72} isFailure={waiting.length > 8}>
             {t('copiesFigure.queued', { count: waiting.length })}
-          </Label>
-          {waiting.slice(0, grid.capacity).map(({ event }, i) => (
-            <RequestDot
-              key={event}
-              event={event}
-              x={queue.x + ((i % grid.columns) + 0.5) * grid.pitch}
-              y={queue.y + (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
-              radius={grid.radius}
-              tone="cost"
-            />
-          ))}
+          </Title>
+          <DotPile frame={frame} items={waiting} box={queue} side="top" maxPitch={18} tone="cost" />
         </>
       )}
       <BigNumber

@@ -3,25 +3,21 @@ import type { CopiesData } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
-import { findLastCrash } from '../../parts/past-outages.ts'
-import {
-  ArrowHead,
-  type Box,
-  BusyRing,
-  Cell,
-  Highlight,
-  InstanceBox,
-  RequestDot,
-} from '../../parts/shapes.tsx'
+import { Placeholder, TextCell } from '../../parts/cells.tsx'
+import { DotPile, MovingDots } from '../../parts/dots.tsx'
+import { type Box, getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { findLastCrash } from '../../parts/outages.ts'
+import { BusyRing, Cell, Highlight } from '../../parts/shapes.tsx'
 import { shortenKey } from '../../parts/shorten-key.ts'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, Label, measureText, Title } from '../../parts/text.tsx'
 import {
   Comparison,
   EntryCell,
   formatWholeMs,
   getAgeMs,
+  getEntryStyle,
   type LayoutProps,
   TtlBar,
 } from './CopyParts.tsx'
@@ -73,14 +69,11 @@ export function EntriesLayout(props: LayoutProps) {
   return (
     <>
       <BigNumber
-        x={marginPx}
-        y={34}
         value={formatCount(counts.queries)}
         label={t('copiesFigure.queries', { count: counts.queries })}
       />
       {counts[harm] > 0 && (
         <BigNumber
-          x={marginPx}
           y={74}
           value={formatCount(counts[harm])}
           label={t(`copiesFigure.${harm}Reads`, { count: counts[harm] })}
@@ -97,12 +90,7 @@ export function EntriesLayout(props: LayoutProps) {
         />
       ) : (
         frame.coverRow === null && (
-          <>
-            <Cell {...cache} radius={8} tone="context" state="missing" />
-            <Label x={cache.x + cache.width / 2} y={cache.height / 2 + 10} anchor="middle">
-              {t('copiesFigure.noCache')}
-            </Label>
-          </>
+          <Placeholder {...cache} radius={8} text={t('copiesFigure.noCache')} />
         )
       )}
       <InstanceBox {...source} frame={frame} name={data.source.name} />
@@ -169,9 +157,9 @@ function KeyAndValue(props: { box: Box; name: string; keyWidth: number; value: s
       <Label x={box.x + 8} y={y} isMono>
         {name}
       </Label>
-      <Label x={box.x + keyWidth + 14} y={y} size={14} isMono isBold maxWidth={84}>
+      <Title x={box.x + keyWidth + 14} y={y} isMono maxWidth={84}>
         {value}
-      </Label>
+      </Title>
     </>
   )
 }
@@ -187,18 +175,8 @@ function Entry(props: {
   const { box, name, span, frame, isSmall } = props
   const y = box.y + box.height / 2
   const right = box.x + box.width - 8
-  if (isSmall) {
-    return (
-      <>
-        <EntryCell {...box} span={span} />
-        {hasValue(span) && (
-          <Label x={box.x + box.width / 2} y={y + 4.5} anchor="middle" isMono maxWidth={box.width}>
-            {name}
-          </Label>
-        )}
-      </>
-    )
-  }
+  if (isSmall)
+    return <TextCell {...box} {...getEntryStyle(span)} text={hasValue(span) ? name : ''} isMono />
   const isHeld = span !== undefined && hasValue(span)
   const state = span?.isLostWrite ? 'lostWrite' : (span?.copy.removal ?? span?.status ?? 'absent')
   const hasTtl = isHeld && span.copy.expiresMs !== undefined
@@ -222,7 +200,7 @@ function Entry(props: {
           frame={frame}
         />
       )}
-      <Label x={right} y={y + 4.5} anchor="end" ink={span?.isLostWrite ? 'failure' : 'normal'}>
+      <Label x={right} y={y + 4.5} anchor="end" isFailure={span?.isLostWrite}>
         {hasTtl
           ? t('copiesFigure.age', { age: formatWholeMs(getAgeMs(span.copy, frame)) })
           : t('copiesFigure.state', { state })}
@@ -262,22 +240,21 @@ function Client({ data, frame, histories, layout }: Props) {
           ))}
       {shown && (
         <>
-          <Label
+          <Title
             x={client.x + 12}
             y={client.y + 51}
             size={15}
             isMono
-            isBold
-            ink={isHarmful ? 'failure' : 'strong'}
+            isFailure={isHarmful}
             maxWidth={client.width - 18}
           >
             {`${shown.key} ${value ?? t('copiesFigure.error')}`}
-          </Label>
+          </Title>
           <Label
             x={client.x + 12}
             y={client.y + 73}
             maxWidth={client.width - 16}
-            ink={hasEnded && isSlow(shown, data) ? 'failure' : 'normal'}
+            isFailure={hasEnded && isSlow(shown, data)}
           >
             {hasEnded
               ? t('copiesFigure.readIn', { latency: formatWholeMs(shown.latencyMs ?? 0) })
@@ -285,19 +262,19 @@ function Client({ data, frame, histories, layout }: Props) {
           </Label>
         </>
       )}
-      {data.reads.map(({ event, key, result }) => {
-        const share = result ? frame.approach(event, hops) : 0
-        if (share === 0 || share === 1) return null
-        const point = getCurvePoint(from, getTarget(key), share)
-        return <RequestDot key={event} event={event} {...point} radius={3.5} tone="context" />
-      })}
+      <MovingDots
+        {...{ frame, hops }}
+        items={data.reads.filter(({ result }) => result)}
+        route={(share, { key }) => getCurvePoint(from, getTarget(key), share)}
+        radius={3.5}
+        tone="context"
+      />
       {target && (
         <>
-          <path d={getCurvePath(from, target)} stroke={tones[tone].line} strokeWidth={2} />
-          <ArrowHead x={cache.x} y={target.y} tone={tone} />
-          <Label x={cache.x - 10} y={target.y - 10} anchor="end" size={14} isBold hasHalo>
+          <Arrow from={from} to={{ x: cache.x, y: target.y }} tone={tone} width={2} isCurved />
+          <Title x={cache.x - 10} y={target.y - 10} anchor="end" hasHalo>
             {t(`copiesFigure.${current.result!}`)}
-          </Label>
+          </Title>
           {!isGrid && (
             <Highlight
               frame={frame}
@@ -328,42 +305,30 @@ function Queue({ data, frame, layout }: Props) {
   const startX = client.x + client.width / 2
   const width = source.x - cache.x
   const rows = waiting.length * 11 > width - 8 ? 2 : 1
-  const shown = waiting.slice(0, rows * Math.floor((width - 8) / 11))
+  const line = { x: cache.x + 4, y: laneY - 5.5 * rows, width: width - 8, height: 11 * rows }
   return (
     <>
-      <path
-        d={`M${startX} ${client.y + client.height}V${laneY - 16}q0 16 16 16H${cache.x - 8}`}
-        stroke={tones.cost.line}
-        strokeWidth={1.5}
+      <Arrow
+        from={{ x: startX, y: client.y + client.height }}
+        via={[{ x: startX, y: laneY }]}
+        to={{ x: cache.x, y: laneY }}
+        tone="cost"
       />
-      <ArrowHead x={cache.x} y={laneY} tone="cost" />
       <Label x={startX + 20} y={laneY - 11}>
         {t('copiesFigure.query')}
       </Label>
-      <path
-        d={`M${cache.x} ${laneY - 13}h${width}M${cache.x} ${laneY + 13}h${width}`}
-        stroke="var(--line2)"
-      />
+      <Stroke d={`M${cache.x} ${laneY - 13}h${width}M${cache.x} ${laneY + 13}h${width}`} />
       <Label x={cache.x} y={laneY - 19} isBold={waiting.length > 0}>
         {t('copiesFigure.waiting', { count: waiting.length })}
       </Label>
-      {data.queries.map(({ event }) => {
-        const share = frame.approach(event, hops)
-        if (share === 0 || share === 1) return null
-        const x = interpolate(startX + 16, cache.x, share)
-        return <RequestDot key={event} event={event} x={x} y={laneY} radius={3.5} tone="cost" />
-      })}
-      {shown.map(({ event }, i) => (
-        <RequestDot
-          key={event}
-          event={event}
-          x={source.x - 9 - Math.floor(i / rows) * 11}
-          y={laneY + ((i % rows) - (rows - 1) / 2) * 11}
-          radius={4.5}
-          tone="cost"
-          isFocus={frame.isFocus(event)}
-        />
-      ))}
+      <MovingDots
+        {...{ frame, hops }}
+        items={data.queries}
+        route={(share) => ({ x: interpolate(startX + 16, cache.x, share), y: laneY })}
+        radius={3.5}
+        tone="cost"
+      />
+      <DotPile frame={frame} items={waiting} box={line} side="right" maxPitch={11} tone="cost" />
       <BusyRing x={source.x + 24} y={laneY} progress={progress ?? null} tone="cost" />
       <Label x={source.x + 44} y={laneY + 4.5} maxWidth={source.width - 48}>
         {data.source.capacity ?? ''}

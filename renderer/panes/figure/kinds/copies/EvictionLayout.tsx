@@ -2,9 +2,14 @@
 import type { CopyRead } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, type Box, Cell, Highlight } from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Legend } from '../../parts/Legend.tsx'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { formatWholeMs, getAgeMs, type LayoutProps, ReadDot, TtlBar } from './CopyParts.tsx'
 import { getSpan, groupByKey, hasValue, type KeyHistory } from './copies-state.ts'
 
@@ -74,13 +79,7 @@ export function EvictionLayout(props: LayoutProps) {
             </g>
           )
         })}
-      <rect
-        data-machine={data.cache?.name}
-        {...box}
-        rx={8}
-        fill={tones.context.fill}
-        stroke={tones.context.line}
-      />
+      <MachineOutline {...box} frame={frame} name={data.cache?.name} />
       <RowTitle y={first.y + 6} title={t('copiesFigure.cache')} detail={t('copiesFigure.key')} />
       <Label x={marginPx} y={bottom - 38}>
         {t('copiesFigure.hitCount')}
@@ -130,9 +129,9 @@ export function EvictionLayout(props: LayoutProps) {
 function RowTitle({ y, title, detail }: { y: number; title: string; detail: string }) {
   return (
     <>
-      <Label x={marginPx} y={y} size={14} isBold maxWidth={left - marginPx - 8}>
+      <Title x={marginPx} y={y} maxWidth={left - marginPx - 8}>
         {title}
-      </Label>
+      </Title>
       <Label x={marginPx} y={y + 20} maxWidth={left - marginPx - 4}>
         {detail}
       </Label>
@@ -171,10 +170,10 @@ function Slot(props: {
         strokeWidth={isCurrent ? 2 : 1}
         strokeDasharray={copy ? undefined : '4 3'}
       />
-      <Label x={middle} y={box.y + 24} anchor="middle" size={14} isMono isBold maxWidth={box.width}>
+      <Title x={middle} y={box.y + 24} anchor="middle" isMono maxWidth={box.width}>
         {name}
-      </Label>
-      <path d={dots.join('')} stroke={tones.subject.line} strokeWidth={4.4} />
+      </Title>
+      <Stroke d={dots.join('')} tone="subject" width={4.4} />
       {copy && (
         <>
           <Label x={middle} y={bottom - 15} anchor="middle">
@@ -210,12 +209,9 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   const own = evictions?.findLast((copy) => copy.key === key)
   const victim = evictions?.findLast(({ event }) => event > previousEvent && result === 'miss')
   const fromX = layout.getSlot(Math.max(0, before ?? 0)).x + first.width / 2
-  const bend = Math.min(24, (fromX - x - 10) / 2)
   const out = { ...first, x: box.x + box.width + 8, y: first.y + 30, width: 34 }
   const toX = layout.getSlot(Math.max(0, after ?? 0)).x + first.width / 2
   const archY = first.y - 36
-  const rise = `M${fromX} ${first.y}Q${fromX} ${archY} ${fromX - bend} ${archY}`
-  const arch = `${rise}H${x + 10 + bend}Q${x + 10} ${archY} ${x + 10} ${first.y - 8}`
   function getText(): string {
     if (hasMoved) return t('copiesFigure.moved', { key, place: before + 1 })
     if (result === 'hit') return t('copiesFigure.found', { key })
@@ -225,46 +221,34 @@ function Outcome(props: LayoutProps & { read: CopyRead; layout: Layout; box: Box
   }
   return (
     <>
-      <path
-        d={`M${x} 56V${archY + 12}H${toX}V${first.y - 8}`}
-        stroke="var(--ink2)"
-        strokeWidth={1.5}
+      <Arrow
+        from={{ x, y: 56 }}
+        via={[x, toX].map((cornerX) => ({ x: cornerX, y: archY + 12 }))}
+        to={{ x: toX, y: first.y - 1 }}
       />
-      <ArrowHead x={toX} y={first.y - 1} angle={90} />
-      <Label
-        x={x + 24}
-        y={archY - 10}
-        size={14}
-        isBold
-        ink={result === 'hit' ? 'subject' : 'strong'}
-      >
+      <Title x={x + 24} y={archY - 10} ink={result === 'hit' ? 'subject' : 'strong'}>
         {getText()}
-      </Label>
+      </Title>
       {hasMoved && (
-        <>
-          <path d={arch} stroke={tones.subject.line} strokeWidth={2} />
-          <ArrowHead x={x + 10} y={first.y - 1} angle={90} tone="subject" />
-        </>
+        <Arrow
+          from={{ x: fromX, y: first.y }}
+          via={[fromX, x + 10].map((cornerX) => ({ x: cornerX, y: archY }))}
+          to={{ x: x + 10, y: first.y - 1 }}
+          tone="subject"
+          width={2}
+        />
       )}
       {victim && (
         <>
           <path d={`M${out.x - 8} ${first.y + 4}q25 0 25 18`} stroke="var(--ink2)" />
           <ArrowHead x={out.x + 17} y={out.y - 1} angle={90} />
-          <Cell {...out} tone="context" state="missing" />
-          <Label
-            x={out.x + 17}
-            y={out.y + 24}
-            anchor="middle"
-            size={14}
-            isMono
-            isBold
-            maxWidth={32}
-          >
+          <Placeholder {...out} />
+          <Title x={out.x + 17} y={out.y + 24} anchor="middle" isMono maxWidth={32}>
             {victim.key}
-          </Label>
-          <Label x={out.x + out.width} y={out.y + out.height + 20} anchor="end" size={14} isBold>
+          </Title>
+          <Title x={out.x + out.width} y={out.y + out.height + 20} anchor="end">
             {t('copiesFigure.isEvicted', { key: victim.key })}
-          </Label>
+          </Title>
           <Highlight frame={frame} part="eviction" {...out} />
         </>
       )}
@@ -284,6 +268,10 @@ function Popularity(props: LayoutProps & { lookups: CopyRead[]; top: number; cap
   const recent = lookups.slice(-(data.hitRatioLookups ?? lookups.length))
   const hits = recent.filter(({ result }) => result === 'hit').length
   const last = lookups.at(-1)
+  const cached =
+    data.cache?.capacity === undefined
+      ? t('copiesFigure.inCache')
+      : t('copiesFigure.cached', { capacity })
   const missX = left + (data.keys.indexOf(last?.key ?? '') + 0.4) * pitch
   return (
     <>
@@ -327,12 +315,7 @@ function Popularity(props: LayoutProps & { lookups: CopyRead[]; top: number; cap
           label={t('copiesFigure.hitRatio', { count: recent.length })}
         />
       )}
-      <rect x={right - 300} y={top + 41} width={10} height={10} rx={1.5} {...getBarStyle(true)} />
-      <Label x={right - 284} y={top + 51}>
-        {t(data.cache?.capacity === undefined ? 'copiesFigure.inCache' : 'copiesFigure.cached', {
-          capacity,
-        })}
-      </Label>
+      <Legend x={right - 301} y={top + 51} items={[{ text: cached, fill: tones.subject.line }]} />
     </>
   )
 }

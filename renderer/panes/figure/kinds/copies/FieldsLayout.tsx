@@ -2,10 +2,13 @@
 import type { CopiesData, CopyField, CopyFields } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type Frame, marginPx } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
-import { type Box, Cell, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { type Box, getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { BigNumber, Label, measureText, Title } from '../../parts/text.tsx'
 import { FieldsHistory } from './FieldsHistory.tsx'
 
 export const countHarmful = ({ messages }: CopyFields, frame: Frame): number =>
@@ -46,23 +49,16 @@ function FieldRow({ field, box, sentAs }: { field: CopyField; box: Box; sentAs?:
           {t('copiesFigure.sentAs', { name: sentAs })}
         </Label>
       )}
-      <Cell
+      <TextCell
         x={valueX}
         y={middle - height / 2}
         width={valueWidth}
         height={height}
         tone={value === undefined ? 'context' : getTone(number)}
         state={value === undefined ? 'missing' : isMisread ? 'violation' : 'normal'}
-      />
-      <Label
-        x={valueX + valueWidth / 2}
-        y={middle + 5}
-        anchor="middle"
+        text={value === undefined ? '' : [prefix ?? [], value].flat().join(' ')}
         isBold
-        maxWidth={valueWidth - 6}
-      >
-        {value === undefined ? '' : [prefix ?? [], value].flat().join(' ')}
-      </Label>
+      />
     </>
   )
 }
@@ -136,9 +132,9 @@ export function FieldsLayout({ data, frame }: DrawingProps<CopiesData>) {
   return (
     <>
       <InstanceBox {...left} frame={frame} name={sender} />
-      <Label x={middle.x + middle.width / 2} y={33} anchor="middle" size={14} isBold>
+      <Title x={middle.x + middle.width / 2} y={33} anchor="middle">
         {t('copiesFigure.wire')}
-      </Label>
+      </Title>
       <InstanceBox
         {...right}
         frame={frame}
@@ -147,10 +143,10 @@ export function FieldsLayout({ data, frame }: DrawingProps<CopiesData>) {
       />
       {routes.map(({ number, to, start, entry, exit, end }) => (
         <g key={`${number} ${entry.y}`}>
-          <path
+          <Stroke
             d={getCurvePath(start, entry) + (to < 0 ? '' : getCurvePath(exit, end))}
-            stroke={tones[getTone(number)].line}
-            strokeWidth={2}
+            tone={getTone(number)}
+            width={2}
           />
           {to < 0 && message?.decoded && (
             <Label x={exit.x + 8} y={exit.y + 4.5} isBold>
@@ -183,24 +179,22 @@ export function FieldsLayout({ data, frame }: DrawingProps<CopiesData>) {
       ))}
       <Highlight {...middle} x={middle.x - 6} width={middle.width + 12} frame={frame} part="wire" />
       <BigNumber
-        x={marginPx}
         y={historyTop - 20}
-        value={String(harmful)}
+        value={harmful}
         label={fields.failureLabel}
         isFailure={harmful > 0}
       />
       {outcome && (
-        <Label
+        <Title
           x={frame.width - marginPx}
           y={historyTop - 30}
           anchor="end"
           size={16}
-          isBold
-          ink={outcome.isFailure ? 'failure' : 'strong'}
+          isFailure={outcome.isFailure}
           maxWidth={frame.width * 0.58}
         >
           {outcome.text}
-        </Label>
+        </Title>
       )}
       <FieldsHistory fields={fields} frame={frame} top={historyTop} />
     </>

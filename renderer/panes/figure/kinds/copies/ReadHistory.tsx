@@ -2,12 +2,12 @@
 import type { CopyRead } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
+import { TrackDot } from '../../parts/dots.tsx'
 import { Legend } from '../../parts/Legend.tsx'
-import { RequestDot } from '../../parts/shapes.tsx'
+import { Stroke } from '../../parts/lines.tsx'
 import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { Label, Title } from '../../parts/text.tsx'
+import { TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import {
   EntryCell,
   formatWholeMs,
@@ -31,7 +31,6 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
   const getY = (lane: number) => top + (lane + 0.5) * pitch
   const getLane = ({ key, result }: CopyRead) =>
     isByKey ? data.keys.indexOf(key) : Number(result !== 'hit')
-  const getX = (event: number | undefined) => frame.getX(frame.run.getMs(event))
 
   const reads = data.reads.filter(({ event }) => isInPeriod(event, frame))
   const ended = reads.filter(({ endEvent }) => frame.has(endEvent))
@@ -44,7 +43,7 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
     subset
       .map(({ event, latencyMs = 0 }) => {
         const height = Math.max(1, (latencyMs / scaleMs) * (axisY - latencyTop))
-        return `M${getX(event)} ${axisY}v${-height}`
+        return `M${frame.getEventX(event)} ${axisY}v${-height}`
       })
       .join('')
   const legend = [
@@ -53,9 +52,9 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
   ] as const
   return (
     <>
-      <Label x={marginPx} y={top + 14} size={14} isBold>
+      <Title x={marginPx} y={top + 14}>
         {t('copiesFigure.reads')}
-      </Label>
+      </Title>
       {data.cache && <Legend x={marginPx} y={top + 35} pitch={19} maxWidth={96} items={legend} />}
       {lanes.map((name, lane) => (
         <g key={name}>
@@ -91,34 +90,28 @@ export function ReadHistory({ data, frame, histories, top }: LayoutProps & { top
         data.queries
           .filter(({ event }) => isInPeriod(event, frame))
           .map(({ event }) => (
-            <RequestDot
-              key={event}
-              event={event}
-              x={getX(event)}
-              y={getY(2)}
-              radius={radius}
-              tone="cost"
-            />
+            <TrackDot key={event} {...{ frame, event, radius }} y={getY(2)} tone="cost" />
           ))}
       {reads.map((read) => (
         <ReadDot
           key={read.event}
-          x={getX(read.event)}
+          x={frame.getEventX(read.event)}
           y={getY(getLane(read))}
           read={read}
           frame={frame}
           radius={radius}
         />
       ))}
-      <Label x={marginPx} y={axisY - 26} size={14} isBold>
-        {t('copiesFigure.latency')}
-      </Label>
-      <Label x={marginPx} y={axisY - 7} maxWidth={axisLeftPx - marginPx}>
-        {slowestMs > 0 ? t('copiesFigure.slowest', { latency: formatWholeMs(slowestMs) }) : ''}
-      </Label>
+      <TrackLabel
+        y={axisY - 22}
+        title={t('copiesFigure.latency')}
+        detail={
+          slowestMs > 0 ? t('copiesFigure.slowest', { latency: formatWholeMs(slowestMs) }) : ''
+        }
+      />
       <g strokeWidth={2} strokeLinecap="butt">
-        <path d={getBars(ended)} stroke={tones.context.line} />
-        <path d={getBars(ended.filter((read) => isSlow(read, data)))} stroke={tones.failure.line} />
+        <Stroke d={getBars(ended)} />
+        <Stroke d={getBars(ended.filter((read) => isSlow(read, data)))} tone="failure" />
       </g>
       <TimeAxis frame={frame} top={top - 2} />
     </>

@@ -2,18 +2,15 @@
 import type { CopyStores, SourceValue } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { MessagePill, Placeholder, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import {
-  type Box,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
-import { OutageBars } from '../../parts/tracks.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label, Title } from '../../parts/text.tsx'
+import { OutageBars, Track, TrackLabel } from '../../parts/tracks.tsx'
 import { Comparison, CopyBand, EntryCell, type LayoutProps } from './CopyParts.tsx'
 import { getCurrentRead, getSpan, getTone } from './copies-state.ts'
 
@@ -75,12 +72,7 @@ export function StoresLayout(props: LayoutProps) {
           note={t('copiesFigure.model', { model: 'documents' })}
         />
       ) : (
-        <>
-          <Cell {...copy} radius={8} tone="context" state="missing" />
-          <Label x={copy.x + copy.width / 2} y={copy.y + copy.height / 2} anchor="middle">
-            {t('copiesFigure.noStore')}
-          </Label>
-        </>
+        <Placeholder {...copy} radius={8} text={t('copiesFigure.noStore')} />
       )}
       {data.keys.slice(0, maxKeys).map((key, i) => {
         const original = histories.get(key)?.originals.findLast(({ event }) => frame.has(event))
@@ -120,9 +112,7 @@ function Row({ box, record: { key = '', value = '', version } }: RecordProps) {
     const x = box.x + column * width
     return (
       <g key={x}>
-        {column > 0 && (
-          <path d={`M${x} ${box.y}v${box.height}`} stroke="var(--line2)" opacity={0.5} />
-        )}
+        {column > 0 && <Stroke d={`M${x} ${box.y}v${box.height}`} opacity={0.5} />}
         <Label
           x={x + 10}
           y={box.y + box.height / 2 + 5}
@@ -176,26 +166,17 @@ function Outbox({ stores, frame, layout: { source } }: PartProps) {
       </Label>
       <rect {...box} fill="var(--paper)" stroke="var(--line2)" />
       {rows.slice(0, capacity).map(({ event }, i) => (
-        <g key={event}>
-          <Cell
-            event={event}
-            x={box.x + 3 + i * 38}
-            y={box.y + 3}
-            width={35}
-            height={22}
-            tone="cost"
-          />
-          <Label
-            x={box.x + 20.5 + i * 38}
-            y={box.y + 18.5}
-            anchor="middle"
-            isMono
-            ink="strong"
-            maxWidth={33}
-          >
-            {texts[i]!}
-          </Label>
-        </g>
+        <TextCell
+          key={event}
+          event={event}
+          x={box.x + 3 + i * 38}
+          y={box.y + 3}
+          width={35}
+          height={22}
+          tone="cost"
+          text={texts[i]!}
+          isMono
+        />
       ))}
       <Highlight
         frame={frame}
@@ -270,33 +251,31 @@ function Answers({ data, stores, frame, layout }: PartProps) {
     const x = box.x + box.width / 2
     return (
       <g key={use} data-event={read.event}>
-        <path d={`M${x} ${y - 24}v14`} stroke="var(--line2)" />
-        <rect
+        <Stroke d={`M${x} ${y - 24}v14`} />
+        <Cell
           {...box}
           y={y - 10}
           height={56}
-          rx={28}
-          fill="var(--paper)"
-          stroke={tones[isHarm ? 'failure' : 'context'].line}
-          strokeWidth={1.25}
+          radius={28}
+          tone={isHarm ? 'failure' : 'context'}
+          state="hollow"
         />
-        <Label x={box.x + 24} y={y + 14} size={14} isBold maxWidth={box.width - 126}>
+        <Title x={box.x + 24} y={y + 14} maxWidth={box.width - 126}>
           {use}
-        </Label>
+        </Title>
         <Label x={box.x + 24} y={y + 32} isMono>
           {`id ${read.key}`}
         </Label>
-        <Label
+        <Title
           x={box.x + box.width - 22}
           y={y + 28}
           size={28}
           anchor="end"
-          isBold
-          ink={isHarm ? 'failure' : 'strong'}
+          isFailure={isHarm}
           maxWidth={96}
         >
           {value ?? t('copiesFigure.error')}
-        </Label>
+        </Title>
       </g>
     )
   })
@@ -309,12 +288,8 @@ function History({ data, frame, histories, layout: { historyTop: top } }: PartPr
 
   return (
     <>
-      <TrackLabel y={top + height / 2} title={name} />
-      <path
-        d={`M${axisLeftPx} ${top + height / 2}H${frame.getX(frame.nowMs)}`}
-        stroke="var(--line2)"
-      />
-      <OutageBars {...{ frame, name, height }} y={top} />
+      <Track frame={frame} y={top + height / 2} title={name} machine={name} />
+      <OutageBars frame={frame} machine={name} y={top} height={height} />
       {data.keys.slice(0, maxKeys).map((key, i) => {
         const y = top + (i + 1) * pitch
         return (
@@ -346,16 +321,7 @@ function Costs({ stores, frame, layout: { historyTop } }: PartProps) {
     })
     return (
       <g key={query} data-event={event}>
-        {frame.isFocus(event) && (
-          <rect
-            x={marginPx - 8}
-            y={y - pitch / 2}
-            width={frame.width - 2 * marginPx + 16}
-            height={pitch}
-            rx={6}
-            className="figure-highlight"
-          />
-        )}
+        {frame.isFocus(event) && <Highlight frame={frame} y={y - pitch / 2} height={pitch} />}
         <TrackLabel y={y} title={query} />
         <path d={squares.join('')} fill={tones.cost.line} />
         <Label x={axisLeftPx + Math.ceil(count / 3) * (side + 1) + 8} y={y + 4.5} ink="strong">

@@ -2,25 +2,22 @@
 import type { CopyStep, CopyUpdate } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { inks, tones } from '../../parts/colors.ts'
+import { Bar, MessagePill } from '../../parts/cells.tsx'
+import { inks } from '../../parts/colors.ts'
+import type { Box } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import {
-  Arrow,
-  ArrowHead,
-  type Box,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import {
   Comparison,
   EntryCell,
   formatWholeMs,
   getAgeMs,
+  getEntryStyle,
   getExtent,
   isInPeriod,
   type LayoutProps,
@@ -67,28 +64,21 @@ export function VersionsLayout(props: LayoutProps) {
       {originals.map(({ event, value, version }, i) => {
         const toMs = frame.run.getMs(originals[i + 1]?.event)
         const box = { ...getExtent(frame.run.getMs(event), toMs, frame), y: sourceY, height: barPx }
-        return (
-          <g key={event}>
-            <Cell event={event} {...box} tone={getTone(version)} />
-            <BarLabel box={box} words={[formatVersion(version), value]} />
-          </g>
-        )
+        const texts = listPrefixes(formatVersion(version), value)
+        return <Bar key={event} {...box} {...{ event, texts }} tone={getTone(version)} isMono />
       })}
       <TrackLabel y={cacheY + barPx / 2} title={t('copiesFigure.within', { name: cacheName })} />
-      <path
-        d={`M${axisLeftPx} ${cacheY + barPx / 2}H${frame.getX(frame.nowMs)}`}
-        stroke="var(--line2)"
-        strokeDasharray="1 5"
-      />
+      <Stroke d={`M${axisLeftPx} ${cacheY + barPx / 2}H${frame.getX(frame.nowMs)}`} isDotted />
       {history.spans
         .filter((span) => (hasValue(span) || span.status === 'reserved') && hasBegun(span, frame))
         .map((span) => {
           const box = { ...getExtent(span.fromMs, span.toMs, frame), y: cacheY, height: barPx }
           const { value, version } = span.copy
           const stale = span.status === 'stale' ? t('copiesFigure.staleValue') : ''
+          const texts = value ? listPrefixes(formatVersion(version), value, stale) : []
           return (
             <g key={span.event}>
-              <EntryCell {...box} span={span} />
+              <Bar {...box} {...getEntryStyle(span)} texts={texts} isMono />
               {value === undefined && box.width > 30 && (
                 <>
                   <Highlight frame={frame} part="lease" {...box} />
@@ -98,7 +88,6 @@ export function VersionsLayout(props: LayoutProps) {
                 </>
               )}
               {stale !== '' && <Highlight frame={frame} part="stale" {...box} />}
-              {value && <BarLabel box={box} words={[formatVersion(version), value, stale]} />}
             </g>
           )
         })}
@@ -116,17 +105,9 @@ export function VersionsLayout(props: LayoutProps) {
   )
 }
 
-/** Shows as many of the words as fit into a bar. */
-function BarLabel({ box, words }: { box: Box; words: readonly string[] }) {
-  const text = words
-    .map((_, i) => words.slice(0, i + 1).join(' '))
-    .findLast((candidate) => measureText(candidate, { isMono: true }) <= box.width - 12)
-  return (
-    <Label x={box.x + 8} y={box.y + barPx / 2 + 4.5} isMono ink="strong">
-      {text?.trim() ?? ''}
-    </Label>
-  )
-}
+/** Lists the texts for a bar that shows as many of the words as fit. */
+const listPrefixes = (...words: string[]): string[] =>
+  words.map((_, i) => words.slice(0, words.length - i).join(' ')).map((text) => text.trim())
 
 function Row(props: { box: Box; name: string; value: string; version: number | undefined }) {
   const { box, name, value, version } = props
@@ -136,9 +117,9 @@ function Row(props: { box: Box; name: string; value: string; version: number | u
       <Label x={box.x + 10} y={y - 1} isMono maxWidth={42}>
         {name}
       </Label>
-      <Label x={box.x + 56} y={y} size={19} isMono isBold maxWidth={box.width - 92}>
+      <Title x={box.x + 56} y={y} size={19} isMono maxWidth={box.width - 92}>
         {value}
-      </Label>
+      </Title>
       <Label x={box.x + box.width - 10} y={y - 1} anchor="end" isMono isBold ink={getTone(version)}>
         {formatVersion(version)}
       </Label>
@@ -205,9 +186,9 @@ function Holders({ data, frame, name, history }: Props) {
           <Label x={textX} y={40} size={14} maxWidth={maxWidth}>
             {t('copiesFigure.returns', { name: data.client })}
           </Label>
-          <Label x={textX} y={76} size={30} isBold ink={ink ?? 'strong'} maxWidth={maxWidth}>
+          <Title x={textX} y={76} size={30} ink={ink ?? 'strong'} maxWidth={maxWidth}>
             {read.value ?? t('copiesFigure.error')}
-          </Label>
+          </Title>
           <Label x={textX} y={100} ink={ink ?? 'normal'} maxWidth={maxWidth}>
             {read.isStale ? t('copiesFigure.staleRead') : formatVersion(read.version)}
           </Label>
@@ -218,19 +199,25 @@ function Holders({ data, frame, name, history }: Props) {
 }
 
 function Reads({ frame, history, y, fromY }: Props & { y: number; fromY: number }) {
-  const getX = (event: number) => frame.getX(frame.run.getMs(event))
   const reads = history.reads.filter(({ event }) => isInPeriod(event, frame))
   const stale = reads.filter(({ isStale, endEvent }) => isStale && frame.has(endEvent))
-  const [left, right] = [stale[0], stale.at(-1)].map((read) => read && getX(read.event))
+  const [left, right] = [stale[0], stale.at(-1)].map((read) => read && frame.getEventX(read.event))
   return (
     <>
       <TrackLabel y={y} title={t('copiesFigure.reads')} />
       <path
-        d={reads.map(({ event }) => `M${getX(event)} ${fromY}V${y}`).join('')}
+        d={reads.map(({ event }) => `M${frame.getEventX(event)} ${fromY}V${y}`).join('')}
         stroke="var(--line)"
       />
       {reads.map((read) => (
-        <ReadDot key={read.event} x={getX(read.event)} y={y} read={read} frame={frame} radius={6} />
+        <ReadDot
+          key={read.event}
+          x={frame.getEventX(read.event)}
+          y={y}
+          read={read}
+          frame={frame}
+          radius={6}
+        />
       ))}
       <Legend
         x={marginPx}
@@ -241,18 +228,16 @@ function Reads({ frame, history, y, fromY }: Props & { y: number; fromY: number 
         ]}
       />
       {left !== undefined && (
-        <path d={`M${left - 5} ${y + 11}v4H${right! + 5}v-4`} stroke={tones.failure.line} />
+        <Stroke d={`M${left - 5} ${y + 11}v4H${right! + 5}v-4`} tone="failure" />
       )}
       {(left !== undefined || (frame.coverRow === null && reads.length > 1)) && (
-        <Label
+        <Title
           x={Math.min((left ?? axisLeftPx) + 8, frame.width - 160)}
           y={y + 33}
-          size={14}
-          isBold
           ink={left === undefined ? 'strong' : 'failure'}
         >
           {`${stale.length} ${t('copiesFigure.staleReads', { count: stale.length })}`}
-        </Label>
+        </Title>
       )}
     </>
   )
@@ -277,10 +262,10 @@ function Update({ update, frame, layout }: { update: CopyUpdate; frame: Frame; l
   const pill = hasArrived ? { x: (from.x + to.x) / 2 + 12, y: middleY + 1 } : to
   return (
     <>
-      <path
+      <Stroke
         d={`M${from.x} ${from.y}C${from.x} ${middleY + 8} ${to.x} ${middleY - 8} ${to.x} ${to.y}`}
-        stroke={tones[tone].line}
-        strokeWidth={2}
+        tone={tone}
+        width={2}
       />
       {hasArrived && !isRejected && <ArrowHead x={to.x} y={layout.cacheY} angle={90} tone={tone} />}
       {hasArrived && isRejected && (
@@ -301,7 +286,7 @@ function Update({ update, frame, layout }: { update: CopyUpdate; frame: Frame; l
 function Step(props: { step: CopyStep; number: number; frame: Frame; layout: Layout }) {
   const { step, number, frame, layout } = props
   if (!isInPeriod(step.event, frame)) return null
-  const eventX = frame.getX(frame.run.getMs(step.event))
+  const eventX = frame.getEventX(step.event)
   const place = {
     source: { x: eventX, y: layout.sourceY - 22, ink: 'other' },
     margin: { x: marginPx + 10, y: layout.sourceY + barPx + 24, ink: 'subject' },

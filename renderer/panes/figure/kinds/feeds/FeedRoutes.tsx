@@ -2,18 +2,13 @@
 import type { FeedsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
+import { MessagePill, RowCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { fitDotGrid, padBox } from '../../parts/geometry.ts'
+import { type Box, fitDotGrid, padBox } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox, MachineOutline } from '../../parts/machines.tsx'
 import { ResultList } from '../../parts/ResultList.tsx'
-import {
-  Arrow,
-  ArrowHead,
-  type Box,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-} from '../../parts/shapes.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import { describePost, getAuthorTone, getWaitMs } from './feeds-state.ts'
 
@@ -50,24 +45,21 @@ export function FeedRoutes(
         )
         return (
           <g key={name}>
-            <Cell
+            <RowCell
               {...authors}
               y={top + i * pitch}
               height={pitch - 6}
               tone={getAuthorTone(data, name)}
+              text={name}
+              isBold
+              note={t('feedsFigure.followers', { count: followers })}
             />
-            <Label x={authors.x + 8} y={y + 4.5} isBold maxWidth={44}>
-              {name}
-            </Label>
-            <Label x={edge - 8} y={y + 4.5} anchor="end">
-              {t('feedsFigure.followers', { count: followers })}
-            </Label>
             {isQueued && connect(authors, queue, y)}
             {page?.pulled.includes(name) && (
-              <path
+              <Stroke
                 d={`M${edge} ${y + 7}h16V${bottom + 22}H${mergeX}v-14`}
-                stroke={tones.other.line}
-                strokeWidth={2}
+                tone="other"
+                width={2}
               />
             )}
           </g>
@@ -113,13 +105,10 @@ function Queue({ data, frame, box }: PartProps) {
     .filter((job) => frame.has(job.event) && !frame.has(job.startEvent))
   return (
     <>
-      <Label
-        x={box.x}
-        y={top - 10}
-        isBold
-        machine="broker"
-      >{`${t('feedsFigure.queue')}: ${waiting.length}`}</Label>
-      <Cell {...box} tone="context" radius={6} />
+      <Label x={box.x} y={top - 10} isBold>
+        {`${t('feedsFigure.queue')}: ${waiting.length}`}
+      </Label>
+      <MachineOutline {...box} frame={frame} name="broker" radius={6} />
       {waiting.slice(0, Math.floor(box.height / 30)).map((job, i) => {
         const { text, tone } = describePost(data, job.post)
         return (

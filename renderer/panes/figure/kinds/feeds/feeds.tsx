@@ -1,18 +1,13 @@
 /** A post reaches a page through the queue and a stored feed, or directly from its author. */
 import type { FeedsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import {
-  axisLeftPx,
-  type DrawingProps,
-  type FigureKind,
-  type Frame,
-  marginPx,
-} from '../../frame.ts'
+import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
+import { TrackDot } from '../../parts/dots.tsx'
 import { Legend } from '../../parts/Legend.tsx'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
-import { getElapsedSpan, TrackLine } from '../../parts/tracks.tsx'
+import { BigNumber } from '../../parts/text.tsx'
+import { getElapsedSpan, RowLabel, TrackLine } from '../../parts/tracks.tsx'
 import { FeedRoutes } from './FeedRoutes.tsx'
 import { describePost, getWaitMs } from './feeds-state.ts'
 
@@ -36,10 +31,9 @@ function FeedsDrawing({ data, frame }: DrawingProps<FeedsData>) {
   const top = Math.round(frame.height * 0.63)
   return (
     <>
-      <BigNumber x={marginPx} y={32} value={String(copies)} label={t('feedsFigure.copies')} />
+      <BigNumber value={copies} label={t('feedsFigure.copies')} />
       <BigNumber
         x={frame.width * 0.48}
-        y={32}
         anchor="middle"
         value={formatMs(waitMs)}
         label={t('feedsFigure.wait')}
@@ -48,9 +42,8 @@ function FeedsDrawing({ data, frame }: DrawingProps<FeedsData>) {
       {page && (
         <BigNumber
           x={frame.width - marginPx}
-          y={32}
           anchor="end"
-          value={String(page.queries)}
+          value={page.queries}
           label={t('feedsFigure.queries', { count: page.queries })}
         />
       )}
@@ -84,12 +77,7 @@ function History({ data, frame, top }: DrawingProps<FeedsData> & { top: number }
         const jobs = data.jobs.filter((it) => it.post === id && frame.has(it.event))
         return (
           <g key={event}>
-            <Label x={marginPx} y={y + 4.5} isBold maxWidth={66}>
-              {text}
-            </Label>
-            <Label x={axisLeftPx - 8} y={y + 4.5} anchor="end">
-              {t('feedsFigure.count', { count })}
-            </Label>
+            <RowLabel y={y} title={text} value={t('feedsFigure.count', { count })} />
             <TrackLine frame={frame} y={y} />
             {jobs.map((job) => (
               <g key={job.event}>
@@ -107,7 +95,7 @@ function History({ data, frame, top }: DrawingProps<FeedsData> & { top: number }
                 )}
               </g>
             ))}
-            <RequestDot {...{ event, y, tone }} x={frame.getX(frame.run.getMs(event))} radius={4} />
+            <TrackDot {...{ frame, event, y, tone }} radius={4} />
           </g>
         )
       })}

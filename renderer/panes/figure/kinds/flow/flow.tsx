@@ -1,25 +1,15 @@
 /** Requests travel between the services, above the latency of each request. */
 import { useMemo } from 'react'
 import { t } from '../../../../base/i18n/translate.ts'
-import {
-  axisLeftPx,
-  type DrawingProps,
-  type FigureKind,
-  type Frame,
-  marginPx,
-} from '../../frame.ts'
-import { getCurvePath, getRoutePoint } from '../../parts/geometry.ts'
-import {
-  ArrowHead,
-  type Box,
-  Cell,
-  InstanceBox,
-  type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
-import { LatencyDots, TrackLine } from '../../parts/tracks.tsx'
+import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
+import { LatencyDots, ScaleLine } from '../../parts/charts.tsx'
+import { type Box, getRoutePath, getRoutePoint, type Point } from '../../parts/geometry.ts'
+import { ArrowHead } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { countUpTo, type FlowData, type FlowEdge, type FlowNode } from './collect-flow.ts'
 import { layOutFlow } from './lay-out-flow.ts'
 
@@ -74,10 +64,6 @@ function FlowDrawing({ data, frame }: DrawingProps<FlowData>) {
 function Edge(props: { edge: FlowEdge; route: readonly Point[]; busiest: number; frame: Frame }) {
   const { edge, route, busiest, frame } = props
   const count = countUpTo(edge.messages, frame.row)
-  const path = route
-    .slice(1)
-    .map((to, i) => getCurvePath(route[i]!, to))
-    .join('')
   const recent = edge.messages
     .slice(Math.max(0, count - 200), count)
     .filter((event) => frame.depart(event) < 1)
@@ -88,7 +74,7 @@ function Edge(props: { edge: FlowEdge; route: readonly Point[]; busiest: number;
   return (
     <>
       <path
-        d={path}
+        d={getRoutePath(route)}
         stroke={count === 0 ? 'var(--line2)' : 'var(--subject-mid)'}
         strokeWidth={count === 0 ? 1 : 2 + (10 * count) / busiest}
         strokeDasharray={count === 0 ? '4 3' : undefined}
@@ -153,16 +139,10 @@ function Node({ node, box, frame }: { node: FlowNode; box: Box; frame: Frame }) 
     const middle = box.y + box.height / 2
     return (
       <>
-        <rect
-          {...box}
-          rx={Math.min(26, box.height / 2)}
-          fill="var(--paper)"
-          stroke="var(--line2)"
-          strokeWidth={1.25}
-        />
-        <Label {...center} y={middle + (details ? -3 : 5)} size={14} isBold>
+        <Cell {...box} radius={Math.min(26, box.height / 2)} tone="context" state="hollow" />
+        <Title {...center} y={middle + (details ? -3 : 5)}>
           {node.id}
-        </Label>
+        </Title>
         {details && (
           <Label {...center} y={middle + 14}>
             {t('flowFigure.sent', { count })}
@@ -209,10 +189,7 @@ function Latencies({ data, frame, top }: DrawingProps<FlowData> & { top: number 
         title={t('flowFigure.latency')}
         detail={t('flowFigure.ofEachRequest')}
       />
-      <TrackLine frame={frame} y={top} />
-      <Label x={axisLeftPx - 8} y={top + 4} anchor="end" ink="faint">
-        {formatMs(maxMs)}
-      </Label>
+      <ScaleLine frame={frame} y={top} text={formatMs(maxMs)} />
       <LatencyDots
         {...{ frame, maxMs }}
         requests={data.requests}

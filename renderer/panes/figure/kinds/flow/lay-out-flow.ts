@@ -1,6 +1,6 @@
 import dagre from '@dagrejs/dagre'
 import { interpolate } from '../../frame.ts'
-import type { Box, Point } from '../../parts/shapes.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
 import type { FlowData, FlowEdge } from './collect-flow.ts'
 
 export interface FlowLayout {

@@ -3,11 +3,14 @@ import { useMemo } from 'react'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { fitDotGrid, getCurvePoint } from '../../parts/geometry.ts'
-import { type Box, ClientPill, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { ClientPill } from '../../parts/cells.tsx'
+import { DotPile, MovingDots } from '../../parts/dots.tsx'
+import { type Box, fitDotGrid, getCurvePoint, getGridPoint } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Highlight, Meter, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { BreakerHistory } from './BreakerHistory.tsx'
 import {
   type BreakerProps,
@@ -62,10 +65,9 @@ export function BreakerDrawing(props: BreakerProps) {
     <>
       <InstanceBox {...gate} frame={frame} name={data.gate} note={data.algorithm} />
       <InstanceBox {...server} frame={frame} name={data.server.name} />
-      <path
+      <Stroke
         d={`M${clientsRight} ${wireY}H${hingeX}m${leverPx} 0H${cutX - 12}${gap}H${server.x}`}
-        stroke="var(--line2)"
-        strokeWidth={2}
+        width={2}
       />
       <ClientPill
         x={marginPx}
@@ -77,11 +79,7 @@ export function BreakerDrawing(props: BreakerProps) {
       />
       {isCut && (
         <>
-          <path
-            d={`M${cutX + 3} ${wireY - 24}l-9 20l12 6l-9 22`}
-            stroke={tones.failure.line}
-            strokeWidth={3}
-          />
+          <Stroke d={`M${cutX + 3} ${wireY - 24}l-9 20l12 6l-9 22`} tone="failure" width={3} />
           <Label x={cutX} y={wireY + 44} anchor="middle" ink="failure" isBold>
             {t('gateFigure.fault', { kind: 'partition' })}
           </Label>
@@ -132,19 +130,15 @@ function Dots(props: {
 }) {
   const { box, dots, frame } = props
   const grid = fitDotGrid(box, Math.max(dots.length, 96), 24)
-  return dots
-    .slice(-grid.capacity)
-    .map(({ event, abandonEvent }, i) => (
-      <RequestDot
-        key={event}
-        event={event}
-        x={box.x + ((i % grid.columns) + 0.5) * grid.pitch}
-        y={box.y + (Math.floor(i / grid.columns) + 0.5) * grid.pitch}
-        radius={grid.radius}
-        state={frame.has(abandonEvent) ? 'wrong' : 'normal'}
-        isFocus={frame.isFocus(event)}
-      />
-    ))
+  return (
+    <DotPile
+      {...{ frame, box }}
+      items={dots.slice(-grid.capacity)}
+      side="top"
+      maxPitch={grid.pitch}
+      getStyle={({ abandonEvent }) => ({ state: frame.has(abandonEvent) ? 'wrong' : 'normal' })}
+    />
+  )
 }
 
 /** The lever, and below it the count or the timer that leads to the next state. */
@@ -152,8 +146,7 @@ function Switch({ breaker, frame, layout }: PartProps) {
   const { hingeX, wireY, gate } = layout
   const at = breaker.modes.findLastIndex(({ event }) => frame.has(event))
   const [current, next] = [breaker.modes[at], breaker.modes[at + 1]]
-  if (current === undefined)
-    return <path d={`M${hingeX} ${wireY}h${leverPx}`} stroke="var(--line2)" strokeWidth={2} />
+  if (current === undefined) return <Stroke d={`M${hingeX} ${wireY}h${leverPx}`} width={2} />
   const { mode, event } = current
   const degrees = interpolate(
     leverDegrees[mode],
@@ -195,9 +188,9 @@ function Switch({ breaker, frame, layout }: PartProps) {
           strokeWidth={2.5}
         />
       ))}
-      <Label x={gate.x + 14} y={wireY + 42} size={19} isBold>
+      <Title x={gate.x + 14} y={wireY + 42} size={19}>
         {t('gateFigure.mode', { mode: mode.replace('-', '') })}
-      </Label>
+      </Title>
       <Label x={gauge.x} y={wireY + (mode === 'half-open' ? 41 : 51)} maxWidth={gauge.width + 8}>
         {details[mode]}
       </Label>
@@ -211,18 +204,7 @@ function Switch({ breaker, frame, layout }: PartProps) {
             state={n < failures ? 'failed' : 'hollow'}
           />
         ))}
-      {mode === 'open' && openMs > 0 && (
-        <>
-          <rect {...gauge} height={8} rx={4} fill="var(--line2)" opacity={0.35} />
-          <rect
-            {...gauge}
-            width={gauge.width * clamp(elapsedMs / openMs, 0, 1)}
-            height={8}
-            rx={4}
-            fill="var(--ink2)"
-          />
-        </>
-      )}
+      {mode === 'open' && openMs > 0 && <Meter {...gauge} height={8} share={elapsedMs / openMs} />}
     </>
   )
 }
@@ -234,20 +216,11 @@ function Rejected({ data, frame, layout, hops }: PartProps & { hops: number }) {
   const grid = fitDotGrid(pile, rejected.length)
   return (
     <>
-      <BigNumber
-        x={marginPx}
-        y={66}
-        value={formatCount(rejected.length)}
-        label={t('gateFigure.rejected')}
-      />
+      <BigNumber y={66} value={formatCount(rejected.length)} label={t('gateFigure.rejected')} />
       {rejected.map(({ event, endEvent }, n) => {
         const share = frame.depart(endEvent, 2 * hops)
         if (n >= grid.capacity && share === 1) return null
-        const i = Math.min(n, grid.capacity - 1)
-        const place = {
-          x: pile.x + ((i % grid.columns) + 0.5) * grid.pitch,
-          y: pile.y + (Math.floor(i / grid.columns) + 0.5) * grid.pitch,
-        }
+        const place = getGridPoint(pile, grid, 'top', Math.min(n, grid.capacity - 1))
         const via = { x: layout.gate.x, y: wireY - 26 }
         const point =
           share < 0.5
@@ -273,11 +246,11 @@ function Travelers({ data, breaker, frame, layout, hops }: PartProps & { hops: n
   const { hingeX, cutX, server, wireY, clientsRight } = layout
   return (
     <>
-      {data.requests.map(({ event }) => {
-        const share = frame.approach(event, hops)
-        const x = interpolate(clientsRight + 8, hingeX - 14, share)
-        return share > 0 && share < 1 && <RequestDot key={event} event={event} x={x} y={wireY} />
-      })}
+      <MovingDots
+        {...{ frame, hops }}
+        items={data.requests}
+        route={(share) => ({ x: interpolate(clientsRight + 8, hingeX - 14, share), y: wireY })}
+      />
       {breaker.calls.map(({ event, endEvent, arrivedEvent, isProbe, isFailure }) => {
         if (!frame.has(event)) return null
         const share = frame.depart(event, hops)

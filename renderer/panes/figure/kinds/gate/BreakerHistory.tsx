@@ -1,14 +1,16 @@
 /** The history of a circuit breaker: the fault, its states, the backlog, and the responses. */
-
 import { useMemo } from 'react'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { findLatest } from '../../../../workspace/current-run/view-records.ts'
 import { axisLeftPx, clamp, interpolate, marginPx } from '../../frame.ts'
+import { Bar } from '../../parts/cells.tsx'
+import { Area } from '../../parts/charts.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Legend, swatchBox } from '../../parts/Legend.tsx'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { getElapsedSpan, Track, TrackLabel } from '../../parts/tracks.tsx'
 import {
   type BreakerProps,
   listFaults,
@@ -36,28 +38,13 @@ export function BreakerHistory(props: BreakerProps & { waits: readonly Wait[]; t
   const middle = chartsTop + (bottom - chartsTop) * 0.46
   const modesY = top + bandPx + 6
   const band = (y: number, from: number, to: number | undefined, tone: Tone, text: string) => {
-    const x = frame.getX(frame.run.getMs(from))
-    const width = frame.getX(Math.min(frame.nowMs, frame.run.getMs(to))) - x
-    if (!frame.has(from) || width <= 0) return null
-    const isFault = tone === 'failure'
-    return (
-      <g key={from}>
-        <Cell {...{ x, y, width, tone }} height={bandPx} state={isFault ? 'stale' : 'normal'} />
-        {measureText(text, { isBold: isFault }) + 13 < width && (
-          <Label x={x + 9} y={y + 15.5} ink={isFault ? 'failure' : 'strong'} isBold={isFault}>
-            {text}
-          </Label>
-        )}
-      </g>
-    )
+    const box = { ...getElapsedSpan(frame, from, to), y, height: bandPx }
+    const style = tone === 'failure' && ({ state: 'stale', isBold: true } as const)
+    return frame.has(from) && <Bar key={from} {...box} {...style} tone={tone} texts={[text]} />
   }
   return (
     <>
-      <TrackLabel y={top + bandPx / 2} title={data.server.name} />
-      <path
-        d={`M${axisLeftPx} ${top + bandPx / 2}H${frame.getX(frame.nowMs)}`}
-        stroke="var(--line2)"
-      />
+      <Track frame={frame} y={top + bandPx / 2} title={data.server.name} />
       {listFaults(data, frame.run).map(({ kind, from, to }, i, all) =>
         i > 0 && all[i - 1]!.to > from
           ? band(top, from, to, 'failure', '')
@@ -116,12 +103,7 @@ function Backlog({ breaker, frame, waits, top, bottom }: TrackProps & { waits: r
         title={t('gateFigure.backlog', { place: breaker.backlog })}
         detail={t('gateFigure.peak', { count: formatCount(peak) })}
       />
-      <path
-        d={`M${axisLeftPx} ${bottom}${points.join('')}V${bottom}z`}
-        fill={tones.subject.fill}
-        stroke={tones.subject.line}
-        strokeWidth={1.25}
-      />
+      <Area d={`M${axisLeftPx} ${bottom}${points.join('')}`} floor={bottom} />
     </>
   )
 }
@@ -139,11 +121,18 @@ function Responses({ data, frame, top, bottom }: TrackProps) {
   const pitch = (frame.width - marginPx - axisLeftPx) / barCount
   const highest = Math.max(12, ...bars.map((bar) => bar.succeeded + bar.rejected + bar.failed))
   const unit = (bottom - top) / highest
-  const legendPitch = 16
+  const getFill = (tone: Tone) => ({
+    fill: tones[tone].line,
+    opacity: tone === 'context' ? 0.45 : 1,
+  })
+  const legend = outcomes.map(({ outcome, tone }) => ({
+    text: t('gateFigure.outcome', { outcome }),
+    mark: <rect {...swatchBox} {...getFill(tone)} />,
+  }))
   return (
     <>
+      <Legend x={marginPx} y={bottom - 35.5} pitch={16} maxWidth={132} items={legend} />
       {outcomes.map(({ outcome, tone }, row) => {
-        const y = bottom - 8 - (outcomes.length - 1 - row) * legendPitch
         const path = bars.map((bar, i) => {
           const below = outcomes.slice(0, row).reduce((sum, it) => sum + bar[it.outcome], 0)
           const height = bar[outcome] * unit
@@ -151,16 +140,7 @@ function Responses({ data, frame, top, bottom }: TrackProps) {
           const width = clamp(frame.getX(frame.nowMs) - x, 0, pitch - 2)
           return `M${x} ${bottom - below * unit}h${width}v${-height}h${-width}z`
         })
-        const fill = { fill: tones[tone].line, opacity: tone === 'context' ? 0.45 : 1 }
-        return (
-          <g key={outcome}>
-            <rect x={marginPx} y={y - 5} width={9} height={10} {...fill} />
-            <Label x={marginPx + 15} y={y + 4.5} maxWidth={axisLeftPx - marginPx - 18}>
-              {t('gateFigure.outcome', { outcome })}
-            </Label>
-            <path d={path.join('')} {...fill} />
-          </g>
-        )
+        return <path key={outcome} d={path.join('')} {...getFill(tone)} />
       })}
       <Highlight frame={frame} part="latency" y={top - 4} height={bottom - top + 6} />
     </>

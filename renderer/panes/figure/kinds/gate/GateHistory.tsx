@@ -2,11 +2,12 @@
 import type { GateData, GateRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps } from '../../frame.ts'
+import { Area, ValueColumn } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label } from '../../parts/text.tsx'
+import { TimeMark, TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { getCurrentLevel, projectLevel } from './gate-state.ts'
 
 type TrackProps = DrawingProps<GateData> & { top: number; bottom: number }
@@ -21,9 +22,6 @@ export function GateHistory(props: DrawingProps<GateData> & { top: number; isExc
   const resetMs = data.levels
     ?.map(({ window }) => window?.fromMs ?? 0)
     .find((ms) => ms > frame.period.fromMs && ms <= frame.nowMs)
-  const resetX = frame.getX(resetMs ?? 0)
-  const reset = t('gateFigure.reset')
-  const isResetLabelLeft = resetX + measureText(reset, { isBold: true }) + 12 > frame.width
   return (
     <>
       <TimeAxis frame={frame} top={top} />
@@ -31,24 +29,13 @@ export function GateHistory(props: DrawingProps<GateData> & { top: number; isExc
       <Levels data={data} frame={frame} top={top + third + 8} bottom={top + 2 * third - 10} />
       <Latencies data={data} frame={frame} top={top + 2 * third + 8} bottom={bottom} />
       {resetMs !== undefined && (
-        <>
-          <path
-            d={`M${resetX} ${top - 20}V${bottom}`}
-            stroke={tones[isExceeded ? 'failure' : 'context'].line}
-            strokeWidth={1.5}
-            strokeDasharray="4 3"
-          />
-          <Label
-            x={resetX + (isResetLabelLeft ? -8 : 8)}
-            y={top - 9}
-            anchor={isResetLabelLeft ? 'end' : 'start'}
-            isBold
-            hasHalo
-            ink={isExceeded ? 'failure' : 'normal'}
-          >
-            {reset}
-          </Label>
-        </>
+        <TimeMark
+          frame={frame}
+          x={frame.getX(resetMs)}
+          y={top - 9}
+          text={t('gateFigure.reset')}
+          tone={isExceeded ? 'failure' : 'context'}
+        />
       )}
     </>
   )
@@ -72,7 +59,7 @@ function Decisions(props: TrackProps) {
   const columns = new Map<number, GateRequest[]>()
   let columnX = Number.NEGATIVE_INFINITY
   for (const request of requests) {
-    const x = frame.getX(frame.run.getMs(request.event))
+    const x = frame.getEventX(request.event)
     const gapPx = x - columnX
     const isFull = (columns.get(columnX)?.length ?? 0) >= usualColumnHeight
     if (gapPx >= 3.5 * columnPx || (gapPx >= columnPx && isFull)) columnX = x
@@ -136,7 +123,7 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
     for (const ms of [fromMs, ...bendsMs.map((bend) => clamp(bend, fromMs, nextMs)), nextMs])
       path += point(ms, projectLevel(data, [level, levels[i + 1]], ms, run))
   }
-  const tone = tones[store.shape === 'bucket' ? 'cost' : 'subject']
+  const tone = store.shape === 'bucket' ? 'cost' : 'subject'
   return (
     <>
       <TrackLabel
@@ -145,13 +132,7 @@ function Levels({ data, frame, top, bottom }: TrackProps) {
         detail={t('gateFigure.range', { max: Math.ceil(max) })}
       />
       <TrackLine frame={frame} y={bottom} />
-      <path
-        d={`M${axisLeftPx} ${bottom}${path}V${bottom}z`}
-        fill={tone.fill}
-        fillOpacity={store.shape === 'bucket' ? 0.5 : 1}
-        stroke={tone.line}
-        strokeWidth={1.25}
-      />
+      <Area d={`M${axisLeftPx} ${bottom}${path}`} floor={bottom} tone={tone} />
       {max > store.max && (
         <TrackLine
           frame={frame}
@@ -175,7 +156,7 @@ function Latencies(props: TrackProps) {
     )
     .map((request) => ({
       ...request,
-      x: frame.getX(frame.run.getMs(request.event)),
+      x: frame.getEventX(request.event),
       ms: request.latencyMs ?? 0,
     }))
   const maxMs = Math.max(
@@ -195,15 +176,12 @@ function Latencies(props: TrackProps) {
         detail={t('gateFigure.latencyOf', { others: data.clients.others ?? '' })}
       />
       {bars.map(({ event, x, ms, isFailure }) => (
-        <rect
+        <ValueColumn
           key={event}
-          data-event={event}
-          x={x - width / 2}
-          y={getY(ms)}
-          width={width}
+          {...{ event, x, width }}
+          y={bottom}
           height={bottom - getY(ms)}
-          rx={1}
-          fill={tones[isFailure ? 'failure' : 'other'].line}
+          tone={isFailure ? 'failure' : 'other'}
         />
       ))}
       {labeled.map(({ event, x, ms, isFailure }) => (

@@ -3,10 +3,12 @@ import type { GateData } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { fitDotGrid } from '../../parts/geometry.ts'
-import { ArrowHead, type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { type Box, fitDotGrid, type Point } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { getCurrentLevel } from './gate-state.ts'
 
 type StoreProps = DrawingProps<GateData> & { box: Box }
@@ -18,15 +20,7 @@ export function GateStore(props: StoreProps) {
   const { x, y, width, height } = props.box
   if (store === undefined)
     return (
-      <Cell
-        x={x + width / 2 - 54}
-        y={y + height - 94}
-        width={108}
-        height={92}
-        radius={4}
-        tone="context"
-        state="missing"
-      />
+      <Placeholder x={x + width / 2 - 54} y={y + height - 94} width={108} height={92} radius={4} />
     )
   return store.shape === 'bucket' ? (
     <Bucket {...props} max={store.max} />
@@ -70,8 +64,7 @@ function Bucket({ data, frame, box, max }: StoreProps & { max: number }) {
       {perMs !== undefined && (
         <>
           <Token x={middle} y={top - 30} radius={11} share={1} />
-          <path d={`M${middle} ${top - 16}v10`} stroke={tones.cost.line} strokeWidth={1.5} />
-          <ArrowHead x={middle} y={top} angle={90} tone="cost" />
+          <Arrow from={{ x: middle, y: top - 16 }} to={{ x: middle, y: top }} tone="cost" />
           <Label x={middle + 19} y={top - 25} isBold maxWidth={box.width / 2 - 24}>
             {t('gateFigure.refill', { rate: formatLevel(perMs * 1_000) })}
           </Label>
@@ -106,7 +99,7 @@ function Bucket({ data, frame, box, max }: StoreProps & { max: number }) {
         y={bottom - 15}
         isBold
         maxWidth={box.width / 2 - 60}
-        ink={level < 0 || level > max ? 'failure' : 'strong'}
+        isFailure={level < 0 || level > max}
       >
         {t('gateFigure.now', { level: formatLevel(level) })}
       </Label>
@@ -157,20 +150,14 @@ function Counters({ data, frame, box, max }: StoreProps & { max: number }) {
           </Label>
         )}
         {isAhead ? (
-          <Cell {...cell} tone="context" state="missing" radius={4} />
+          <Placeholder {...cell} radius={4} />
         ) : (
           <rect {...cell} rx={4} fill="var(--paper)" stroke="var(--ink)" strokeWidth={1.5} />
         )}
         {!isAhead && (
-          <Label
-            {...center}
-            y={cell.y + 21}
-            size={14}
-            isBold
-            ink={value > max ? 'failure' : 'strong'}
-          >
+          <Title {...center} y={cell.y + 21} isFailure={value > max}>
             {t('gateFigure.countOf', { count: formatCount(Math.round(value)), max })}
-          </Label>
+          </Title>
         )}
         {Array.from({ length: clamp(Math.round(value), 0, columns * grid.rows) }, (_, n) => {
           const x = center.x + ((n % columns) - (columns - 1) / 2) * grid.pitch

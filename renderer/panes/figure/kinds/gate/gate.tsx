@@ -11,18 +11,21 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { fitDotGrid, getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
-import { findLastCrash } from '../../parts/past-outages.ts'
+import { ClientPill } from '../../parts/cells.tsx'
+import { DotPile } from '../../parts/dots.tsx'
 import {
-  ArrowHead,
-  BusyRing,
-  ClientPill,
-  Highlight,
-  InstanceBox,
+  fitDotGrid,
+  getCurvePath,
+  getCurvePoint,
+  getGridPoint,
   type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+  padBox,
+} from '../../parts/geometry.ts'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { findLastCrash } from '../../parts/outages.ts'
+import { BusyRing, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { BreakerDrawing } from './BreakerDrawing.tsx'
 import { listRejected } from './breaker-state.ts'
 import { GateHistory } from './GateHistory.tsx'
@@ -90,10 +93,9 @@ function GateDrawing({ data, frame }: DrawingProps<GateData>) {
     <>
       <InstanceBox {...limiter} frame={frame} name={data.gate} note={data.algorithm} />
       {[subjectY, othersY].map((y) => (
-        <path
+        <Stroke
           key={y}
           d={`M${clientsRight} ${y}H${exit}${getCurvePath({ x: exit, y }, entrance)}`}
-          stroke="var(--line2)"
         />
       ))}
       <ClientPill
@@ -121,7 +123,6 @@ function GateDrawing({ data, frame }: DrawingProps<GateData>) {
         <rect x={barrierX - 4} y={subjectY - 20} width={8} height={36} rx={3} fill="var(--ink)" />
       )}
       <BigNumber
-        x={marginPx}
         y={46}
         value={formatCount(rejected.length)}
         label={
@@ -196,13 +197,14 @@ function locateMovingRequest(
 }
 
 /** The rejected requests bounce off the limiter and collect on a pile. */
-function Pile({
-  hops,
-  rejected,
-  layout,
-  data,
-  frame,
-}: DrawingProps<GateData> & { rejected: readonly GateRequest[]; hops: number; layout: Layout }) {
+function Pile(
+  props: DrawingProps<GateData> & {
+    rejected: readonly GateRequest[]
+    hops: number
+    layout: Layout
+  },
+) {
+  const { hops, rejected, layout, data, frame } = props
   const { pile, barrierX, subjectY } = layout
   const total = data.requests.filter(
     (request) =>
@@ -222,17 +224,10 @@ function Pile({
   if (rejected.length === 0) return null
   return (
     <>
-      <path
-        d={getCurvePath({ x: layout.limiter.x + 40, y: subjectY - 8 }, end)}
-        stroke="var(--line2)"
-        strokeDasharray="1 4"
-      />
+      <Stroke d={getCurvePath({ x: layout.limiter.x + 40, y: subjectY - 8 }, end)} isDotted />
       <ArrowHead x={end.x - 6} y={end.y} angle={180} />
       {rejected.slice(0, grid.capacity).map(({ event }, i) => {
-        const place = {
-          x: pile.x + ((i % grid.columns) + 0.5) * grid.pitch,
-          y: pile.y + pile.height - (Math.floor(i / grid.columns) + 0.5) * grid.pitch,
-        }
+        const place = getGridPoint(pile, grid, 'bottom', i)
         const share = frame.depart(event, hops)
         const via = { x: layout.limiter.x + 40, y: subjectY - 8 }
         const point =
@@ -271,34 +266,25 @@ function Queue({ data, frame, layout }: DrawingProps<GateData> & { layout: Layou
   const waiting = present.filter(({ servedMs = Number.POSITIVE_INFINITY }) => servedMs > nowMs)
   const served = present.find((request) => !waiting.includes(request))
   const others = waiting.filter(({ isSubject }) => !isSubject).length
-  const grid = fitDotGrid(
-    { width: queue.width - 6, height: queue.height - 8 },
-    waiting.length,
-    13.5,
-  )
   const progress =
     served &&
     (nowMs - served.servedMs!) / Math.max(0.001, run.getMs(served.finishedEvent) - served.servedMs!)
   return (
     <>
-      <path
+      <Stroke
         d={`M${queue.x} ${queue.y}h${queue.width}M${queue.x} ${queue.y + queue.height}h${queue.width}`}
-        stroke="var(--line2)"
       />
-      <Label x={queue.x} y={queue.y - 10} size={14} isBold maxWidth={queue.width}>
+      <Title x={queue.x} y={queue.y - 10} maxWidth={queue.width}>
         {t('gateFigure.waiting', { count: waiting.length })}
-      </Label>
-      {waiting.slice(0, grid.capacity).map((request, i) => (
-        <RequestDot
-          key={request.event}
-          event={request.event}
-          x={queue.x + queue.width - 3 - (Math.floor(i / grid.rows) + 0.5) * grid.pitch}
-          y={queue.y + queue.height / 2 + ((i % grid.rows) - (grid.rows - 1) / 2) * grid.pitch}
-          radius={grid.radius}
-          tone={getTone(request)}
-          isFocus={frame.isFocus(request.event)}
-        />
-      ))}
+      </Title>
+      <DotPile
+        frame={frame}
+        items={waiting}
+        box={padBox(queue, -3.5)}
+        side="right"
+        maxPitch={13.5}
+        getStyle={(request) => ({ tone: getTone(request) })}
+      />
       {others > 0 && waiting.length > 5 && (
         <Label
           x={queue.x}

@@ -5,12 +5,15 @@ import type {
 } from '../../../../../app/protocol/lab-views.ts'
 import type { HistoryMark, HistoryPhase } from '../../../../../app/sdk/orrery.d.ts'
 import { axisLeftPx, clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { Bar, Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { describeOutage } from '../../parts/outage-words.ts'
-import { type Box, Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
-import { TrackLabel } from '../../parts/TimeAxis.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { labelMachine } from '../../parts/machines.tsx'
+import { describeOutage } from '../../parts/outages.ts'
+import { Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { type HistoryRow, spreadLabels } from './history-state.ts'
 
 interface LaneLabel extends Pick<HistoryMark, 'label' | 'status'> {
@@ -53,7 +56,7 @@ export function PhaseShape({ style, ...box }: Box & { style: HistoryPhase['style
   return (
     <>
       <rect {...box} fill="var(--paper)" stroke="var(--paper)" strokeWidth={2} />
-      <Cell {...box} tone="context" state="missing" />
+      <Placeholder {...box} />
     </>
   )
 }
@@ -105,30 +108,25 @@ export function HistoryLane(props: LaneProps) {
     <>
       <TrackLine frame={frame} y={bar.bottom} />
       <Outages {...props} />
-      <g data-machine={row.instance}>
-        <TrackLabel y={bar.top + bar.height / 2 - (isThick ? 0 : 3)} title={row.name} />
-      </g>
+
+      <TrackLabel
+        y={bar.top + bar.height / 2 - (isThick ? 0 : 3)}
+        title={row.name}
+        {...labelMachine(frame, row.instance)}
+      />
       {bars.map(({ x, width, operation, text, isInside, isWrong }) => {
         const box = { x, y: bar.top, width, height: bar.height }
         const isUnknown = operation.endMs === undefined && data.clients === undefined
         return (
           <g key={operation.index}>
-            <Cell
+            <Bar
               event={operation.event}
               {...box}
               tone={isWrong ? 'failure' : (operation.tone ?? 'subject')}
               state={isUnknown && frame.coverRow === null ? 'missing' : 'normal'}
+              texts={[isInside && text]}
+              isBold
             />
-            {isInside && (
-              <Label
-                x={x + 8}
-                y={bar.top + bar.height / 2 + 5}
-                isBold
-                ink={isWrong ? 'failure' : 'strong'}
-              >
-                {text}
-              </Label>
-            )}
             {isWrong && <RequestDot x={x + width} y={bar.bottom} state="wrong" radius={7} />}
           </g>
         )
@@ -137,9 +135,7 @@ export function HistoryLane(props: LaneProps) {
       {labels.map(
         ({ x, labelX, isMark }, i) =>
           isMark &&
-          lane.pitch >= 100 && (
-            <path key={i} d={`M${x} ${bar.top}L${labelX} ${labelY + 6}`} stroke="var(--line2)" />
-          ),
+          lane.pitch >= 100 && <Stroke key={i} d={`M${x} ${bar.top}L${labelX} ${labelY + 6}`} />,
       )}
       {marks.map(({ event, x, label, status }, i) => (
         <RequestDot

@@ -1,9 +1,10 @@
 /** The stored data of a history: a tally of items, and the values of a few rows over time. */
 import type { HistoryViewData } from '../../../../../app/protocol/lab-views.ts'
 import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Placeholder, TextCell } from '../../parts/cells.tsx'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { measureText } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 
 const itemHeight = 26
 const minSlotPitch = 27
@@ -41,7 +42,7 @@ export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { to
       {Array.from({ length: Math.min(capacity, skipped + count) }, (_, i) => i + 1)
         .filter((slot) => isVisible(slot) && !present.some((item) => item.slot === slot))
         .map((slot) => (
-          <Cell key={slot} {...getBox(slot, 0)} tone="context" state="missing" />
+          <Placeholder key={slot} {...getBox(slot, 0)} />
         ))}
       {present.map(({ event, slot, text, tone = 'subject', status }, i) => {
         const line = lines.get(slot) ?? 0
@@ -50,23 +51,15 @@ export function Tally({ data, frame, top }: DrawingProps<HistoryViewData> & { to
         const box = getBox(slot, line)
         return (
           <g key={i}>
-            <Cell
+            <TextCell
               event={event}
               {...box}
               tone={status ? 'failure' : tone}
               state={status === 'missing' ? 'missing' : 'normal'}
-            />
-            <Label
-              x={box.x + box.width / 2}
-              y={box.y + 18}
-              anchor="middle"
-              ink={status ? 'failure' : 'strong'}
+              text={text}
               isBold={status !== undefined}
               isMono
-              maxWidth={box.width}
-            >
-              {text}
-            </Label>
+            />
             {status === 'wrong' && (
               <RequestDot x={box.x + box.width - 1} y={box.y + 1} state="wrong" />
             )}
@@ -88,7 +81,7 @@ export function ValueTracks({ names, top, pitch, ...props }: TracksProps) {
   return (
     <>
       {names.map((name, i) => (
-        <Track key={name} {...props} name={name} y={top + i * pitch + 5} height={pitch - 8} />
+        <ValueTrack key={name} {...props} name={name} y={top + i * pitch + 5} height={pitch - 8} />
       ))}
       <Highlight frame={props.frame} part="values" y={top + 1} height={names.length * pitch} />
     </>
@@ -96,12 +89,14 @@ export function ValueTracks({ names, top, pitch, ...props }: TracksProps) {
 }
 
 /** Each write starts a new cell. The current value is always wide enough to read. */
-function Track(props: DrawingProps<HistoryViewData> & { name: string; y: number; height: number }) {
+function ValueTrack(
+  props: DrawingProps<HistoryViewData> & { name: string; y: number; height: number },
+) {
   const { data, frame, name, y, height } = props
   const written = data.values!.filter((value) => value.name === name && frame.has(value.event))
   const first = written.findLastIndex(({ event }) => frame.run.getMs(event) <= frame.period.fromMs)
   const values = written.slice(Math.max(0, first))
-  const edges = values.map(({ event }) => frame.getX(frame.run.getMs(event)))
+  const edges = values.map(({ event }) => frame.getEventX(event))
   const currentWidth = Math.min(320, measureText(values.at(-1)?.text ?? '', valueStyle) + 14)
   const currentX = Math.min(edges.at(-1) ?? 0, frame.width - marginPx - currentWidth)
   const end = Math.max(frame.getX(frame.nowMs), currentX + currentWidth)
@@ -113,28 +108,13 @@ function Track(props: DrawingProps<HistoryViewData> & { name: string; y: number;
         const width = (i === values.length - 1 ? end : Math.min(edges[i + 1]!, currentX)) - x
         const isLegible = width >= Math.min(60, measureText(text, valueStyle) + 4)
         return (
-          <g key={i}>
-            <Cell
-              event={event}
-              x={x}
-              y={y}
-              width={width}
-              height={height}
-              tone={isFailure ? 'failure' : tone}
-            />
-            {isLegible && (
-              <Label
-                x={x + width / 2}
-                y={y + height / 2 + 5}
-                anchor="middle"
-                ink={isFailure ? 'failure' : 'strong'}
-                maxWidth={width - 3}
-                {...valueStyle}
-              >
-                {text}
-              </Label>
-            )}
-          </g>
+          <TextCell
+            key={i}
+            {...{ event, x, y, width, height }}
+            {...valueStyle}
+            tone={isFailure ? 'failure' : tone}
+            text={isLegible ? text : ''}
+          />
         )
       })}
     </>

@@ -11,9 +11,11 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { ArrowHead, RequestDot } from '../../parts/shapes.tsx'
+import { Legend, swatchBox } from '../../parts/Legend.tsx'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, measureText, Title } from '../../parts/text.tsx'
 import { getBar, HistoryLane, PhaseShape } from './HistoryLane.tsx'
 import { measureTally, Tally, ValueTracks } from './HistoryValues.tsx'
 import { getPeriodOf, type HistoryRow, listClientRows, selectOperations } from './history-state.ts'
@@ -131,7 +133,7 @@ function Transfer(props: {
   const [x, y] = [frame.getX(Math.min(ms, frame.nowMs)), interpolate(start, end, share)]
   return (
     <g opacity={share < 1 ? 1 : 0.55}>
-      <path d={`M${x} ${start}V${y}`} stroke="var(--line2)" />
+      <Stroke d={`M${x} ${start}V${y}`} />
       {share < 1 ? <RequestDot x={x} y={y} /> : <ArrowHead x={x} y={y} angle={isDown ? 90 : -90} />}
     </g>
   )
@@ -156,26 +158,21 @@ function Header({ data, frame, rows, hidden, isViolated }: HeaderProps) {
   if (hidden > 0) legend.push({ label: t('historyFigure.hidden', { count: hidden }) })
   const widths = legend.map(({ label }) => Math.min(measureText(label), 330))
   const x = frame.width - marginPx - Math.max(0, ...widths)
+  const items = legend.map(({ label, style }) => ({
+    text: label,
+    mark: style && <PhaseShape {...swatchBox} style={style} x={-18} width={22} />,
+  }))
   const pitch = clamp(45 / legend.length, 15, 18)
   return (
     <>
       {score ? (
-        <BigNumber x={marginPx} y={32} {...score} />
+        <BigNumber {...score} />
       ) : (
-        <Label x={marginPx} y={30} size={16} isBold maxWidth={400}>
+        <Title x={marginPx} y={30} size={16} maxWidth={400}>
           {rows.length === 0 ? t('historyFigure.empty') : title}
-        </Label>
+        </Title>
       )}
-      {legend.map(({ label, style }, i) => (
-        <g key={label}>
-          {style && (
-            <PhaseShape style={style} x={x - 30} y={4 + i * pitch} width={22} height={11} />
-          )}
-          <Label x={x} y={14 + i * pitch} maxWidth={330}>
-            {label}
-          </Label>
-        </g>
-      ))}
+      <Legend x={x - 17} y={14} pitch={pitch} maxWidth={330} items={items} />
     </>
   )
 }

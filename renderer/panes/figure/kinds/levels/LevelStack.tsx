@@ -1,9 +1,12 @@
 import type { LevelEntry, LevelsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { Arrow, type Box, Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { centerText, Label } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { centerText, Label, Title } from '../../parts/text.tsx'
 import type { LevelsState } from './levels-state.ts'
 
 const left = 156
@@ -35,19 +38,17 @@ export function LevelStack(
   return (
     <>
       {read && (
-        <Label
+        <Title
           x={marginPx}
           y={60}
-          size={14}
-          isBold
           maxWidth={frame.width - 2 * marginPx}
-          ink={isDone && read.isWrong ? 'failure' : 'strong'}
+          isFailure={isDone && read.isWrong}
         >
           {t(isDone && read.isWrong ? 'levelsFigure.wrongRead' : 'levelsFigure.read', {
             keys: read.from === read.to ? read.from : `${read.from}–${read.to}`,
             result: isDone ? read.result : '…',
           })}
-        </Label>
+        </Title>
       )}
       {headings.map((key) => (
         <Label
@@ -158,14 +159,9 @@ function Entries(props: {
     const isHidden = hiddenKeys?.has(key)
     const tone = value === undefined ? 'other' : isHidden ? 'context' : 'subject'
     const state = matches.length > 1 ? 'violation' : isHidden ? 'stale' : 'normal'
-    return (
-      <g key={key}>
-        <Cell {...cell} event={event} tone={tone} state={state} />
-        <Label {...centerText(cell)} isMono ink={isHidden ? 'faint' : 'strong'} maxWidth={pitch}>
-          {matches.length > 1 ? `×${matches.length}` : (value ?? 'del')}
-        </Label>
-      </g>
-    )
+    const text = matches.length > 1 ? `×${matches.length}` : (value ?? 'del')
+    const ink = isHidden ? 'faint' : 'strong'
+    return <TextCell key={key} {...cell} {...{ event, tone, state, text, ink }} isMono />
   })
 }
 
@@ -181,15 +177,8 @@ function Bits(props: { box: Box; filter: string; positions: readonly number[] })
       height: linePx - 2,
     }
     const isTested = positions.includes(i)
-    return (
-      <g key={i}>
-        <Cell {...cell} radius={1} tone={isTested ? 'cost' : bit === '1' ? 'subject' : 'context'} />
-        {linePx >= 16 && (
-          <Label {...centerText(cell)} isMono isBold={isTested}>
-            {bit}
-          </Label>
-        )}
-      </g>
-    )
+    const tone = isTested ? 'cost' : bit === '1' ? 'subject' : 'context'
+    const text = linePx >= 16 ? bit : ''
+    return <TextCell key={i} {...cell} {...{ tone, text }} radius={1} isMono isBold={isTested} />
   })
 }

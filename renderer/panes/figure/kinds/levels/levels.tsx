@@ -5,6 +5,7 @@ import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { Legend } from '../../parts/Legend.tsx'
 import { Cell } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
+import { TrackLine } from '../../parts/tracks.tsx'
 import { LevelStack } from './LevelStack.tsx'
 import { getLevelsState } from './levels-state.ts'
 
@@ -23,24 +24,17 @@ function LevelsDrawing({ data, frame }: DrawingProps<LevelsData>) {
   const filePx = 36 / Math.max(10, ...reads.map(({ opened }) => opened.length))
   return (
     <>
-      <BigNumber
-        x={marginPx}
-        y={32}
-        value={String(totals.opened)}
-        label={t('levelsFigure.opened', totals)}
-      />
+      <BigNumber value={totals.opened} label={t('levelsFigure.opened', totals)} />
       <BigNumber
         x={frame.width * 0.52}
-        y={32}
         anchor="middle"
-        value={String(totals.obsolete)}
+        value={totals.obsolete}
         label={t('levelsFigure.obsolete', totals)}
       />
       <BigNumber
         x={frame.width - marginPx}
-        y={32}
         anchor="end"
-        value={String(totals.written)}
+        value={totals.written}
         label={t('levelsFigure.written', totals)}
       />
       <LevelStack data={data} frame={frame} state={state} bottom={bottom - 76} />
@@ -65,12 +59,12 @@ function LevelsDrawing({ data, frame }: DrawingProps<LevelsData>) {
       <Label x={marginPx} y={bottom - 4}>
         {t('levelsFigure.history')}
       </Label>
-      <path d={`M${frame.getX(0)} ${bottom}H${frame.width - marginPx}`} stroke="var(--line)" />
+      <TrackLine frame={frame} y={bottom} />
       {reads.map(({ event, endEvent, opened, isWrong }, i) => {
-        const x = frame.getX(frame.run.getMs(event))
+        const x = frame.getEventX(event)
         const next = reads[i + 1]
         // Two adjacent digits would look like one number.
-        const hasRoom = !next || frame.getX(frame.run.getMs(next.event)) - x > 15
+        const hasRoom = !next || frame.getEventX(next.event) - x > 15
         const height = Math.max(1, opened.length * filePx)
         const tone = isWrong && frame.has(endEvent) ? 'failure' : 'cost'
         return (

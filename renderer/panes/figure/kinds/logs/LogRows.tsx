@@ -2,8 +2,11 @@
 import type { LogEntryChange } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { ease, interpolate } from '../../frame.ts'
+import { MessagePill } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { getStripes, InstanceBox, MessagePill } from '../../parts/shapes.tsx'
+import { padBox } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { getStripes } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { formatTerm, getTermTone, type LogsProps } from './lay-out-logs.ts'
 import {
@@ -158,16 +161,7 @@ export function LogCell(
         strokeWidth={1.25}
         strokeDasharray={isGone ? '4 3' : undefined}
       />
-      {isFocus && (
-        <rect
-          x={box.x - 3}
-          y={box.y - 3}
-          width={box.width + 6}
-          height={height + 6}
-          rx={4}
-          className="figure-focus"
-        />
-      )}
+      {isFocus && <rect {...padBox(box, 3)} rx={4} className="figure-focus" />}
       {hasValue && (
         <Label {...text} y={y + 4.5 - offset} isMono isBold ink={getInk(look, 'strong')}>
           {value}
@@ -213,7 +207,7 @@ function RowEnd(props: RowProps) {
       x={x}
       y={y + 4.5 + 17 * (i - (lines.length - 1) / 2)}
       isBold={isFailure || (i === 0 && lines.length > 1)}
-      ink={isFailure ? 'failure' : undefined}
+      isFailure={isFailure}
     >
       {text}
     </Label>

@@ -2,13 +2,14 @@
 import type { LogRequest, LogsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { listPastOutages } from '../../parts/past-outages.ts'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { OutageBand } from '../../parts/tracks.tsx'
-import { formatName, formatTerm, getTermTone, type LogsProps } from './lay-out-logs.ts'
+import { Bar } from '../../parts/cells.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { listPastOutages } from '../../parts/outages.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { TimeAxis } from '../../parts/TimeAxis.tsx'
+import { formatInstance, Label, measureText } from '../../parts/text.tsx'
+import { OutageBand, Track, TrackLabel } from '../../parts/tracks.tsx'
+import { formatTerm, getTermTone, type LogsProps } from './lay-out-logs.ts'
 import { getOutcome } from './logs-state.ts'
 
 /** A track with more requests labels only those that are wrong or in focus. */
@@ -47,8 +48,8 @@ function PartitionBands({ frame, layout: { names, historyTop, isRoomy } }: LogsP
   const cuts = names
     .flatMap((name) => listPastOutages(frame, name, ['partition']))
     .map(({ from, to }) => ({
-      left: frame.getX(frame.run.getMs(from)),
-      right: frame.getX(Math.min(frame.nowMs, frame.run.getMs(to))),
+      left: frame.getEventX(from),
+      right: frame.getElapsedX(to),
     }))
   const bands: typeof cuts = []
   for (const cut of cuts.sort((a, b) => a.left - b.left)) {
@@ -109,19 +110,11 @@ function Leaders({ data, frame, layout: { historyTop, trackPx } }: LogsProps) {
         const hasRival = all.some(
           (other) => other.replica !== replica && term !== undefined && other.term === term,
         )
-        const name = formatName(replica)
-        const text = [term === undefined ? name : `${name}, ${formatTerm(data, term)}`, name].find(
-          (candidate) => measureText(candidate) + 8 <= width,
-        )
+        const name = formatInstance(replica)
+        const texts = [term !== undefined && `${name}, ${formatTerm(data, term)}`, name]
+        const tone = hasRival ? 'failure' : getTermTone(term)
         return (
-          <g key={`${replica} ${fromMs} ${term}`}>
-            <Cell {...{ x, y, width, height }} tone={hasRival ? 'failure' : getTermTone(term)} />
-            {text && (
-              <Label x={x + 6} y={y + height / 2 + 4.5} ink={hasRival ? 'failure' : 'strong'}>
-                {text}
-              </Label>
-            )}
-          </g>
+          <Bar key={`${replica} ${fromMs} ${term}`} {...{ x, y, width, height, tone, texts }} />
         )
       })}
     </>
@@ -186,19 +179,13 @@ function Requests({ data, frame, layout, isRead, y }: LogsProps & { isRead: bool
   const dotY = y + 10
   return (
     <>
-      <TrackLabel
-        y={y}
+      <Track
+        {...{ frame, y, detail }}
+        floor={dotY}
         title={isRead ? t('logsFigure.reads') : t('logsFigure.writes')}
-        detail={detail}
       />
-      <path d={`M${axisLeftPx} ${dotY}H${layout.right}`} stroke="var(--line)" />
       {marks.map(({ event, x }) => (
-        <path
-          key={event}
-          d={`M${frame.getX(frame.run.getMs(event))} ${dotY}H${x}`}
-          stroke={tones.context.line}
-          strokeWidth={2}
-        />
+        <Stroke key={event} d={`M${frame.getEventX(event)} ${dotY}H${x}`} width={2} />
       ))}
       {marks.map(({ event, x, outcome, isFocus }) => (
         <RequestDot

@@ -2,15 +2,16 @@
 import type { ReplicaMessage } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, interpolate, marginPx } from '../../frame.ts'
+import { MessagePill } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { ArrowHead, MessagePill, type Point, RequestDot } from '../../parts/shapes.tsx'
+import type { Point } from '../../parts/geometry.ts'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
 import { getTermTone, type LogsLayout, type LogsProps } from './lay-out-logs.ts'
 
 /** A message with text stays at its receiver for this many hops, so that it can be read. */
 const restHops = 0.5
-
-/** Compares times and not events, because the links of a partition are cut one after another. */
 
 /** An arc to the left of the replicas, which reaches further out for rows that are far apart. */
 function getArc({ names, replicaX: x, getY }: LogsLayout, from: string, to: string) {
@@ -53,11 +54,7 @@ export function Partitions({ data, frame, layout }: LogsProps) {
         const arc = getArc(layout, a, b)
         return (
           <g key={`${a} ${b}`}>
-            <path
-              d={arc.path}
-              stroke={tones[pair.isCut ? 'failure' : 'context'].line}
-              strokeDasharray={pair.isCut ? '4 4' : undefined}
-            />
+            <Stroke d={arc.path} tone={pair.isCut ? 'failure' : 'context'} isDashed={pair.isCut} />
             {pair.isCut && <RequestDot {...arc.getPoint(0.5)} state="failed" radius={6} />}
           </g>
         )

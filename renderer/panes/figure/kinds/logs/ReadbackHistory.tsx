@@ -3,9 +3,9 @@ import type { LogReadback, LogSession } from '../../../../../app/sdk/orrery.d.ts
 import { t } from '../../../../base/i18n/translate.ts'
 import type { Frame } from '../../frame.ts'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { formatName } from './lay-out-logs.ts'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { formatInstance, Label, measureText } from '../../parts/text.tsx'
+import { TimeMark, TrackLabel } from '../../parts/tracks.tsx'
 import { listVersions } from './readback-state.ts'
 
 export const ageTones = { older: 'subject', own: 'other', newer: 'context' } as const
@@ -20,29 +20,27 @@ export function ReadbackHistory(props: Props & { names: readonly string[]; top: 
   const { session, frame, names, top } = props
   const first = top + 20
   const pitch = (frame.height - axisHeightPx - first - 2) / names.length
-  const confirmedX = frame.getX(frame.run.getMs(session.confirmedEvent))
+  const confirmedX = frame.getEventX(session.confirmedEvent)
   return (
     <>
       <TimeAxis frame={frame} top={first - 2} />
       {names.map((name, i) => (
-        <Track key={name} {...props} name={name} y={first + i * pitch} height={pitch - 6} />
+        <Versions key={name} {...props} name={name} y={first + i * pitch} height={pitch - 6} />
       ))}
       {frame.has(session.confirmedEvent) && (
-        <>
-          <path
-            d={`M${confirmedX} ${top + 4}V${frame.height - axisHeightPx}`}
-            stroke="var(--ink)"
-          />
-          <Label x={confirmedX - 6} y={top + 13} anchor="end" ink="strong">
-            {t('logsFigure.confirmed')}
-          </Label>
-        </>
+        <TimeMark
+          frame={frame}
+          x={confirmedX}
+          y={top + 13}
+          text={t('logsFigure.confirmed')}
+          isBefore
+        />
       )}
     </>
   )
 }
 
-function Track(props: Props & { name: string; y: number; height: number }) {
+function Versions(props: Props & { name: string; y: number; height: number }) {
   const { readback, session, frame, name, y, height } = props
   const { run, nowMs } = frame
   const versions = listVersions(readback, session, name).filter(({ event }) => frame.has(event))
@@ -50,14 +48,14 @@ function Track(props: Props & { name: string; y: number; height: number }) {
   const reads = session.calls.filter(
     ({ replica, isRead, endEvent }) => replica === name && isRead && frame.has(endEvent),
   )
-  const readXs = reads.map(({ endEvent }) => frame.getX(run.getMs(endEvent)))
+  const readXs = reads.map(({ endEvent }) => frame.getEventX(endEvent))
   const getSpan = (fromMs: number, toMs: number) => {
     const x = frame.getX(fromMs)
     return { x, y, height, width: frame.getX(toMs) - x }
   }
   return (
     <>
-      <TrackLabel y={y + height / 2} title={formatName(name)} />
+      <TrackLabel y={y + height / 2} title={formatInstance(name)} machine={name} />
       {versions.map(({ event, value, age }, i) => {
         const [fromMs, toMs] = [
           run.getMs(event),

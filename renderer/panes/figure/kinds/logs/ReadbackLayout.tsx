@@ -11,18 +11,13 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import {
-  ArrowHead,
-  type Box,
-  Cell,
-  Highlight,
-  InstanceBox,
-  MessagePill,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { MessagePill, Placeholder, RowCell, TextCell } from '../../parts/cells.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { type Box, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { listReplicaNames } from './lay-out-logs.ts'
 import { computeLogsState, type LogsState, type ReplicaLog } from './logs-state.ts'
 import { ageTones, ReadbackHistory } from './ReadbackHistory.tsx'
@@ -92,9 +87,7 @@ function ReadbackDrawing({ data, frame }: DrawingProps<LogsData>) {
     <>
       {readback.sessions.length > 1 && count > 0 && (
         <BigNumber
-          x={marginPx}
-          y={32}
-          value={String(stale)}
+          value={stale}
           label={t('logsFigure.staleReloads', { count })}
           isFailure={stale > 0}
         />
@@ -129,37 +122,35 @@ function Card(
 ) {
   const { x, y, width, height, title, value, tone, status, isFailure } = props
   const field = { x: x + 12, y: y + 39, width: width - 24, height: 30 }
-  const line = tones[isFailure ? 'failure' : 'context'].line
+  const outline = isFailure ? 'failure' : 'context'
   return (
     <>
-      <rect
-        {...{ x, y, width, height }}
-        rx={8}
-        fill="var(--paper)"
-        stroke={line}
-        strokeWidth={1.25}
-      />
+      <Cell {...{ x, y, width, height }} radius={8} tone={outline} state="hollow" />
       <path d={`M${x} ${y + 28}h${width}`} stroke="var(--line)" />
       {[0, 1, 2].map((i) => (
         <circle key={i} cx={x + width - 14 - 10 * i} cy={y + 14} r={3} fill="var(--line)" />
       ))}
-      <Label x={x + 12} y={y + 19} size={14} isBold>
+      <Title x={x + 12} y={y + 19}>
         {title}
-      </Label>
+      </Title>
       {value === undefined ? (
-        <Cell {...field} tone="context" state="missing" />
+        <Placeholder {...field} />
       ) : (
-        <Cell {...field} tone={tone} state={isFailure ? 'violation' : 'normal'} />
+        <RowCell
+          {...field}
+          tone={tone}
+          state={isFailure ? 'violation' : 'normal'}
+          text={value}
+          size={14}
+          isBold
+        />
       )}
-      <Label x={field.x + 8} y={field.y + 20} size={14} isBold maxWidth={field.width - 12}>
-        {value ?? ''}
-      </Label>
       {isFailure && <RequestDot x={x + 19} y={y + 86} radius={7} state="wrong" />}
       <Label
         x={x + (isFailure ? 32 : 12)}
         y={y + 91}
         isBold={isFailure}
-        ink={isFailure ? 'failure' : 'normal'}
+        isFailure={isFailure}
         maxWidth={width - 16}
       >
         {status}
@@ -219,11 +210,11 @@ function Calls(props: Props & { names: string[]; saveCard: Box; reloadCard: Box 
     <>
       {shapes.map(({ id, from, to, rest, tone, isRead, hasText, share }) => (
         <g key={id}>
-          <path
+          <Stroke
             d={`${getCurvePath(from, rest)}H${to.x - 2}`}
-            stroke={tones[tone].line}
-            strokeWidth={2}
-            strokeDasharray={hasText ? undefined : '4 4'}
+            tone={tone}
+            width={2}
+            isDashed={!hasText}
           />
           {hasText && <ArrowHead {...(isRead ? from : to)} angle={isRead ? 180 : 0} tone={tone} />}
           {!hasText && <RequestDot {...getCurvePoint(from, rest, share)} tone="context" />}
@@ -253,14 +244,12 @@ function Shipping({ frame, state, names, getBox }: Props & { names: string[] }) 
   return names
     .filter((name) => name !== leader)
     .map((name) => (
-      <g key={name}>
-        <path
-          d={`M${x} ${getY(leader)}h17V${getY(name)}h-12`}
-          stroke={tones.context.line}
-          strokeWidth={1.5}
-        />
-        <ArrowHead x={x} y={getY(name)} angle={180} />
-      </g>
+      <Arrow
+        key={name}
+        from={{ x, y: getY(leader) }}
+        via={[leader, name].map((end) => ({ x: x + 17, y: getY(end) }))}
+        to={{ x, y: getY(name) }}
+      />
     ))
 }
 
@@ -280,33 +269,24 @@ function Store(props: Props & { log: ReplicaLog }) {
         name={replica}
         note={isLeader === undefined ? '' : role}
       />
-      <Cell
+      <RowCell
         event={version?.event}
         {...row}
         tone={ageTones[version?.age ?? 'newer']}
         state={isStale ? 'stale' : 'normal'}
+        text={session.key}
+        isMono
+        note={version?.value}
+        noteStyle={{ size: 14, isBold: true }}
       />
-      <Label x={row.x + 7} y={row.y + 20} isMono maxWidth={60}>
-        {session.key}
-      </Label>
-      <Label x={row.x + row.width - 7} y={row.y + 20} anchor="end" size={14} isBold maxWidth={128}>
-        {version?.value ?? ''}
-      </Label>
       <LogTail {...props} y={row.y} />
     </>
   )
 }
 
 /** The entries up to the session's own. That entry travels from the leader's log to the others. */
-function LogTail({
-  data,
-  frame,
-  session,
-  state,
-  log,
-  getBox,
-  y,
-}: Props & { log: ReplicaLog; y: number }) {
+function LogTail(props: Props & { log: ReplicaLog; y: number }) {
+  const { data, frame, session, state, log, getBox, y } = props
   const { replica, applied = Infinity } = log.status
   const own = session.index ?? state.leader?.lastIndex
   if (own === undefined) return null
@@ -324,23 +304,11 @@ function LogTail({
         const box = { x: left + i * cellPx, y, width: cellPx - 4, height: 30 }
         const isMissing = !log.entries.has(index)
         const isApplied = !isMissing && index <= applied
-        const { line } = tones[index === own ? 'other' : 'subject']
+        const tone = index === own ? 'other' : 'subject'
         if (isMissing && !state.leader?.entries.has(index)) return null
-        if (isMissing) return <Cell key={index} {...box} tone="context" state="missing" />
-        return (
-          <g key={index}>
-            <rect
-              {...box}
-              rx={2}
-              fill={isApplied ? line : 'var(--paper)'}
-              stroke={line}
-              strokeWidth={1.5}
-            />
-            <Label x={box.x + 15} y={y + 20} anchor="middle" ink={isApplied ? 'inverse' : 'strong'}>
-              {String(index)}
-            </Label>
-          </g>
-        )
+        if (isMissing) return <Placeholder key={index} {...box} />
+        const look = isApplied ? 'solid' : 'hollow'
+        return <TextCell key={index} {...box} tone={tone} state={look} text={String(index)} />
       })}
       {share > 0 && (
         <Cell

@@ -7,12 +7,15 @@ import {
   type DrawingProps,
   ease,
   type FigureKind,
+  type Frame,
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import { ArrowHead, type Box, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { type Box, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox, MachineOutline } from '../../parts/machines.tsx'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import { LagHistory, RecordCell, RecordSequence, Totals } from './TopicParts.tsx'
 import { computePartition, listLags, type Partition } from './topic-state.ts'
@@ -76,12 +79,9 @@ function TopicDrawing({ data, frame }: DrawingProps<LogsData>) {
     <>
       {partitions.map((partition) => (
         <g key={partition.name}>
-          <path
-            d={getCurvePath(outlet, { x: logX, y: getY(partition.name) })}
-            stroke="var(--line2)"
-          />
+          <Stroke d={getCurvePath(outlet, { x: logX, y: getY(partition.name) })} />
           <PartitionRow
-            {...{ partition, right, height }}
+            {...{ frame, partition, right, height }}
             y={getY(partition.name)}
             hasTitle={pitch >= 46}
           />
@@ -112,11 +112,7 @@ function TopicDrawing({ data, frame }: DrawingProps<LogsData>) {
           )}
         </g>
       ))}
-      <InstanceBox {...producer} frame={frame} name={topic.producer}>
-        <Label x={producer.x + 12} y={producer.y + 45} maxWidth={producerWidth - 14}>
-          {topic.policy}
-        </Label>
-      </InstanceBox>
+      <InstanceBox {...producer} frame={frame} name={topic.producer} lines={[topic.policy]} />
       {records.map((record) => {
         const share = ease(frame.approach(record.event, isListed ? 1 : 0.4))
         if (share === 0 || frame.has(record.event)) return null
@@ -169,6 +165,7 @@ function TopicDrawing({ data, frame }: DrawingProps<LogsData>) {
 }
 
 function PartitionRow(props: {
+  frame: Frame
   partition: Partition
   y: number
   right: number
@@ -189,14 +186,14 @@ function PartitionRow(props: {
   const titleY = y - height / 2 - 10
   return (
     <>
-      <rect
+      <MachineOutline
+        frame={props.frame}
+        name="broker"
         x={logX}
         y={y - height / 2 - 4}
         width={right - logX}
         height={height + 8}
-        rx={4}
-        fill="var(--raised)"
-        stroke="var(--line)"
+        radius={4}
       />
       {hasTitle && (
         <Label x={logX + 2} y={titleY} isBold maxWidth={160}>
@@ -250,15 +247,15 @@ function Consumers(
     return (
       <g key={name}>
         {own.map((partition) => (
-          <path
+          <Arrow
             key={partition.name}
-            d={getCurvePath({ x: right, y: getY(partition.name) }, { x: x - 7, y })}
-            stroke={tones[isStopped ? 'failure' : 'context'].line}
-            strokeWidth={1.75}
-            strokeDasharray={isStopped ? '3 4' : undefined}
+            from={{ x: right, y: getY(partition.name) }}
+            to={{ x: x - 1, y }}
+            tone={isStopped ? 'failure' : 'context'}
+            isDashed={isStopped}
+            isCurved
           />
         ))}
-        {own.length > 0 && <ArrowHead x={x - 1} y={y} tone={isStopped ? 'failure' : 'context'} />}
         <InstanceBox
           {...{ frame, name, x, height }}
           y={y - height / 2}

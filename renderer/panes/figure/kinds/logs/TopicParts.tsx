@@ -3,10 +3,13 @@ import type { LogEntryChange, LogsData } from '../../../../../app/sdk/orrery.d.t
 import { t } from '../../../../base/i18n/translate.ts'
 import { listUpTo } from '../../../../workspace/current-run/view-records.ts'
 import { axisLeftPx, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { Area, getStepPath } from '../../parts/charts.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { listLags, type TopicRecord } from './topic-state.ts'
 
 type ShownRecord = LogEntryChange & Partial<TopicRecord>
@@ -123,9 +126,9 @@ export function Totals({ data, frame, y }: DrawingProps<LogsData> & { y: number 
             >
               {key}
             </Label>
-            <Label {...right} y={y + (problem ? 17 : 26)} size={14} isBold maxWidth={72}>
+            <Title {...right} y={y + (problem ? 17 : 26)} maxWidth={72}>
               {value}
-            </Label>
+            </Title>
             <Label {...right} y={y + 35} isBold ink="failure" maxWidth={box.width - 16}>
               {problem ?? ''}
             </Label>
@@ -140,9 +143,6 @@ export function LagHistory({ data, frame, top }: DrawingProps<LogsData> & { top:
   const lags = listUpTo(listLags(data), frame.row)
   const floor = frame.height - axisHeightPx
   const scale = (floor - top - 6) / lags.reduce((max, { lag }) => Math.max(max, lag), 40)
-  const steps = lags.map(
-    ({ event, lag }) => `H${frame.getX(frame.run.getMs(event)).toFixed(1)}V${floor - lag * scale}`,
-  )
   return (
     <>
       <TrackLabel
@@ -150,11 +150,7 @@ export function LagHistory({ data, frame, top }: DrawingProps<LogsData> & { top:
         title={t('logsFigure.consumerLag')}
         detail={t('logsFigure.records', { count: lags.at(-1)?.lag ?? 0 })}
       />
-      <path
-        d={`M${axisLeftPx} ${floor}${steps.join('')}H${frame.getX(frame.nowMs)}V${floor}`}
-        fill="var(--subject-mid)"
-        stroke={tones.subject.line}
-      />
+      <Area d={getStepPath(frame, floor, lags, ({ lag }) => floor - lag * scale)} floor={floor} />
       <Highlight frame={frame} part="lag" y={top - 4} height={floor - top + 6} />
       <TimeAxis frame={frame} top={top + 4} />
     </>

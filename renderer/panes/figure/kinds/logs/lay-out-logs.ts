@@ -5,7 +5,7 @@ import { sortNames } from '../../../../workspace/current-run/view-records.ts'
 import { clamp, type Frame, marginPx } from '../../frame.ts'
 import type { Tone } from '../../parts/colors.ts'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
-import { measureText } from '../../parts/text.tsx'
+import { formatInstance, measureText } from '../../parts/text.tsx'
 import { chooseIndexRange, computeLogsState, type LogsState } from './logs-state.ts'
 
 const maxRows = 6
@@ -51,8 +51,6 @@ export interface LogsProps {
 const termTones = ['cost', 'subject', 'other', 'third'] as const
 export const getTermTone = (term = 1): Tone => termTones[Math.abs(term) % termTones.length]!
 
-export const formatName = (name: string): string => name.replace('#', ' ')
-
 export const formatTerm = ({ termName = 'term' }: LogsData, term: number): string =>
   t('logsFigure.term', { termName, term })
 
@@ -76,7 +74,7 @@ export function layOutLogs(data: LogsData, frame: Frame): LogsLayout {
 
   const replicaX = data.messages ? 118 : marginPx
   // A box has room for its name and for a word such as "paused".
-  const namePx = Math.max(...names.map((name) => measureText(formatName(name), { size: 14 })))
+  const namePx = Math.max(...names.map((name) => measureText(formatInstance(name), { size: 14 })))
   const replicaWidth = clamp(Math.floor(namePx) + 97, minReplicaPx, 180)
   const logX = replicaX + replicaWidth + (data.messages ? 12 : 28)
   const right = frame.width - marginPx

@@ -1,22 +1,23 @@
 /** The logs of several replicas, aligned by index, above the history of leaders and requests. */
-
 import type { LogsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { sortNames } from '../../../../workspace/current-run/view-records.ts'
 import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import { Legend } from '../../parts/Legend.tsx'
 import { Highlight } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import {
+  formatInstance,
+  InlineHeading,
+  Label,
+  measureText,
+  shortenText,
+  Title,
+} from '../../parts/text.tsx'
 import { LogCell, ReplicaRow } from './LogRows.tsx'
 import { LogsHistory } from './LogsHistory.tsx'
 import { Messages, Partitions } from './LogsNetwork.tsx'
-import {
-  formatName,
-  getTermTone,
-  type LogsProps,
-  layOutLogs,
-  listReplicaNames,
-} from './lay-out-logs.ts'
+import { getTermTone, type LogsProps, layOutLogs, listReplicaNames } from './lay-out-logs.ts'
 import { computeLogsState, findWrite, getOutcome, isConfirmed, listHolders } from './logs-state.ts'
 import { readbackLayout } from './ReadbackLayout.tsx'
 import { chooseSession } from './readback-state.ts'
@@ -41,7 +42,7 @@ const alignedLayout: FigureKind<LogsData> = {
     const { replicas, lost } = computeLogsState(data, listReplicaNames(data), frame.row)
     const leaders = replicas
       .filter(({ status }) => status.isLeader && frame.getOutage(status.replica) !== 'crash')
-      .map(({ status }) => formatName(status.replica))
+      .map(({ status }) => formatInstance(status.replica))
     return t('logsFigure.summary', {
       leaders: leaders.length,
       names: leaders.join(', '),
@@ -84,23 +85,17 @@ function Header({ data, layout }: LogsProps) {
   const [filled, hollow] = has('applied')
     ? [t('logsFigure.applied'), t('logsFigure.notApplied')]
     : [t('logsFigure.committed'), t('logsFigure.notCommitted')]
-  const hollowX = marginPx + measureText(filled) + 28
-  const swatch = { y: 7, width: 12, height: 12, rx: 2, stroke: tones.subject.line }
+  const legend = [
+    { text: filled, cell: { state: 'solid' } },
+    {
+      text: shortenText(hollow, layout.logX - measureText(filled) - 60),
+      cell: { state: 'hollow' },
+    },
+  ] as const
   const hiddenCount = state.replicas.length - names.length
   return (
     <>
-      {(has('applied') || has('committed')) && (
-        <>
-          <rect {...swatch} x={marginPx} fill={tones.subject.line} />
-          <Label x={marginPx + 18} y={18}>
-            {filled}
-          </Label>
-          <rect {...swatch} x={hollowX} />
-          <Label x={hollowX + 18} y={18} maxWidth={layout.logX - hollowX - 12}>
-            {hollow}
-          </Label>
-        </>
-      )}
+      {(has('applied') || has('committed')) && <Legend x={marginPx} y={18} items={legend} />}
       {indexes
         .filter((index) => index % step === 0 && index <= lastIndex)
         .map((index) => (
@@ -131,16 +126,11 @@ function Copies({ data: { majority }, frame, layout }: LogsProps) {
     state.leader ?? state.replicas.toSorted((a, b) => b.entries.size - a.entries.size).at(0)
   const dotPx = Math.min(12, (cellPx - 6) / total)
   const title = t('logsFigure.copies')
-  const detailX = marginPx + measureText(title, { size: 14, isBold: true }) + 8
+  const detail = t('logsFigure.majority', { majority, total })
   return (
     <>
       <Highlight frame={frame} part="majority" y={y - 14} height={28} />
-      <Label x={marginPx} y={y + 5} size={14} isBold>
-        {title}
-      </Label>
-      <Label x={detailX} y={y + 5} maxWidth={logX - detailX}>
-        {t('logsFigure.majority', { majority, total })}
-      </Label>
+      <InlineHeading x={marginPx} y={y + 5} right={logX} title={title} detail={detail} />
       {indexes.map((index) => {
         const entry = log?.entries.get(index)
         if (entry === undefined) return null
@@ -181,7 +171,7 @@ function Erased({ data, frame, layout }: LogsProps) {
       indexes.includes(entry.index) ? [[entry.index, entry] as const] : [],
     ),
   )
-  const names = sortNames(erased.map(({ replica }) => formatName(replica))).join(', ')
+  const names = sortNames(erased.map(({ replica }) => formatInstance(replica))).join(', ')
   const writes = erased.flatMap((entry) => findWrite(data, entry, frame.row) ?? [])
   const write = writes.find((item) => isConfirmed(item, frame.row)) ?? writes.at(-1)
   const lostWrites = lost.filter((entry) =>
@@ -194,7 +184,7 @@ function Erased({ data, frame, layout }: LogsProps) {
         })
       : write && !isConfirmed(write, frame.row) && t('logsFigure.neverConfirmed')
   const title = t('logsFigure.erased')
-  const detailX = marginPx + measureText(title, { size: 14, isBold: true }) + 8
+  const detail = t('logsFigure.erasedFrom', { names })
   const after = visible.size > 0 ? getX(Math.max(...visible.keys()) + 1) + 8 : logX
   const before = visible.size > 0 ? getX(Math.min(...visible.keys())) - 10 : logX
   const note =
@@ -206,12 +196,7 @@ function Erased({ data, frame, layout }: LogsProps) {
   return (
     <>
       <Highlight frame={frame} part="conflict" y={y - 22} height={44} />
-      <Label x={marginPx} y={y + 5} size={14} isBold ink={ink}>
-        {title}
-      </Label>
-      <Label x={detailX} y={y + 5} maxWidth={logX - detailX - 8}>
-        {t('logsFigure.erasedFrom', { names })}
-      </Label>
+      <InlineHeading x={marginPx} y={y + 5} right={logX - 8} {...{ title, detail, ink }} />
       {[...visible.values()].map((entry) => (
         <LogCell
           key={entry.index}
@@ -220,9 +205,9 @@ function Erased({ data, frame, layout }: LogsProps) {
         />
       ))}
       {verdict && note.maxWidth > 90 && (
-        <Label {...note} y={write ? y - 3 : y + 5} size={14} isBold ink={ink}>
+        <Title {...note} y={write ? y - 3 : y + 5} ink={ink}>
           {verdict}
-        </Label>
+        </Title>
       )}
       {write && note.maxWidth > 140 && (
         <Label {...note} y={y + 15} ink={ink}>

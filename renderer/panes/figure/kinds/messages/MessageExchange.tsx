@@ -2,9 +2,13 @@
 import type { MessageRouting, MessagesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type Frame, interpolate } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { ArrowHead, type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
-import { centerText, Label } from '../../parts/text.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { type Box, centerBox } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { alignWords, limitWords } from './align-words.ts'
 import { hops, type PlaceProps } from './MessagePlaces.tsx'
 
@@ -24,22 +28,16 @@ function Word(props: Box & { text: string; tone: Tone; isMissing?: boolean; even
   return (
     <>
       <rect {...box} rx={6} fill="var(--raised)" />
-      <Cell
+      <TextCell
         event={event}
         {...box}
         tone={tone}
         radius={6}
         state={isMissing ? 'missing' : 'normal'}
-      />
-      <Label
-        {...centerText(box)}
+        text={text || t('messagesFigure.emptyWord')}
         size={isMissing || box.width < 100 ? 13 : 16}
-        ink={tone === 'failure' ? 'failure' : 'strong'}
         isMono={!isMissing}
-        maxWidth={box.width - 6}
-      >
-        {text || t('messagesFigure.emptyWord')}
-      </Label>
+      />
     </>
   )
 }
@@ -62,15 +60,16 @@ export function MessageExchange(props: PlaceProps) {
   const box = { ...area, y: area.y + keyHeight, height: area.height - keyHeight }
   return (
     <>
-      <rect data-machine="broker" {...box} rx={8} fill="var(--raised)" stroke="var(--line2)" />
-      <Label x={area.x + 12} y={box.y + 22} size={14} isBold maxWidth={area.width - 24}>
+      <MachineOutline {...box} frame={frame} name="broker" />
+      <Title x={area.x + 12} y={box.y + 22} maxWidth={area.width - 24}>
         {routing?.exchange ?? title}
-      </Label>
-      <Label x={area.x + 12} y={area.y + 16} size={14} isBold maxWidth={area.width}>
+      </Title>
+      <Title x={area.x + 12} y={area.y + 16} maxWidth={area.width}>
         {routing?.title ?? ''}
-      </Label>
+      </Title>
       {words.map((text, i) => {
         const { x, width } = getColumn(i)
+        const middle = x + width / 2
         return (
           <g key={x}>
             <Word
@@ -80,13 +79,8 @@ export function MessageExchange(props: PlaceProps) {
               height={34}
               tone="subject"
             />
-            <path d={`M${x + width / 2} ${area.y + 59}v14`} stroke="var(--line2)" />
-            <ArrowHead x={x + width / 2} y={box.y} angle={90} />
-            <path
-              d={`M${x + width / 2} ${box.y + 32}V${box.y + box.height - 8}`}
-              stroke="var(--line2)"
-              strokeDasharray="1 5"
-            />
+            <Arrow from={{ x: middle, y: area.y + 59 }} to={{ x: middle, y: box.y }} width={1} />
+            <Stroke d={`M${middle} ${box.y + 32}V${box.y + box.height - 8}`} isDotted />
           </g>
         )
       })}
@@ -155,20 +149,17 @@ function Bindings(
           </g>
         )
       })}
-      <path
+      <Stroke
         d={`M${left} ${y}H${result === 'copied' || !result ? target.x - 6 : middle}`}
-        stroke={tones[tone].line}
-        strokeWidth={result === 'copied' ? 2 : 1.25}
+        tone={tone}
+        width={result === 'copied' ? 2 : 1.25}
       />
       {(result === 'copied' || !result) && <ArrowHead x={target.x} y={y} tone={tone} />}
       {result === 'missed' && <RequestDot x={middle} y={y} radius={7} state="failed" />}
       {result === 'skipped' && <RequestDot x={middle} y={y} radius={7} state="hollow" />}
       {share > 0 && (
         <Cell
-          x={interpolate(left, target.x - 26, share)}
-          y={y - 6}
-          width={18}
-          height={12}
+          {...centerBox({ x: interpolate(left + 9, target.x - 17, share), y }, 18, 12)}
           radius={6}
         />
       )}
@@ -177,7 +168,7 @@ function Bindings(
           x={middle}
           y={y - 14}
           anchor="middle"
-          ink={result === 'missed' ? 'failure' : 'normal'}
+          isFailure={result === 'missed'}
           isBold={result === 'missed'}
         >
           {t(result === 'copied' ? 'messagesFigure.match' : 'messagesFigure.noMatch')}

@@ -2,12 +2,13 @@
 import type { MessagesData, MessageTrack } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
+import { Area, getStepPath } from '../../parts/charts.tsx'
+import { TrackDot } from '../../parts/dots.tsx'
 import { Legend } from '../../parts/Legend.tsx'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { OutageBars, TrackLine } from '../../parts/tracks.tsx'
+import { getElapsedSpan, OutageBars, Track } from '../../parts/tracks.tsx'
 import { listLengths } from './follow-messages.ts'
 import type { Board } from './MessagePlaces.tsx'
 
@@ -39,7 +40,7 @@ export function MessageHistory(board: Board) {
       {data.tracks.map((track) => {
         const height = measureTrack(track, frame.height)
         y += height
-        return <Track key={track.title} {...board} {...{ track, height }} top={y - height} />
+        return <Row key={track.title} {...board} {...{ track, height }} top={y - height} />
       })}
       <Highlight frame={frame} part="history" y={top - 4} height={y - top + 6} />
       {data.tracks.length > 0 && <TimeAxis frame={frame} top={firstY} />}
@@ -47,7 +48,7 @@ export function MessageHistory(board: Board) {
   )
 }
 
-function Track(props: Board & { track: MessageTrack; top: number; height: number }) {
+function Row(props: Board & { track: MessageTrack; top: number; height: number }) {
   const { frame, track, top, height } = props
   const { run, period } = frame
   // A message that only passes through a queue would be a spike of less than a pixel.
@@ -57,7 +58,6 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   )
   const { title, instance, backlog, maxMs, marks = [], bars = [] } = track
   const [middle, floor] = [top + height / 2, top + height - 5]
-  const getX = (event: number) => frame.getX(Math.min(frame.nowMs, run.getMs(event)))
   const isShown = ({ event }: { event: number }) =>
     frame.has(event) && run.getMs(event) >= period.fromMs && run.getMs(event) <= period.toMs
   const lengths = backlog === undefined ? [] : listLengths(stays, backlog, frame.row)
@@ -66,7 +66,7 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   const all =
     backlog === undefined ? [] : listLengths(stays, backlog, frame.coverRow ?? run.reader.count)
   const unit = (height - 12) / Math.max(10, findPeak(all))
-  const steps = lengths.map(({ event, length }) => `H${getX(event)}V${floor - length * unit}`)
+  const steps = getStepPath(frame, floor, lengths, ({ length }) => floor - length * unit)
   const peak = backlog && t('messagesFigure.peak', { count: findPeak(lengths) })
   const detail = maxMs === undefined ? peak : t('messagesFigure.upTo', { time: formatMs(maxMs) })
   // Crosses that overlap would merge into a bar, so a burst has fewer crosses and a count.
@@ -74,11 +74,11 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   let freeX = 0
   const shown = marks.filter(isShown).filter(({ event, isFailure }) => {
     if (!isFailure) return true
-    const [x, burst] = [getX(event), bursts.at(-1)]
+    const [x, burst] = [frame.getElapsedX(event), bursts.at(-1)]
     if (burst === undefined || x - burst.lastX >= 11) bursts.push({ x, lastX: x, count: 1 })
     else Object.assign(burst, { lastX: x, count: burst.count + 1 })
-    if (getX(event) < freeX) return frame.isFocus(event)
-    freeX = getX(event) + 11
+    if (frame.getElapsedX(event) < freeX) return frame.isFocus(event)
+    freeX = frame.getElapsedX(event) + 11
     return true
   })
   const isEmptyBetween = (from: number, to: number) =>
@@ -87,32 +87,29 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
   const outageKinds = instance === 'broker' ? (['crash', 'partition'] as const) : undefined
   return (
     <>
-      <TrackLabel y={middle} title={title} machine={instance} {...(detail && { detail })} />
-      <TrackLine frame={frame} y={detail ? floor : middle} />
+      <Track
+        {...{ frame, title, detail }}
+        y={middle}
+        floor={detail ? floor : middle}
+        machine={instance}
+      />
       <OutageBars
         frame={frame}
-        name={instance}
+        machine={instance}
         y={top + 1}
         height={height - 2}
         kinds={outageKinds}
         isClear={isEmptyBetween}
       />
-      {steps.length > 0 && (
-        <path
-          d={`M${axisLeftPx} ${floor}${steps.join('')}H${frame.getX(frame.nowMs)}V${floor}z`}
-          fill={tones.subject.fill}
-          stroke={tones.subject.line}
-        />
-      )}
+      {lengths.length > 0 && <Area d={steps} floor={floor} />}
       {bars
         .filter(({ event }) => frame.has(event))
         .map(({ event, endEvent, tone }) => (
           <Cell
             key={event}
             event={event}
-            x={getX(event)}
+            {...getElapsedSpan(frame, event, endEvent)}
             y={top + 3}
-            width={getX(endEvent) - getX(event)}
             height={height - 6}
             tone={tone}
             radius={1}
@@ -126,14 +123,12 @@ function Track(props: Board & { track: MessageTrack; top: number; height: number
           </Label>
         ))}
       {shown.map(({ event, durationMs = 0, isFailure }) => (
-        <RequestDot
+        <TrackDot
           key={event}
-          event={event}
-          x={getX(event)}
+          {...{ frame, event }}
           y={maxMs ? floor - (height - 12) * Math.min(1, durationMs / maxMs) : middle}
           radius={isFailure ? 4.5 : 3.5}
           state={isFailure ? 'failed' : 'normal'}
-          isFocus={frame.isFocus(event)}
         />
       ))}
     </>

@@ -2,8 +2,11 @@
 import type { MessagePlace, MessagesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import type { DrawingProps } from '../../frame.ts'
-import { type Box, Cell, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import { type Box, centerBox, type Point } from '../../parts/geometry.ts'
+import { InstanceBox, MachineOutline } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { listLengths, type Stay } from './follow-messages.ts'
 
 /** A place with its position in pixels. */
@@ -36,6 +39,10 @@ const isFailing = ({ data, frame }: Board, stay: Stay): boolean =>
 export const getOwnEvent = ({ stays }: Board, stay: Stay): number =>
   (stay.status === 'missing' ? stays.find(({ id }) => id === stay.id)! : stay).event
 
+/** A queue of messages is part of the broker, but a line of calls belongs to no one machine. */
+export const getHost = ({ shape }: MessagePlace): string | undefined =>
+  shape === 'queue' ? 'broker' : undefined
+
 const measurePill = (id: string): number => measureText(id, { isMono: true }) + 14
 
 export const findNote = ({ data, frame, place }: PlaceProps) =>
@@ -63,19 +70,18 @@ function Item(props: PlaceProps & Point & { stay: Stay; width: number }) {
         {...{ isFocus }}
       />
     )
-  const box = { x: x - width / 2, y: y - pillHeight / 2, width, height: pillHeight }
+  const box = centerBox({ x, y }, width, pillHeight)
+  const tone = isRed ? 'failure' : place.tone
   return (
     <>
-      <Cell
+      <TextCell
         event={stay.event}
         {...box}
+        {...{ tone, isFocus }}
         radius={11}
-        tone={isRed ? 'failure' : (place.tone ?? 'subject')}
+        text={stay.id}
+        isMono
       />
-      {isFocus && <rect {...box} rx={11} className="figure-focus" />}
-      <Label x={x} y={y + 4.5} anchor="middle" ink={isRed ? 'failure' : 'strong'} isMono>
-        {stay.id}
-      </Label>
       {isRed && <RequestDot x={x + width / 2 - 1} y={y - 9} radius={6} state="wrong" />}
     </>
   )
@@ -108,10 +114,10 @@ export function Queue(props: PlaceProps) {
   const hasRoom = countX + measureText(count, { size: 14 }) <= area.x + area.width
   return (
     <>
-      <rect {...area} rx={6} fill="var(--raised)" stroke="var(--line2)" />
-      <Label x={area.x + 2} y={area.y - 7} size={14} isBold maxWidth={area.width + 16}>
+      <MachineOutline {...area} frame={frame} name={getHost(place)} radius={6} />
+      <Title x={area.x + 2} y={area.y - 7} maxWidth={area.width + 16}>
         {title}
-      </Label>
+      </Title>
       {hasRoom && present.length > 0 && (
         <Label x={countX} y={area.y - 7} size={14}>
           {count}
@@ -154,7 +160,7 @@ export function Hub(props: PlaceProps) {
 export function Service(props: PlaceProps) {
   const { frame, place } = props
   const { area, name } = place
-  const title = place.title ?? name.replace('#', ' ')
+  const title = place.title ?? formatInstance(name)
   const note = findNote(props)
   const isCutOff = frame.run
     .listOutages(name)
@@ -187,7 +193,7 @@ export function Service(props: PlaceProps) {
         <Label
           x={area.x + 12}
           y={area.y + 44}
-          ink={note?.isFailure ? 'failure' : 'normal'}
+          isFailure={note?.isFailure}
           maxWidth={area.width - 18 - (isShared ? shown.length * width : 0)}
         >
           {detail}

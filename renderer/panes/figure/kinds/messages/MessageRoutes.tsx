@@ -2,9 +2,11 @@
 import type { MessageRoute } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../../frame.ts'
-import { ArrowHead, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { centerBox, getPointAlong, type Point } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
-import { getPointAlong, layOutRoute, layOutVerticalRoute } from './lay-out-route.ts'
+import { layOutRoute, layOutVerticalRoute } from './lay-out-route.ts'
 import { type Board, hops, type PlacedBox } from './MessagePlaces.tsx'
 import { isTable } from './MessageTables.tsx'
 
@@ -52,18 +54,8 @@ export function MessageRoutes(board: Board) {
         if (route.errors || from.shape === 'line' || to.shape === 'line')
           return <RequestDot key={`${x} ${y}`} event={event} x={x} y={y} />
         const tone = [from, to].find(({ shape }) => shape === 'hub')?.tone ?? 'subject'
-        return (
-          <Cell
-            key={`${x} ${y}`}
-            event={event}
-            x={x - 9}
-            y={y - 6}
-            width={18}
-            height={12}
-            radius={6}
-            tone={tone}
-          />
-        )
+        const box = centerBox({ x, y }, 18, 12)
+        return <Cell key={`${x} ${y}`} event={event} {...box} radius={6} tone={tone} />
       })}
     </>
   )
@@ -72,7 +64,6 @@ export function MessageRoutes(board: Board) {
 function Route({ route, from, to, points, frame }: PlacedRoute & { frame: Frame }) {
   const errors = route.errors?.filter(({ event }) => frame.has(event)).length ?? 0
   const cross = getPointAlong(points, 0.8)
-  const [before, end] = [points.at(-2)!, points.at(-1)!]
   const isVertical = route.isVertical ?? points.length === 2
   const middle = getPointAlong(points, points.length === 3 ? 0.72 : 0.5)
   // Between two tables, each line has its own arrow, and the label is their heading.
@@ -91,15 +82,7 @@ function Route({ route, from, to, points, frame }: PlacedRoute & { frame: Frame 
       )}
       {!isHeading && (
         <>
-          <path
-            d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`}
-            stroke="var(--line2)"
-            strokeWidth={1.25}
-          />
-          <ArrowHead
-            {...end}
-            angle={(Math.atan2(end.y - before.y, end.x - before.x) * 180) / Math.PI}
-          />
+          <Arrow from={points[0]!} via={points.slice(1, -1)} to={points.at(-1)!} width={1.25} />
           {errors > 0 && (
             <>
               <RequestDot {...cross} radius={7} state="failed" />

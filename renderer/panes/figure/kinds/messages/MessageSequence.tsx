@@ -2,9 +2,10 @@
 import type { MessageStep, MessagesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { ArrowHead, Cell, getStripes, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { getStripes } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { measureHistory } from './MessageHistory.tsx'
 import { type Board, getOwnEvent, hops, listPresent, type PlaceProps } from './MessagePlaces.tsx'
 import { getTone } from './MessageTables.tsx'
@@ -54,7 +55,7 @@ export function MessageSequence(board: Board) {
         )
       })}
       {lanes.map(({ name, area }) => (
-        <path key={name} d={`M${area.x + area.width / 2} ${top}V${bottom}`} stroke="var(--line2)" />
+        <Stroke key={name} d={`M${area.x + area.width / 2} ${top}V${bottom}`} />
       ))}
       {steps.slice(first, Math.min(past + 1, first + capacity)).map((step, i) => (
         <Step
@@ -86,31 +87,23 @@ function Step({ frame, places, step, y }: Board & { step: MessageStep; y: number
   if (to === undefined) {
     const width = measureText(text, { isBold: true }) + 18
     const x = Math.max(marginPx, from - width / 2)
-    return (
-      frame.has(event) && (
-        <>
-          <Cell event={event} x={x} y={y - 13} width={width} height={21} tone={tone} />
-          <Label x={x + width / 2} y={y + 2} anchor="middle" ink={ink} isBold>
-            {text}
-          </Label>
-        </>
-      )
-    )
+    const box = { x, y: y - 13, width, height: 21 }
+    return frame.has(event) && <TextCell {...box} {...{ event, tone, ink, text }} isBold />
   }
   const share = frame.approach(event, hops)
   if (!frame.has(event)) {
     const tip = interpolate(from, to, share * 0.8)
-    return <path d={`M${from} ${y + 3}H${tip}`} stroke="var(--line2)" strokeDasharray="2 4" />
+    return <Stroke d={`M${from} ${y + 3}H${tip}`} isDashed />
   }
   const end = interpolate(from, to, status === 'lost' ? 0.93 : 1)
   return (
     <g data-event={event}>
-      <path d={`M${from} ${y + 3}H${end}`} stroke={tones[tone].line} strokeWidth={1.75} />
-      {status === 'lost' ? (
-        <RequestDot x={end} y={y + 3} state="failed" />
-      ) : (
-        <ArrowHead x={end} y={y + 3} angle={to > from ? 0 : 180} tone={tone} />
-      )}
+      <Arrow
+        from={{ x: from, y: y + 3 }}
+        to={{ x: end, y: y + 3 }}
+        tone={tone}
+        lostAt={status === 'lost' && 1}
+      />
       <Label
         x={(from + to) / 2}
         y={y - 3}
@@ -136,9 +129,9 @@ export function Tally(props: PlaceProps) {
   const width = (area.x + area.width - left) / 3
   return (
     <>
-      <Label x={area.x + 6} y={area.y + 20} size={14} isBold maxWidth={area.width}>
+      <Title x={area.x + 6} y={area.y + 20} maxWidth={area.width}>
         {title}
-      </Label>
+      </Title>
       {ids.map((id, line) => {
         const y = area.y + 30 + (line + 0.5) * pitch
         const stays = present.filter((stay) => stay.id === id)
@@ -164,23 +157,14 @@ export function Tally(props: PlaceProps) {
                   ? t('messagesFigure.more', { count: stays.length - 2 })
                   : (stay.note ?? '')
               return (
-                <g key={stay.event}>
-                  <Cell
-                    event={getOwnEvent(props, stay)}
-                    {...{ x, tone, height }}
-                    y={y - height / 2}
-                    width={width - 4}
-                    state={stay.status === 'missing' ? 'missing' : 'normal'}
-                  />
-                  <Label
-                    x={x + width / 2 - 2}
-                    y={y + 4.5}
-                    anchor="middle"
-                    ink={tone === 'failure' ? 'failure' : 'strong'}
-                  >
-                    {text}
-                  </Label>
-                </g>
+                <TextCell
+                  key={stay.event}
+                  event={getOwnEvent(props, stay)}
+                  {...{ x, tone, height, text }}
+                  y={y - height / 2}
+                  width={width - 4}
+                  state={stay.status === 'missing' ? 'missing' : 'normal'}
+                />
               )
             })}
           </g>

@@ -1,16 +1,17 @@
 /** A service or a queue in which every item has a fixed position, so that a gap stands out. */
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp } from '../../frame.ts'
-import { Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { centerText, Label, measureText } from '../../parts/text.tsx'
-import { findNote, getOwnEvent, listPresent, type PlaceProps } from './MessagePlaces.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import { InstanceBox, MachineOutline } from '../../parts/machines.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
+import { findNote, getHost, getOwnEvent, listPresent, type PlaceProps } from './MessagePlaces.tsx'
 import { getTone } from './MessageTables.tsx'
 
 const headerHeight = 30
 
 export function MessageSlots(props: PlaceProps) {
   const { frame, place } = props
-  const { area, name, shape, ids = [], title = name.replace('#', ' ') } = place
+  const { area, name, shape, ids = [], title = formatInstance(name) } = place
   const present = listPresent(props)
   const count = present.filter(({ status }) => status === undefined).length
   const waiting = shape === 'queue' && t('messagesFigure.waiting', { count })
@@ -31,24 +32,17 @@ export function MessageSlots(props: PlaceProps) {
     if (stay === undefined) return <rect key={id} {...box} rx={radius} stroke="var(--line)" />
     const tone = getTone(stay, place)
     return (
-      <g key={id}>
-        <Cell
-          event={getOwnEvent(props, stay)}
-          {...box}
-          {...{ tone, radius }}
-          state={stay.status === 'missing' ? 'missing' : 'normal'}
-        />
-        {frame.isFocus(stay.event) && tone !== 'failure' && (
-          <rect {...box} rx={radius} className="figure-focus" />
-        )}
-        <Label
-          {...centerText(box)}
-          ink={tone === 'failure' ? 'failure' : tone === 'context' ? 'faint' : 'strong'}
-          isMono
-        >
-          {id}
-        </Label>
-      </g>
+      <TextCell
+        key={id}
+        event={getOwnEvent(props, stay)}
+        {...box}
+        {...{ tone, radius }}
+        state={stay.status === 'missing' ? 'missing' : 'normal'}
+        isFocus={frame.isFocus(stay.event) && tone !== 'failure'}
+        text={id}
+        ink={tone === 'context' ? 'faint' : undefined}
+        isMono
+      />
     )
   })
   if (shape === 'service') {
@@ -61,10 +55,10 @@ export function MessageSlots(props: PlaceProps) {
   const titleWidth = measureText(title, { size: 14, isBold: true })
   return (
     <>
-      <rect {...area} rx={6} stroke="var(--line2)" />
-      <Label x={area.x + 10} y={area.y + 21} size={14} isBold maxWidth={width}>
+      <MachineOutline {...area} frame={frame} name={getHost(place)} radius={6} fill="none" />
+      <Title x={area.x + 10} y={area.y + 21} maxWidth={width}>
         {title}
-      </Label>
+      </Title>
       <Label x={area.x + area.width - 9} y={area.y + 21} anchor="end" maxWidth={width - titleWidth}>
         {note}
       </Label>

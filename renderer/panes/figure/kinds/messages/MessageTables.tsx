@@ -1,9 +1,11 @@
 /** Tables and topics side by side, so that one line follows one item through all of them. */
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, interpolate } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { ArrowHead, Cell, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { RowCell } from '../../parts/cells.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { Cell } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import type { Stay } from './follow-messages.ts'
 import { type Board, getOwnEvent, hops, type PlacedBox } from './MessagePlaces.tsx'
 
@@ -42,9 +44,9 @@ export function MessageTables(board: Board) {
   return (
     <>
       {tables.map(({ name, title, area: { x, y, width } }) => (
-        <Label key={name} x={x + 2} y={y + 15} size={14} isBold maxWidth={width}>
+        <Title key={name} x={x + 2} y={y + 15} maxWidth={width}>
           {title ?? name}
-        </Label>
+        </Title>
       ))}
       {lines.flatMap((id, line) => {
         const y = area.y + titleHeight + (line + 0.5) * pitch
@@ -92,28 +94,15 @@ function Entry(props: {
   const radius = place.shape === 'topic' ? height / 2 : 2
   const text = status === 'missing' ? '?' : id
   return (
-    <>
-      <Cell
-        event={props.event}
-        {...box}
-        {...{ tone, radius }}
-        state={status === 'missing' ? 'missing' : 'normal'}
-      />
-      {isFocus && !isFailure && <rect {...box} rx={radius} className="figure-focus" />}
-      <Label x={box.x + 10} y={y + 4.5} isMono ink={isFailure ? 'failure' : 'strong'}>
-        {text}
-      </Label>
-      <Label
-        x={box.x + box.width - 9}
-        y={y + 4.5}
-        anchor="end"
-        isBold={isFailure}
-        ink={isFailure ? 'failure' : 'normal'}
-        maxWidth={box.width - 22 - measureText(text, { isMono: true })}
-      >
-        {note}
-      </Label>
-    </>
+    <RowCell
+      event={props.event}
+      {...box}
+      {...{ tone, radius, text, note }}
+      state={status === 'missing' ? 'missing' : 'normal'}
+      isFocus={isFocus && !isFailure}
+      isMono
+      noteStyle={{ isBold: isFailure }}
+    />
   )
 }
 
@@ -135,14 +124,13 @@ function Link(
   return (
     <>
       {stay && (
-        <path
-          d={`M${left} ${y}H${right - 2}`}
-          stroke={tones[isMissing ? 'failure' : 'context'].line}
-          strokeDasharray={isMissing ? '4 4' : undefined}
+        <Arrow
+          from={{ x: left, y }}
+          to={{ x: right, y }}
+          width={1}
+          {...(isMissing && { tone: 'failure', isDashed: true, lostAt: 0.5 })}
         />
       )}
-      {stay && !isMissing && <ArrowHead x={right} y={y} />}
-      {isMissing && <RequestDot x={(left + right) / 2} y={y} radius={6} state="failed" />}
       {share > 0 && <Cell x={x - 10} y={y - 6} width={20} height={12} radius={6} tone="other" />}
     </>
   )

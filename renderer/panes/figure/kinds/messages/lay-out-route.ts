@@ -1,7 +1,6 @@
 /** Finds the line between two places. */
-import { clamp, interpolate } from '../../frame.ts'
-import { getCurvePoint } from '../../parts/geometry.ts'
-import type { Box, Point } from '../../parts/shapes.tsx'
+import { clamp } from '../../frame.ts'
+import { type Box, getCurvePoint, type Point } from '../../parts/geometry.ts'
 
 const getCenter = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 })
 
@@ -48,17 +47,4 @@ export function layOutVerticalRoute(from: Box, to: Box): Point[] {
   const last = { x: end.y + (isDown ? -7 : 7), y: end.x }
   const curve = Array.from({ length: 17 }, (_, i) => getCurvePoint(first, last, i / 16))
   return [...curve.map(({ x, y }) => ({ x: y, y: x })), end]
-}
-
-/** Returns the point at a share of a route's length. */
-export function getPointAlong(points: readonly Point[], share: number): Point {
-  const lengths = points
-    .slice(1)
-    .map(({ x, y }, i) => Math.hypot(x - points[i]!.x, y - points[i]!.y))
-  let rest = share * lengths.reduce((sum, length) => sum + length, 0)
-  let index = 0
-  while (index < lengths.length - 1 && rest > lengths[index]!) rest -= lengths[index++]!
-  const [from, to] = [points[index]!, points[index + 1]!]
-  const part = clamp(rest / (lengths[index]! || 1), 0, 1)
-  return { x: interpolate(from.x, to.x, part), y: interpolate(from.y, to.y, part) }
 }

@@ -105,9 +105,7 @@ function Counters({ data, frame }: DrawingProps<MessagesData>) {
       {listCounts(data, frame).map(({ label, count, isFailure = false }) => {
         const left = x
         x += Math.max(2, String(count).length) * 20 + measureText(label, { size: 14 }) + 30
-        return (
-          <BigNumber key={label} x={left} y={31} value={`${count}`} {...{ label, isFailure }} />
-        )
+        return <BigNumber key={label} x={left} value={`${count}`} {...{ label, isFailure }} />
       })}
       <Highlight frame={frame} part="counters" x={marginPx - 8} y={2} width={x - 24} height={39} />
     </>

@@ -2,11 +2,13 @@
 import type { NearbyData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
-import { inks, tones } from '../../parts/colors.ts'
-import { padBox } from '../../parts/geometry.ts'
+import { inks } from '../../parts/colors.ts'
+import { type Box, type Point, padBox } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
 import { ResultList } from '../../parts/ResultList.tsx'
-import { type Box, Highlight, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
 
 export const nearby: FigureKind<NearbyData> = {
@@ -56,16 +58,10 @@ function NearbyDrawing({ data, frame }: DrawingProps<NearbyData>) {
   const panel = { ...map, x: frame.width - marginPx - 230, width: 230 }
   return (
     <>
-      <BigNumber
-        x={marginPx}
-        y={32}
-        value={String(totals.cells)}
-        label={t('nearbyFigure.cells', totals)}
-      />
+      <BigNumber value={totals.cells} label={t('nearbyFigure.cells', totals)} />
       <BigNumber
         x={frame.width * 0.28}
-        y={32}
-        value={String(totals.examined)}
+        value={totals.examined}
         label={t('nearbyFigure.examined', totals)}
       />
       <SearchMap data={data} scene={scene} box={map} />
@@ -80,9 +76,8 @@ function NearbyDrawing({ data, frame }: DrawingProps<NearbyData>) {
         <>
           <BigNumber
             x={frame.width - marginPx}
-            y={32}
             anchor="end"
-            value={String(totals.found)}
+            value={totals.found}
             label={t('nearbyFigure.found', totals)}
             isFailure={totals.missed > 0}
           />
@@ -162,15 +157,9 @@ function SearchMap(props: { data: NearbyData; scene: ReturnType<typeof getScene>
   const middle = project(center)
   return (
     <>
-      <path d={grid?.join('')} stroke="var(--line2)" strokeWidth={0.75} />
+      <Stroke d={grid?.join('') ?? ''} width={0.75} />
       {areas.map(({ event, area }, i) => (
-        <rect
-          key={i}
-          data-event={event}
-          {...area}
-          fill={tones.subject.fill}
-          stroke={tones.subject.line}
-        />
+        <Cell key={i} event={event} {...area} radius={0} />
       ))}
       <rect {...box} stroke="var(--line2)" />
       {[...points].map(([id, point]) => {

@@ -1,5 +1,5 @@
 import { tones } from '../../parts/colors.ts'
-import type { Box } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
 
 const round = (value: number): number => Math.round(value * 10) / 10
 

@@ -4,8 +4,11 @@ import { formatDuration } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { countAccesses } from './pages-state.ts'
 
 type HistoryProps = DrawingProps<PagesData> & { area: Box }
@@ -16,12 +19,7 @@ function Heading({ area, title, note }: { area: Box; title: string; note: string
   return (
     <>
       <path d={`M${area.x} ${area.y - 8}h${area.width}`} stroke="var(--line)" />
-      <Label x={area.x} y={area.y + 15} size={14} isBold>
-        {title}
-      </Label>
-      <Label x={area.x} y={area.y + 33}>
-        {note}
-      </Label>
+      <TrackLabel y={area.y + 19} title={title} detail={note} />
     </>
   )
 }
@@ -90,7 +88,7 @@ export function PagesLatencies({ data, frame, area }: HistoryProps) {
         title={t('pagesFigure.latency')}
         note={t('pagesFigure.requests', { count: ended.length })}
       />
-      <path d={`M${axisLeftPx} ${bottom}H${right}`} stroke={tones.context.line} />
+      <Stroke d={`M${axisLeftPx} ${bottom}H${right}`} />
       {ended.map(({ event, endEvent, x, ms, isFailure }) => {
         const height = isFailure ? fullHeight : getHeight(ms)
         const box = { x: x - width / 2, y: bottom - height, width, height }
@@ -112,7 +110,7 @@ export function PagesLatencies({ data, frame, area }: HistoryProps) {
           {t('pagesFigure.timeout', { time: formatDuration(timeoutMs * 1_000) })}
         </Label>
       )}
-      <Label x={area.x} y={area.y + 53} isBold ink={failed > 0 ? 'failure' : 'strong'}>
+      <Label x={area.x} y={area.y + 53} isBold isFailure={failed > 0}>
         {t('pagesFigure.failed', { count: failed })}
       </Label>
     </>

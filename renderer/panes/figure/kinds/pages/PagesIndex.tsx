@@ -2,9 +2,12 @@
 import type { RelationAccesses } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, interpolate } from '../../frame.ts'
+import { Placeholder, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { Arrow, ArrowHead, type Box, Cell, type Point } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { Cell } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { PageShapes } from './PageShapes.tsx'
 import type { Layout, PageGrid } from './pages-layout.ts'
 import { type Access, getPhase, type Shown } from './pages-state.ts'
@@ -77,9 +80,9 @@ export function PagesIndex(props: IndexProps & { index: RelationAccesses }) {
           <Descent key={leaf.x} from={from} to={getTop(leaf)} share={descent} />
         ))}
       {levels === 3 && <PageShapes boxes={[inner]} isAccessed={descent >= 0.5} />}
-      <Label x={area.x} y={root.y + 10} size={14} isBold>
+      <Title x={area.x} y={root.y + 10}>
         {t('pagesFigure.index')}
-      </Label>
+      </Title>
       <Label x={area.x} y={root.y + 28} maxWidth={textWidth}>
         {predicate
           ? t('pagesFigure.partialIndex', { index: name, predicate: removeCasts(predicate) })
@@ -168,15 +171,8 @@ function Entries(props: IndexProps & { leaves: readonly Box[] }) {
         {label}
       </Label>
       {chips.map((text, i) => {
-        const left = x + keyWidth + i * (chipWidth + 3)
-        return (
-          <g key={text}>
-            <Cell x={left} y={y + 4} width={chipWidth} height={height - 8} />
-            <Label x={left + chipWidth / 2} y={y + 20.5} anchor="middle" ink="strong" isMono>
-              {text}
-            </Label>
-          </g>
-        )
+        const chip = { x: x + keyWidth + i * (chipWidth + 3), y: y + 4, width: chipWidth }
+        return <TextCell key={text} {...chip} height={height - 8} text={text} isMono />
       })}
     </>
   )
@@ -196,23 +192,22 @@ export function PagesScan(props: IndexProps & { isCovered: boolean }) {
     <>
       {!isCovered && (
         <>
-          <path
+          <Stroke
             d={leaves.map((leaf) => getLine(getBottom(root), getTop(leaf))).join('')}
-            stroke={tones.context.line}
-            strokeDasharray="2 5"
+            isDashed
           />
           {[root, ...leaves].map((box) => (
-            <Cell key={`${box.x} ${box.y}`} {...box} tone="context" state="missing" />
+            <Placeholder key={`${box.x} ${box.y}`} {...box} />
           ))}
         </>
       )}
-      <Label x={area.x} y={root.y + 10} size={14} isBold>
+      <Title x={area.x} y={root.y + 10}>
         {t('pagesFigure.index')}
-      </Label>
+      </Title>
       <Label
         x={area.x}
         y={root.y + 28}
-        ink={statement.isFailure ? 'failure' : 'normal'}
+        isFailure={statement.isFailure}
         maxWidth={root.x - area.x - 12}
       >
         {t('pagesFigure.noneUsed', { label: statement.label })}
@@ -238,9 +233,9 @@ export function PagesIndexList({ access, progress, layout }: IndexProps) {
   const height = (table.y - 8 - top) / (columns - 1)
   return (
     <>
-      <Label x={area.x} y={area.y + 14} size={14} isBold>
+      <Title x={area.x} y={area.y + 14}>
         {t('pagesFigure.indexes', { count: access.indexes.length })}
-      </Label>
+      </Title>
       <Label x={area.x + area.width} y={area.y + 14} anchor="end" ink="faint">
         {t('pagesFigure.schematic')}
       </Label>
@@ -260,10 +255,7 @@ export function PagesIndexList({ access, progress, layout }: IndexProps) {
         const keys = removeCasts(index!.predicate ?? index!.keys.join(', '))
         return (
           <g key={name}>
-            <path
-              d={leaves.map((leaf) => getLine(getBottom(root), getTop(leaf))).join('')}
-              stroke={tones.context.line}
-            />
+            <Stroke d={leaves.map((leaf) => getLine(getBottom(root), getTop(leaf))).join('')} />
             <PageShapes boxes={leaves} />
             {!isHash && <PageShapes boxes={[root]} isAccessed={isAccessed} />}
             {isAccessed && <PageShapes boxes={[leaves[2]!]} isAccessed />}

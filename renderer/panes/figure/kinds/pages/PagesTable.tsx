@@ -2,8 +2,9 @@
 import { useMemo } from 'react'
 import { t } from '../../../../base/i18n/translate.ts'
 import { tones } from '../../parts/colors.ts'
-import type { Box } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Legend, swatchBox } from '../../parts/Legend.tsx'
+import { InlineHeading, measureText } from '../../parts/text.tsx'
 import { getBoxPath, PageShapes } from './PageShapes.tsx'
 import type { PageGrid } from './pages-layout.ts'
 import { type Access, getPhase, listAccessedPages, type Shown } from './pages-state.ts'
@@ -27,7 +28,8 @@ export function PagesTable(props: Shown & { access: Access; grid: PageGrid; area
   const unread = Array.from({ length: grid.count }, (_, i) => i).filter((i) => !accessed.has(i))
   const isSchematic = progress === 1 && pages.size > matches.length && pages.size < table.pages
   const title = t('pagesFigure.table', { name: table.name })
-  const titleWidth = Math.min(130, measureText(title, { size: 14, isBold: true }))
+  const size = { rows: table.estimatedRows, pages: table.pages, group: grid.group }
+  const detail = t('pagesFigure.tableSize', size)
   const pageText = isWrite
     ? t('pagesFigure.written')
     : isSchematic
@@ -35,9 +37,12 @@ export function PagesTable(props: Shown & { access: Access; grid: PageGrid; area
       : t('pagesFigure.read')
   const rowText = isWrite ? t('pagesFigure.newRow') : t('pagesFigure.match')
   const y = area.y + area.height + 17
-  const rowX = area.x + area.width - measureText(rowText)
-  const pageX = rowX - 40 - measureText(pageText)
-  const sizeX = area.x + titleWidth + 10
+  const legendX = area.x + area.width - measureText(pageText + rowText) - 48
+  const page = { x: -6, y: -7.5, width: 11, height: 15 }
+  const legend = [
+    { text: pageText, mark: <PageShapes boxes={[page]} isAccessed /> },
+    { text: rowText, mark: <rect {...getRowMark(swatchBox)} fill={tones.subject.line} /> },
+  ]
   return (
     <>
       <PageShapes boxes={unread.map(grid.getBox)} />
@@ -46,24 +51,8 @@ export function PagesTable(props: Shown & { access: Access; grid: PageGrid; area
         <path d={found.map(getBoxPath).join('')} stroke="var(--ink)" strokeWidth={1.75} />
       )}
       <path d={found.map(getRowMark).map(getBoxPath).join('')} fill={tones.subject.line} />
-      <Label x={area.x} y={y} size={14} isBold maxWidth={130}>
-        {title}
-      </Label>
-      <Label x={sizeX} y={y} maxWidth={pageX - 26 - sizeX}>
-        {t('pagesFigure.tableSize', {
-          rows: table.estimatedRows,
-          pages: table.pages,
-          group: grid.group,
-        })}
-      </Label>
-      <PageShapes boxes={[{ x: pageX - 18, y: y - 12, width: 11, height: 15 }]} isAccessed />
-      <Label x={pageX} y={y}>
-        {pageText}
-      </Label>
-      <rect x={rowX - 19} y={y - 8} width={12} height={7} rx={1} fill={tones.subject.line} />
-      <Label x={rowX} y={y}>
-        {rowText}
-      </Label>
+      <InlineHeading x={area.x} {...{ y, title, detail }} maxWidth={130} right={legendX - 8} />
+      <Legend x={legendX} y={y} items={legend} />
     </>
   )
 }

@@ -1,9 +1,11 @@
 /** A few rows of a store. An outline surrounds the values that are stored together. */
 import type { PageSample } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
+import type { Box } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, Cell, getStripes } from '../../parts/shapes.tsx'
+import { getStripes } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 
 const fills = { needed: tones.subject.fill, read: tones.cost.fill, stale: getStripes('failure') }
@@ -68,7 +70,7 @@ export function StoreSample({ sample, area }: { sample: PageSample; area: Box })
         </g>
       ))}
       {rows.length === 0 ? (
-        <Cell {...area} y={top} height={4 * pitch} tone="context" state="missing" />
+        <Placeholder {...area} y={top} height={4 * pitch} />
       ) : (
         outlines.map((box) => (
           <rect key={`${box.x}/${box.y}`} {...box} rx={2} stroke={tones.context.line} />

@@ -3,10 +3,15 @@ import type { PageStore, PageStores, PagesData } from '../../../../../app/sdk/or
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { Arrow, type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { Placeholder } from '../../parts/cells.tsx'
+import { ValueColumn } from '../../parts/charts.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { labelOwner } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
+import { getElapsedSpan, TrackLabel } from '../../parts/tracks.tsx'
 import { PageShapes } from './PageShapes.tsx'
 import { StoreSample } from './StoreSample.tsx'
 
@@ -122,16 +127,15 @@ function Store(props: {
   const sampleY = grid.y + grid.height + 24
   return (
     <>
-      <Label
+      <Title
         x={x}
         y={20}
-        machine={frame.run.getMachine(store.reads[0]?.event)}
+        {...labelOwner(frame, frame.run.getMachine(store.reads[0]?.event))}
         size={15}
-        isBold
         maxWidth={width}
       >
         {store.title}
-      </Label>
+      </Title>
       <Label x={x} y={40} isMono ink="strong" maxWidth={width}>
         {read?.label ?? ''}
       </Label>
@@ -142,19 +146,11 @@ function Store(props: {
           value={formatCount(read.accesses)}
           label={t('pagesFigure.accesses', { count: read.accesses })}
           {...(props.isCumulative && sumAccesses(store, frame))}
-          isFailure={read.isFailure === true}
+          isFailure={read.isFailure}
         />
       )}
       {store.tables.length === 0 && (
-        <Cell
-          x={x}
-          y={34}
-          width={width}
-          height={bottom - 54}
-          tone="context"
-          state="missing"
-          radius={8}
-        />
+        <Placeholder x={x} y={34} width={width} height={bottom - 54} radius={8} />
       )}
       {store.tables.map(({ name, pages }, n) => {
         // That a table stores nothing can be the answer to a prediction.
@@ -172,14 +168,7 @@ function Store(props: {
         return (
           <g key={name}>
             {pages === 0 && (
-              <Cell
-                x={left}
-                y={grid.y}
-                width={pageWidth - 2}
-                height={pageWidth * 1.3 - 2}
-                tone="context"
-                state="missing"
-              />
+              <Placeholder x={left} y={grid.y} width={pageWidth - 2} height={pageWidth * 1.3 - 2} />
             )}
             <PageShapes boxes={boxes.slice(count)} />
             <PageShapes boxes={boxes.slice(0, count)} isAccessed />
@@ -216,28 +205,18 @@ function History({ data, frame, stores, top }: StoresProps & { top: number }) {
   return (
     <>
       <path d={`M${marginPx} ${top - 3}H${frame.width - marginPx}`} stroke="var(--line)" />
-      <Label x={marginPx} y={top + 15} size={14} isBold maxWidth={axisLeftPx - marginPx}>
+      <Title x={marginPx} y={top + 15} maxWidth={axisLeftPx - marginPx}>
         {stores.scanTitle}
-      </Label>
+      </Title>
       {scans.length === 0 && (
         <Label x={axisLeftPx} y={top + 15} ink="faint">
           {t('pagesFigure.noScans')}
         </Label>
       )}
       {scans.map(({ event, endEvent, isTransfer }) => {
-        const x = frame.getX(run.getMs(event))
-        const end = frame.getX(Math.min(frame.nowMs, run.getMs(endEvent)))
-        return (
-          <Cell
-            key={event}
-            event={event}
-            x={x}
-            y={top + 3}
-            width={Math.max(2, end - x)}
-            height={15}
-            tone={isTransfer ? 'other' : 'cost'}
-          />
-        )
+        const { x, width } = getElapsedSpan(frame, event, endEvent)
+        const box = { x, y: top + 3, width: Math.max(2, width), height: 15 }
+        return <Cell key={event} event={event} {...box} tone={isTransfer ? 'other' : 'cost'} />
       })}
       <TrackLabel
         y={bottom - 26}
@@ -246,17 +225,8 @@ function History({ data, frame, stores, top }: StoresProps & { top: number }) {
       />
       {bars.map(({ event, ms, isFailure }) => {
         const height = Math.max(2, (ms / Math.max(maxMs, slowestMs)) * fullHeight)
-        return (
-          <rect
-            key={event}
-            data-event={event}
-            x={frame.getX(run.getMs(event))}
-            y={bottom - height}
-            width={4}
-            height={height}
-            fill={tones[isFailure ? 'failure' : 'subject'].line}
-          />
-        )
+        const column = { event, x: frame.getEventX(event) + 2, y: bottom, width: 4, height }
+        return <ValueColumn key={event} {...column} tone={isFailure ? 'failure' : 'subject'} />
       })}
       <TimeAxis frame={frame} top={top + 3} />
     </>

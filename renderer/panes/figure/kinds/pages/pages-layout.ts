@@ -1,6 +1,6 @@
 /** The positions that the parts of the drawing share. */
 import { type Frame, marginPx } from '../../frame.ts'
-import type { Box } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
 
 export function layOut({ width, height }: Frame) {
   const scale = height / 460

@@ -4,7 +4,8 @@ import type { PagesData } from '../../../../../app/sdk/orrery.d.ts'
 import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
-import { type Box, Highlight } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Highlight } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
 import { PagesCosts, PagesLatencies } from './PagesHistory.tsx'
 import { PagesIndex, PagesIndexList, PagesScan } from './PagesIndex.tsx'
@@ -72,7 +73,6 @@ function PagesDrawing({ data, frame }: DrawingProps<PagesData>) {
       {progress > 0 && (
         <BigNumber
           x={frame.width - marginPx}
-          y={32}
           anchor="end"
           value={formatCount(count)}
           label={isWrite ? t('pagesFigure.accesses', { count }) : readLabel}

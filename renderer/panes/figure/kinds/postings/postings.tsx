@@ -2,13 +2,15 @@
 import type { PostingsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { fitDotGrid, padBox } from '../../parts/geometry.ts'
+import { TextCell } from '../../parts/cells.tsx'
+import { type Box, fitDotGrid, padBox } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
 import { ResultList } from '../../parts/ResultList.tsx'
-import { type Box, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { BigNumber, centerText, Label, wrapText } from '../../parts/text.tsx'
+import { BigNumber, Label, Title, wrapText } from '../../parts/text.tsx'
 
 type Search = PostingsData['searches'][number]
 interface PartProps {
@@ -56,9 +58,9 @@ function PostingsDrawing({ data, frame }: DrawingProps<PostingsData>) {
   const accesses = countAccesses(search)
   return (
     <>
-      <Label x={marginPx} y={31} size={20} isBold maxWidth={frame.width - 440}>
+      <Title x={marginPx} y={31} size={20} maxWidth={frame.width - 440}>
         {t('postingsFigure.query', { query })}
-      </Label>
+      </Title>
       <InstanceBox frame={frame} name={data.server} {...server} />
       <Highlight frame={frame} part="lists" {...padBox(server)} />
       <Lists frame={frame} search={search} box={padBox(server, -14)} />
@@ -70,15 +72,13 @@ function PostingsDrawing({ data, frame }: DrawingProps<PostingsData>) {
         <>
           <BigNumber
             x={frame.width - 220}
-            y={32}
             anchor="end"
-            value={String(accesses)}
+            value={accesses}
             label={t('postingsFigure.accesses')}
             isFailure={accesses > data.maxPages}
           />
           <BigNumber
             x={frame.width - marginPx}
-            y={32}
             anchor="end"
             value={formatMs(Math.round(frame.run.getMs(endEvent) - frame.run.getMs(event)))}
             label={t('postingsFigure.latency')}
@@ -135,36 +135,26 @@ function Lists({ frame, search, box }: PartProps) {
       {columns
         .filter((id) => returned.includes(id))
         .map((id) => (
-          <path
+          <Stroke
             key={id}
             d={`M${getX(id) + 20} ${top + 12}v${lists.length * pitch}`}
-            stroke={tones.subject.line}
-            strokeWidth={2}
+            tone="subject"
+            width={2}
           />
         ))}
       {(hasEnded ? [...lists, result] : lists).map(({ event, term, ids }, i) => {
         const y = top + i * pitch
         return (
           <g key={i}>
-            <Label x={box.x} y={y + 17} size={15} isBold isMono={i < lists.length} maxWidth={94}>
+            <Title x={box.x} y={y + 17} size={15} isMono={i < lists.length} maxWidth={94}>
               {term}
-            </Label>
+            </Title>
             {columns
               .filter((id) => ids.includes(id))
               .map((id) => {
                 const cell = { x: getX(id), y, width: 40, height: 24 }
-                return (
-                  <g key={id}>
-                    <Cell
-                      {...cell}
-                      event={event}
-                      tone={returned.includes(id) ? 'subject' : 'context'}
-                    />
-                    <Label {...centerText(cell)} ink="strong" isMono maxWidth={38}>
-                      {String(id)}
-                    </Label>
-                  </g>
-                )
+                const tone = returned.includes(id) ? 'subject' : 'context'
+                return <TextCell key={id} {...cell} {...{ event, tone }} text={String(id)} isMono />
               })}
             <Label x={box.x + box.width} y={y + 17} anchor="end">
               {t(

@@ -2,15 +2,17 @@
 import type { LoadSample, QueuesData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
+import { ClientPill } from '../../parts/cells.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
+import type { Box } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, ClientPill, RequestDot } from '../../parts/shapes.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { RequestDot, Tray } from '../../parts/shapes.tsx'
 import { formatMs, roundUp } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import {
   describeLine,
   getStationName,
-  Lane,
   LineCount,
   ServerBox,
   serverWidth,
@@ -66,7 +68,7 @@ function CurveDrawing({ data, frame }: DrawingProps<QueuesData>) {
   const shared = { data, frame, samples, maxRate }
   return (
     <>
-      <Lane {...lane} />
+      <Tray {...lane} />
       <Wire from={callerRight} to={lane.x} y={middle} />
       <LineCount frame={frame} waiting={waiting} x={serverX - 4} y={lane.y - 9} />
       <WaitingLine
@@ -103,11 +105,7 @@ function CurveDrawing({ data, frame }: DrawingProps<QueuesData>) {
         </>
       )}
       <ServerBox {...{ data, frame, middle, served }} name={getStationName(data)} x={serverX} />
-      <path
-        d={`M${left.x} ${left.y + left.height}L${left.x + width} ${left.y}`}
-        stroke="var(--line2)"
-        strokeDasharray="4 4"
-      />
+      <Stroke d={`M${left.x} ${left.y + left.height}L${left.x + width} ${left.y}`} isDashed />
       <Plot
         {...shared}
         box={left}
@@ -137,7 +135,7 @@ function CurveDrawing({ data, frame }: DrawingProps<QueuesData>) {
       )}
       {data.alarmMs !== undefined && (
         <>
-          <path d={`M${right.x} ${alarmY}h${width}`} stroke="var(--line2)" strokeDasharray="4 4" />
+          <Stroke d={`M${right.x} ${alarmY}h${width}`} isDashed />
           <Label x={right.x + 8} y={alarmY - 6} ink="faint">
             {t('queuesFigure.alarm')}
           </Label>
@@ -190,10 +188,10 @@ function Plot(props: PlotProps) {
   })
   return (
     <>
-      <Label x={box.x - 34} y={box.y - 34} size={14} isBold>
+      <Title x={box.x - 34} y={box.y - 34}>
         {title}
-      </Label>
-      <path d={`M${box.x} ${box.y}V${floor}h${box.width}`} stroke="var(--line2)" />
+      </Title>
+      <Stroke d={`M${box.x} ${box.y}V${floor}h${box.width}`} />
       {[0, max / 2, max].map((value) => (
         <Label key={value} x={box.x - 8} y={getY(value) + 4} anchor="end" ink="faint">
           {format(value)}
@@ -221,19 +219,17 @@ function Plot(props: PlotProps) {
               y={box.y - 11}
               anchor="middle"
               isBold
-              ink={isFailure ? 'failure' : 'strong'}
+              isFailure={isFailure}
               maxWidth={180}
             >
               {`${name} ${Math.round(value)}`}
             </Label>
           </g>
         ))}
-      <path d={trend.join('')} stroke={tones[tone].line} strokeWidth={7} opacity={0.25} />
+      <Stroke d={trend.join('')} tone={tone} width={7} opacity={0.25} />
       {points.map(({ event, x, y, lossY }, i) => (
         <g key={event}>
-          {lossY !== undefined && (
-            <path d={`M${x} ${y}V${lossY}`} stroke={tones.failure.line} strokeWidth={3} />
-          )}
+          {lossY !== undefined && <Stroke d={`M${x} ${y}V${lossY}`} tone="failure" width={3} />}
           <RequestDot {...{ x, y, tone }} radius={4} isFocus={i === points.length - 1} />
         </g>
       ))}

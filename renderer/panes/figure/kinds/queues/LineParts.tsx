@@ -3,15 +3,11 @@ import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, interpolate } from '../../frame.ts'
 import { type Tone, tones } from '../../parts/colors.ts'
-import {
-  Arrow,
-  type Box,
-  BusyRing,
-  InstanceBox,
-  type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { BusyRing, RequestDot } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { computeLine, countOutcomes, fitLine } from './line-state.ts'
 
 export const serverWidth = 164
@@ -32,15 +28,7 @@ export function CallerBox(
   const lines = [inflow, ...policy.split('\n')].filter((line) => line !== '').slice(0, 3)
   const height = 38 + 18 * lines.length
   const y = middle - height / 2
-  return (
-    <InstanceBox {...{ frame, name, x, y, width, height }}>
-      {lines.map((line, i) => (
-        <Label key={line} x={x + 12} y={y + 44 + 18 * i} maxWidth={width - 16}>
-          {line}
-        </Label>
-      ))}
-    </InstanceBox>
-  )
+  return <InstanceBox {...{ frame, name, x, y, width, height, lines }} />
 }
 
 /** A server with its core. The core is red while it works for a caller that has given up. */
@@ -86,8 +74,6 @@ export function Wire({ from, to, y }: { from: number; to: number; y: number }) {
   return <Arrow from={{ x: from, y }} to={{ x: to - 1, y }} width={1} />
 }
 
-export const Lane = (box: Box) => <rect {...box} rx={6} fill="var(--raised)" stroke="var(--line)" />
-
 /** A call whose caller has given up. It keeps its color, on the background of a failure. */
 export function AbandonedDot(props: Point & { pitch: number; tone: Tone; event?: number }) {
   const { x, y, pitch, tone, event } = props
@@ -103,10 +89,10 @@ export function AbandonedDot(props: Point & { pitch: number; tone: Tone; event?:
         fill={tones.failure.fill}
         shapeRendering="crispEdges"
       />
-      <path
+      <Stroke
         d={`M${x - r} ${y - r}l${2 * r} ${2 * r}m0 ${-2 * r}l${-2 * r} ${2 * r}`}
-        stroke={tones[tone].line}
-        strokeWidth={1.7}
+        tone={tone}
+        width={1.7}
       />
     </>
   )
@@ -216,9 +202,9 @@ export function LineCount(props: Point & { frame: Frame; waiting: readonly Queue
           : t('queuesFigure.emptyQueue')}
       </Label>
       {count > 0 && (
-        <Label x={x} y={y} anchor="end" size={14} isBold ink="failure">
+        <Title x={x} y={y} anchor="end" ink="failure">
           {harm}
-        </Label>
+        </Title>
       )}
     </>
   )

@@ -11,10 +11,19 @@ import {
   marginPx,
 } from '../../frame.ts'
 import type { Tone } from '../../parts/colors.ts'
-import { fitDotGrid, getCurvePath } from '../../parts/geometry.ts'
+import {
+  type Box,
+  fitDotGrid,
+  getCurvePath,
+  getGridPoint,
+  getPointAlong,
+  type Point,
+} from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, Cell, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { CallerBox, LineCount, ServerBox, serverWidth, WaitingLine, Wire } from './LineParts.tsx'
 import { chooseHops, computeLine, countOutcomes } from './line-state.ts'
 import { QueueLatencies } from './QueueLatencies.tsx'
@@ -111,13 +120,13 @@ function PoolDrawing({ data, frame }: DrawingProps<QueuesData>) {
         const getStationY = (name: string) => getY(stations.indexOf(name), stations.length)
         return (
           <g key={pool.stations.join()}>
-            <path d={getCurvePath({ x: x - 24, y: middle }, { x, y })} stroke="var(--line2)" />
+            <Stroke d={getCurvePath({ x: x - 24, y: middle }, { x, y })} />
             {pool.stations.map((name) => {
               const visits = data.visits.filter(({ station }) => station === name)
               const to = { x: serverX, y: getStationY(name) }
               return (
                 <g key={name}>
-                  <path d={getCurvePath({ x: x + box.width - 12, y }, to)} stroke="var(--line2)" />
+                  <Stroke d={getCurvePath({ x: x + box.width - 12, y }, to)} />
                   <ServerBox
                     {...{ data, frame, name }}
                     x={serverX}
@@ -195,7 +204,7 @@ function Pool(
   return (
     <>
       <Wire from={left} to={queueLeft - 6} y={y} />
-      <path d={`M${queueRight} ${y}H${right}`} stroke="var(--line2)" />
+      <Stroke d={`M${queueRight} ${y}H${right}`} />
       <rect
         x={queueLeft - 3}
         y={y - pitch - 3}
@@ -212,17 +221,11 @@ function Pool(
       {limit === undefined ? (
         <LineCount frame={frame} waiting={queued} x={queueRight} y={labelY} />
       ) : (
-        <Label x={queueRight + 2} y={labelY} anchor="end" size={14} isBold>
+        <Title x={queueRight + 2} y={labelY} anchor="end">
           {t('queuesFigure.boundedQueue', { count: queued.length, limit })}
-        </Label>
+        </Title>
       )}
-      <Label
-        x={right}
-        y={labelY}
-        anchor="end"
-        maxWidth={104}
-        ink={slots > connections ? 'failure' : 'normal'}
-      >
+      <Label x={right} y={labelY} anchor="end" maxWidth={104} isFailure={slots > connections}>
         {t('queuesFigure.connections', { count: slots })}
       </Label>
       {range(slots).map((index) => {
@@ -280,22 +283,18 @@ function Pile(
       <BigNumber
         x={box.x}
         y={box.y + box.height + 30}
-        value={String(visits.length)}
+        value={visits.length}
         {...{ label, isFailure }}
       />
-      <path d={`M${box.x} ${box.y + box.height + 1}h${box.width}`} stroke="var(--line2)" />
+      <Stroke d={`M${box.x} ${box.y + box.height + 1}h${box.width}`} />
       {visits.slice(0, grid.capacity).map(({ event, endEvent, station }, i) => {
         const share = isStill ? 1 : ease(frame.depart(endEvent, 3 * hops))
+        const to = getGridPoint(box, grid, 'bottom', i)
         return (
           <RequestDot
             key={event}
             event={event}
-            x={interpolate(from.x, box.x + ((i % grid.columns) + 0.5) * grid.pitch, share)}
-            y={interpolate(
-              from.y,
-              box.y + box.height - (Math.floor(i / grid.columns) + 0.5) * grid.pitch,
-              share,
-            )}
+            {...getPointAlong([from, to], share)}
             radius={interpolate(6, grid.radius, share) * (state === 'failed' ? 0.8 : 1)}
             state={state}
             tone={getTone(data, station)}

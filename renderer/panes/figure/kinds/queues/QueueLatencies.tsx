@@ -1,10 +1,11 @@
 import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
+import { type DrawingProps, marginPx } from '../../frame.ts'
+import { LatencyDots, ScaleLabel, ScaleLine } from '../../parts/charts.tsx'
 import { Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { LatencyDots, TrackLine } from '../../parts/tracks.tsx'
+import { Title } from '../../parts/text.tsx'
+import { TimeMark } from '../../parts/tracks.tsx'
 
 /** Each request lands on the chart when it ends, above the time at which it was sent. */
 export function QueueLatencies(
@@ -26,47 +27,27 @@ export function QueueLatencies(
   const marks = data.marks?.filter(({ event }) => frame.has(event)).slice(-3) ?? []
   return (
     <>
-      <Label x={marginPx} y={top + 22} size={14} isBold>
+      <Title x={marginPx} y={top + 22}>
         {t('queuesFigure.latency')}
-      </Label>
+      </Title>
       {hasTotal && (
-        <Label
-          x={right}
-          y={top + 22}
-          size={16}
-          isBold
-          anchor="end"
-          ink={failed > 0 ? 'failure' : 'strong'}
-        >
+        <Title x={right} y={top + 22} size={16} anchor="end" isFailure={failed > 0}>
           {t('queuesFigure.failed', { count: failed })}
-        </Label>
+        </Title>
       )}
-      <TrackLine frame={frame} y={ceiling} stroke="var(--line2)" strokeDasharray="4 3" />
-      <Label x={axisLeftPx - 10} y={ceiling + 4} anchor="end">
-        {data.timeoutMs ? t('queuesFigure.timeout', { time: formatMs(maxMs) }) : formatMs(maxMs)}
-      </Label>
-      <Label x={axisLeftPx - 10} y={floor + 4} anchor="end">
-        0
-      </Label>
+      <ScaleLine
+        frame={frame}
+        y={ceiling}
+        text={
+          data.timeoutMs ? t('queuesFigure.timeout', { time: formatMs(maxMs) }) : formatMs(maxMs)
+        }
+        isLimit
+      />
+      <ScaleLabel y={floor} text="0" />
       <LatencyDots {...{ frame, requests, ceiling, floor, maxMs }} at="event" />
       {marks.map(({ event, text }, i) => {
-        const x = frame.getX(run.getMs(event))
-        const y = ceiling + 22 + 17 * i
-        const isLeft = x + measureText(text) + 8 > right
-        return (
-          <g key={event}>
-            <path d={`M${x} ${y - 11}V${floor + 4}`} stroke="var(--line2)" />
-            <Label
-              x={x + (isLeft ? -6 : 6)}
-              y={y}
-              anchor={isLeft ? 'end' : 'start'}
-              hasHalo
-              maxWidth={300}
-            >
-              {text}
-            </Label>
-          </g>
-        )
+        const x = frame.getEventX(event)
+        return <TimeMark key={event} {...{ frame, x, text }} y={ceiling + 22 + 17 * i} />
       })}
       <Highlight frame={frame} part="latency" y={top + 2} height={floor - top + 4} />
       <TimeAxis frame={frame} top={ceiling + 12} />

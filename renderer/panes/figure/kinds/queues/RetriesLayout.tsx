@@ -9,18 +9,20 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
-import { fitDotGrid } from '../../parts/geometry.ts'
+import { getStepPath, ScaleLabel } from '../../parts/charts.tsx'
+import type { Tone } from '../../parts/colors.ts'
+import { DotPile, MovingDots } from '../../parts/dots.tsx'
+import { type Box, padBox } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { ArrowHead, type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { Cell, RequestDot, Tray } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import {
   AbandonedDot,
   CallerBox,
   describeLine,
   getStationName,
-  Lane,
   LineCount,
   ServerBox,
   serverWidth,
@@ -68,7 +70,7 @@ function RetriesDrawing({ data, frame }: DrawingProps<QueuesData>) {
         ]}
       />
       <RetryLoop {...{ data, frame, lane, hops }} />
-      <Lane {...lane} />
+      <Tray {...lane} />
       <Wire from={callerRight} to={x} y={middle} />
       <LineCount frame={frame} waiting={waiting} x={serverX - 4} y={lane.y - 9} />
       <WaitingLine
@@ -108,38 +110,26 @@ function RetryLoop(props: DrawingProps<QueuesData> & { lane: Box; hops: number }
   const y = tray.y + tray.height / 2
   const [left, right] = [marginPx + callerWidth / 2, lane.x + lane.width - 36]
   const endY = lane.y + lane.height / 2 + 47
-  const grid = fitDotGrid({ width: tray.width - 12, height: tray.height - 8 }, sleeping.length)
+  const startX = hasBackoff ? tray.x : right - 12
   return (
     <>
-      <path
-        d={`M${right} ${top}V${y - 12}q0 12 -12 12H${left + 12}q-12 0 -12 -12V${endY + 6}`}
-        stroke={tones.other.line}
-        strokeWidth={1.5}
+      <Arrow
+        from={{ x: right, y: top }}
+        via={[right, left].map((x) => ({ x, y }))}
+        to={{ x: left, y: endY }}
+        tone="other"
       />
-      <ArrowHead x={left} y={endY} angle={-90} tone="other" />
-      {retries.map(({ event }) => {
-        const share = frame.approach(event, 2 * hops)
-        const x = interpolate(hasBackoff ? tray.x : right - 12, left + 12, share)
-        return (
-          share > 0 &&
-          share < 1 && <RequestDot key={event} event={event} x={x} y={y} tone="other" />
-        )
-      })}
+      <MovingDots
+        frame={frame}
+        items={retries}
+        hops={2 * hops}
+        route={(share) => ({ x: interpolate(startX, left + 12, share), y })}
+        tone="other"
+      />
       {hasBackoff && <Cell {...tray} tone="other" radius={6} />}
-      {hasBackoff &&
-        sleeping
-          .slice(0, grid.capacity)
-          .map(({ event }, i) => (
-            <RequestDot
-              key={event}
-              event={event}
-              x={tray.x + 6 + (Math.floor(i / grid.rows) + 0.5) * grid.pitch}
-              y={y + ((i % grid.rows) - (grid.rows - 1) / 2) * grid.pitch}
-              radius={grid.radius}
-              tone="other"
-              isFocus={frame.isFocus(event)}
-            />
-          ))}
+      {hasBackoff && (
+        <DotPile frame={frame} items={sleeping} box={padBox(tray, -4)} side="left" tone="other" />
+      )}
       <Label x={tray.x + 2} y={y - (hasBackoff ? 30 : 12)} isBold ink="other">
         {hasBackoff
           ? t('queuesFigure.backoff', { count: sleeping.length })
@@ -169,68 +159,46 @@ function CallRates({ data, frame, top }: DrawingProps<QueuesData> & { top: numbe
   const speeds = data.stations.flatMap(({ event, capacity }) =>
     capacity !== undefined && frame.has(event) ? { event, capacity } : [],
   )
-  const steps = speeds.map(({ event, capacity }, i) => {
-    const x = frame.getX(run.getMs(event))
-    return `${i === 0 ? `M${x} ` : `H${x}V`}${getY(capacity)}`
-  })
+  const startY = getY(speeds[0]?.capacity ?? 0)
+  const steps = getStepPath(frame, startY, speeds, ({ capacity }) => getY(capacity))
   const mark = data.marks?.findLast(({ event }) => frame.has(event))
-  const markX = mark ? frame.getX(run.getMs(mark.event)) : 0
+  const markX = mark ? frame.getEventX(mark.event) : 0
   const isMarkLeft = mark !== undefined && markX + measureText(mark.text) > right - 190
   return (
     <>
-      <Label x={marginPx} y={top + 24} size={14} isBold>
+      <Title x={marginPx} y={top + 24}>
         {t('queuesFigure.callRate')}
-      </Label>
-      <Label
-        x={right}
-        y={top + 24}
-        size={16}
-        isBold
-        anchor="end"
-        ink={failed.length > 0 ? 'failure' : 'strong'}
-      >
+      </Title>
+      <Title x={right} y={top + 24} size={16} anchor="end" isFailure={failed.length > 0}>
         {t('queuesFigure.failed', { count: failed.length })}
-      </Label>
+      </Title>
       {bars.map(({ index, first, retries }) => {
         const x = axisLeftPx + (index + 0.5) * width
         return (
           <g key={index} strokeWidth={width - 2} strokeLinecap="butt">
-            <path d={`M${x} ${floor}V${getY(first)}`} stroke={tones.subject.line} />
-            <path d={`M${x} ${getY(first)}V${getY(first + retries)}`} stroke={tones.other.line} />
+            <Stroke d={`M${x} ${floor}V${getY(first)}`} tone="subject" />
+            <Stroke d={`M${x} ${getY(first)}V${getY(first + retries)}`} tone="other" />
             {failedBars.has(index) && (
               <RequestDot x={x} y={ceiling - 11} radius={3} state="failed" />
             )}
           </g>
         )
       })}
-      <Label x={axisLeftPx - 10} y={ceiling + 4} anchor="end" ink="faint">
-        {String(Math.round(max))}
-      </Label>
+      <ScaleLabel y={ceiling} text={String(Math.round(max))} />
       {speeds[0] && (
         <>
-          <path
-            d={`${steps.join('')}H${frame.getX(frame.nowMs)}`}
-            stroke="var(--paper)"
-            strokeWidth={4}
-          />
-          <path
-            d={`${steps.join('')}H${frame.getX(frame.nowMs)}`}
-            stroke="var(--ink)"
-            strokeWidth={1.5}
-          />
-          <Label
-            x={axisLeftPx - 10}
-            y={Math.max(ceiling + 22, getY(speeds[0].capacity) + 4)}
-            anchor="end"
+          <path d={steps} stroke="var(--paper)" strokeWidth={4} />
+          <path d={steps} stroke="var(--ink)" strokeWidth={1.5} />
+          <ScaleLabel
+            y={Math.max(ceiling + 18, startY)}
+            text={t('queuesFigure.capacity', { count: Math.round(speeds[0].capacity) })}
             ink="strong"
-          >
-            {t('queuesFigure.capacity', { count: Math.round(speeds[0].capacity) })}
-          </Label>
+          />
         </>
       )}
       {mark && (
         <>
-          <path d={`M${markX} ${top + 13}V${floor}`} stroke="var(--line2)" strokeDasharray="3 3" />
+          <Stroke d={`M${markX} ${top + 13}V${floor}`} isDashed />
           <Label
             x={isMarkLeft ? Math.min(markX - 6, right - 190) : markX + 6}
             y={top + 24}

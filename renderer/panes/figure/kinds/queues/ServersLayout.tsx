@@ -10,17 +10,12 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import {
-  Arrow,
-  BusyRing,
-  Highlight,
-  InstanceBox,
-  type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { MovingDots } from '../../parts/dots.tsx'
+import { getCurvePath, getCurvePoint, type Point } from '../../parts/geometry.ts'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { BusyRing, Highlight, RequestDot, Tray } from '../../parts/shapes.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { QueueLatencies } from './QueueLatencies.tsx'
 import { computeShares, listPresent } from './queues-state.ts'
 
@@ -42,7 +37,7 @@ export const serversLayout: FigureKind<QueuesData> = {
     }))
     const longest = lines.sort((a, b) => b.count - a.count)[0] ?? { name: '', count: 0 }
     const counts = { served: ended.length - failed, failed, waiting: longest.count }
-    return t('queuesFigure.summary', { ...counts, name: longest.name.replace('#', ' ') })
+    return t('queuesFigure.summary', { ...counts, name: formatInstance(longest.name) })
   },
 }
 
@@ -59,6 +54,7 @@ function ServersDrawing({ data, frame }: DrawingProps<QueuesData>) {
   const box = { x: marginPx, y: middle - 38, width: dispatcherWidth, height: 76 }
   const hidden = listNames(data, frame).slice(maxStations)
   const shares = computeShares(data, frame.row)
+  const policy = dispatcher.policy.split('\n').slice(0, 2)
   const inletX = box.x + box.width / 2
   const inletTop = Math.max(28, box.y - 84)
   return (
@@ -85,30 +81,12 @@ function ServersDrawing({ data, frame }: DrawingProps<QueuesData>) {
         {dispatcher.inflow}
       </Label>
       <Arrow from={{ x: inletX, y: inletTop }} to={{ x: inletX, y: box.y - 1 }} width={1} />
-      {data.requests.map(({ event }) => {
-        const share = frame.approach(event, hops)
-        return (
-          share > 0 &&
-          share < 1 && (
-            <RequestDot
-              key={event}
-              event={event}
-              x={inletX}
-              y={interpolate(inletTop + 4, box.y - 8, share)}
-            />
-          )
-        )
-      })}
-      <InstanceBox {...box} frame={frame} name={dispatcher.name}>
-        {dispatcher.policy
-          .split('\n')
-          .slice(0, 2)
-          .map((line, i) => (
-            <Label key={line} x={box.x + 12} y={box.y + 45 + 18 * i} maxWidth={box.width - 16}>
-              {line}
-            </Label>
-          ))}
-      </InstanceBox>
+      <MovingDots
+        {...{ frame, hops }}
+        items={data.requests}
+        route={(share) => ({ x: inletX, y: interpolate(inletTop + 4, box.y - 8, share) })}
+      />
+      <InstanceBox {...box} frame={frame} name={dispatcher.name} lines={policy} />
       <Highlight
         frame={frame}
         part="shares"
@@ -160,26 +138,10 @@ function Station(props: StationProps) {
         strokeDasharray={isUsed ? undefined : '4 3'}
         strokeLinecap="butt"
       />
-      <rect
-        x={laneX}
-        y={to.y - 12}
-        width={box.x - laneX + 4}
-        height={24}
-        rx={4}
-        fill="var(--raised)"
-        stroke="var(--line)"
-      />
-      <Label
-        x={laneX - 10}
-        y={to.y - 17}
-        anchor="end"
-        size={14}
-        isBold
-        hasHalo
-        ink={isUsed ? 'strong' : 'faint'}
-      >
+      <Tray x={laneX} y={to.y - 12} width={box.x - laneX + 4} height={24} />
+      <Title x={laneX - 10} y={to.y - 17} anchor="end" hasHalo ink={isUsed ? 'strong' : 'faint'}>
         {`${isUsed ? Math.round(share * 100) : 0}%`}
-      </Label>
+      </Title>
       <LaneNotes
         {...props}
         y={to.y - 17}
@@ -187,15 +149,15 @@ function Station(props: StationProps) {
         exclusion={current.exclusion}
         waiting={waiting}
       />
-      {data.visits.map(({ event, station }) => {
-        const way = station === name ? frame.approach(event, hops) : 0
-        if (way === 0 || way === 1) return null
-        const point =
+      <MovingDots
+        {...{ frame, hops }}
+        items={data.visits.filter(({ station }) => station === name)}
+        route={(way) =>
           way < 0.5
             ? getCurvePoint(from, to, 2 * way)
             : { x: interpolate(to.x, box.x - 14, 2 * way - 1), y: to.y }
-        return <RequestDot key={event} event={event} {...point} />
-      })}
+        }
+      />
       <Line frame={frame} waiting={waiting} right={box.x - 4} y={to.y} />
       <InstanceBox {...box} frame={frame} name={name}>
         {height >= 44 && !isDown && (
@@ -220,17 +182,8 @@ function Station(props: StationProps) {
 const isDoomed = ({ isFailure }: QueueVisit, frame: Frame) =>
   isFailure === true && frame.coverRow === null
 
-function Line({
-  frame,
-  waiting,
-  right,
-  y,
-}: {
-  frame: Frame
-  waiting: readonly QueueVisit[]
-  right: number
-  y: number
-}) {
+function Line(props: { frame: Frame; waiting: readonly QueueVisit[]; right: number; y: number }) {
+  const { frame, waiting, right, y } = props
   const room = right - laneX - 8
   const pitch = clamp(room / Math.max(1, waiting.length), 7, 17)
   return waiting
@@ -286,11 +239,11 @@ function LaneNotes(
             radius={4.5}
           />
         ) : (
-          <path
+          <Stroke
             key={event}
             d={`M${marksX + i * 15 - 5} ${y - 4}l3.5 4l6 -8`}
-            stroke={tones.subject.line}
-            strokeWidth={2}
+            tone="subject"
+            width={2}
           />
         ),
       )}
@@ -300,7 +253,7 @@ function LaneNotes(
           y={y}
           anchor="end"
           isBold
-          ink={exclusion === undefined && doomed > 0 ? 'failure' : 'strong'}
+          isFailure={exclusion === undefined && doomed > 0}
           maxWidth={right - left}
         >
           {exclusion ?? line}

@@ -8,15 +8,18 @@ import {
   type Frame,
   marginPx,
 } from '../../frame.ts'
+import { ScaleLabel } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
+import type { Box, Point } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { RequestDot, Tray } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import {
   describeLine,
   getStationName,
-  Lane,
   LineCount,
   ServerBox,
   serverWidth,
@@ -99,7 +102,7 @@ function TimersDrawing({ data, frame }: DrawingProps<QueuesData>) {
         tone="subject"
         title={t('queuesFigure.handlerTimer')}
       />
-      <Lane x={laneX} y={middle - 17} width={handlerScope.x - laneX - 4} height={34} />
+      <Tray x={laneX} y={middle - 17} width={handlerScope.x - laneX - 4} height={34} />
       <Wire from={caller.x + caller.width} to={laneX} y={middle} />
       <LineCount frame={frame} waiting={waiting} x={handlerScope.x - 8} y={middle - 25} />
       <WaitingLine
@@ -162,18 +165,17 @@ function Stopwatch(
       </g>
       <path d={getSector(totalMs)} fill={tones.subject.line} />
       <path d={getSector(Math.max(0, totalMs - processingMs))} fill={tones.other.line} />
-      <path
+      <Stroke
         d={ticks.map((ms) => `M${getPoint(ms, radius - 3)}L${getPoint(ms, radius - 7)}`).join('')}
-        stroke="var(--line2)"
       />
       <path d={`M${x} ${y}L${getPoint(totalMs, radius - 4)}`} stroke="var(--ink)" strokeWidth={2} />
       <circle cx={x} cy={y} r={3.5} fill="var(--ink)" />
-      <Label x={x - radius - 14} y={y - 16} anchor="end" size={14} isBold ink={tone}>
+      <Title x={x - radius - 14} y={y - 16} anchor="end" ink={tone}>
         {title}
-      </Label>
-      <Label x={x - radius - 14} y={y + 20} anchor="end" size={30} isBold>
+      </Title>
+      <Title x={x - radius - 14} y={y + 20} anchor="end" size={30}>
         {formatWhole(totalMs)}
-      </Label>
+      </Title>
     </>
   )
 }
@@ -195,7 +197,7 @@ function ResponseTimes(
   const columns = { waiting: '', processing: '' }
   for (const visit of hasRows ? [] : shown) {
     const { totalMs, processingMs } = measureVisit(visit, frame)
-    const x = frame.getX(run.getMs(visit.event))
+    const x = frame.getEventX(visit.event)
     columns.processing += `M${x} ${floor}V${getY(processingMs)}`
     columns.waiting += `M${x} ${getY(processingMs)}V${getY(totalMs)}`
   }
@@ -203,9 +205,9 @@ function ResponseTimes(
   let labelY = floor + 22
   return (
     <>
-      <Label x={marginPx} y={top + 22} size={14} isBold>
+      <Title x={marginPx} y={top + 22}>
         {t('queuesFigure.responseTimes')}
-      </Label>
+      </Title>
       <Legend
         anchor="end"
         x={right}
@@ -216,8 +218,8 @@ function ResponseTimes(
         ]}
       />
       <g strokeWidth={width} strokeLinecap="butt">
-        <path d={columns.waiting} stroke={tones.other.line} />
-        <path d={columns.processing} stroke={tones.subject.line} />
+        <Stroke d={columns.waiting} tone="other" />
+        <Stroke d={columns.processing} tone="subject" />
       </g>
       {hasRows &&
         shown.map((visit, i) => {
@@ -235,7 +237,7 @@ function ResponseTimes(
       {!hasRows && timed && shown.includes(timed) && (
         <RequestDot
           event={timed.event}
-          x={frame.getX(run.getMs(timed.event))}
+          x={frame.getEventX(timed.event)}
           y={getY(measureVisit(timed, frame).totalMs)}
           radius={3.5}
           tone="other"
@@ -255,9 +257,9 @@ function ResponseTimes(
             <Label x={axisLeftPx - 12} y={labelY + 1} anchor="end" ink={ink} maxWidth={140}>
               {name}
             </Label>
-            <Label x={axisLeftPx - 12} y={labelY + 18} anchor="end" ink={ink} size={14} isBold>
+            <Title x={axisLeftPx - 12} y={labelY + 18} anchor="end" ink={ink}>
               {formatWhole(value)}
-            </Label>
+            </Title>
           </g>
         )
       })}
@@ -283,9 +285,7 @@ function RequestRow(props: {
   ] as const
   return (
     <>
-      <Label x={axisLeftPx - 12} y={y + 5} anchor="end">
-        {t('queuesFigure.request', { number })}
-      </Label>
+      <ScaleLabel y={y} text={t('queuesFigure.request', { number })} ink="normal" />
       <rect
         x={frame.getX(sentMs)}
         data-event={visit.event}

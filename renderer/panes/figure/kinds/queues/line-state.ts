@@ -1,7 +1,7 @@
 /** Derives the state of a single line from its visits. */
 import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
 import { clamp, type Frame, hopShare } from '../../frame.ts'
-import { findLastCrash } from '../../parts/past-outages.ts'
+import { findLastCrash } from '../../parts/outages.ts'
 
 export interface LineState {
   readonly served: QueueVisit | undefined

@@ -1,6 +1,6 @@
 import type { QueuesData, QueueVisit } from '../../../../../app/sdk/orrery.d.ts'
 import type { Frame } from '../../frame.ts'
-import { listPastOutages } from '../../parts/past-outages.ts'
+import { listPastOutages } from '../../parts/outages.ts'
 
 /**
  * Returns each station's share of the visits since the last mark or change of a station, so that

@@ -2,10 +2,14 @@
 import type { ReplicaLink, ReplicaRow, ReplicasData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
+import type { Box } from '../../parts/geometry.ts'
 import { Legend, swatchBox } from '../../parts/Legend.tsx'
-import { ArrowHead, type Box, Cell, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText, wrapText } from '../../parts/text.tsx'
+import { Arrow } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell } from '../../parts/shapes.tsx'
+import { Label, LabelLines, measureText, Title, wrapText } from '../../parts/text.tsx'
 import { getCenterX, legendPx, type ReplicasLayout } from './lay-out-replicas.ts'
 import { connectBoxes, placeRows, type RowGrid } from './place-rows.ts'
 import type { Contents } from './replicas-state.ts'
@@ -39,10 +43,10 @@ export function ReplicaBoard(props: BoardProps) {
       <g key={name}>
         {holder.isMissing ? (
           <>
-            <Cell {...box} tone="context" state="missing" radius={8} />
-            <Label x={box.x + 12} y={box.y + 23} size={14} isBold maxWidth={box.width - 24}>
+            <Placeholder {...box} radius={8} />
+            <Title x={box.x + 12} y={box.y + 23} maxWidth={box.width - 24}>
               {note === '' ? title : `${title}: ${note}`}
-            </Label>
+            </Title>
           </>
         ) : (
           <InstanceBox {...box} frame={frame} name={name} title={title} note={note} />
@@ -160,32 +164,16 @@ function LabeledLink({ link, layout }: { link: ReplicaLink; layout: ReplicasLayo
     ? Math.min(source.width, target.width) / 2
     : Math.abs(to.x - from.x) - 6
   const lines = isVertical ? [link.text] : wrapText(link.text, maxWidth, 2)
-  const angle = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
   return (
     <>
-      <path
-        d={`M${from.x} ${from.y}L${to.x} ${to.y}`}
-        stroke={tones[tone].line}
-        strokeWidth={1.75}
-        strokeDasharray={link.isFailure ? '4 3' : undefined}
+      <Arrow {...{ from, to, tone }} isDashed={link.isFailure} lostAt={link.isFailure && 0.5} />
+      <LabelLines
+        {...{ lines, ink, maxWidth }}
+        x={isVertical ? x + 11 : x}
+        y={isVertical ? y + 4.5 : y + 5 - 17 * lines.length}
+        pitch={17}
+        anchor={isVertical ? 'start' : 'middle'}
       />
-      {link.isFailure ? (
-        <RequestDot x={x} y={y} state="failed" />
-      ) : (
-        <ArrowHead {...to} angle={angle} tone={tone} />
-      )}
-      {lines.map((line, i) => (
-        <Label
-          key={line}
-          x={isVertical ? x + 11 : x}
-          y={isVertical ? y + 4.5 : y - 12 - 17 * (lines.length - 1 - i)}
-          anchor={isVertical ? 'start' : 'middle'}
-          ink={ink}
-          maxWidth={maxWidth}
-        >
-          {line}
-        </Label>
-      ))}
     </>
   )
 }

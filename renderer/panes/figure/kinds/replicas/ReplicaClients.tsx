@@ -2,9 +2,12 @@
 import type { ReplicaRequest, ReplicasData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { ease, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { ArrowHead, type Box, MessagePill, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { MessagePill } from '../../parts/cells.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { getBottom, getCenterX, type ReplicasLayout } from './lay-out-replicas.ts'
 import { isHarmful } from './replicas-state.ts'
 
@@ -18,6 +21,15 @@ interface ClientsProps {
 
 export const getDotState = ({ outcome }: ReplicaRequest) =>
   outcome === 'rejected' ? 'hollow' : (outcome ?? 'normal')
+
+/** The data has only the router's label. Its machine is the one that receives the requests. */
+function findRouter({ data, frame, layout }: ClientsProps): string | undefined {
+  const { reader } = frame.run
+  const event = data.requests[0]?.event
+  if (!event || event > reader.count) return undefined
+  const { name } = reader.lane(reader.peer(event))
+  return name === '' || layout.boxes.has(name) ? undefined : name
+}
 
 export function ReplicaClients(props: ClientsProps) {
   const { data, frame, layout } = props
@@ -37,14 +49,14 @@ export function ReplicaClients(props: ClientsProps) {
       })}
       {data.router !== undefined && (
         <>
-          <rect
+          <MachineOutline
+            frame={frame}
+            name={findRouter(props)}
             x={marginPx}
             y={layout.routerY}
             width={frame.width - 2 * marginPx}
             height={routerHeightPx}
-            rx={6}
-            fill={tones.context.fill}
-            stroke={tones.context.line}
+            radius={6}
           />
           <Label x={frame.width / 2} y={layout.routerY + 15.5} anchor="middle" maxWidth={600}>
             {data.router}
@@ -80,10 +92,10 @@ function Route(props: ClientsProps & { box: Box; request: ReplicaRequest }) {
   const back = frame.depart(request.endEvent, 0.5)
   return (
     <>
-      <path
+      <Stroke
         d={`M${x} ${getBottom(box)}V${top}C${x} ${middle} ${endX} ${middle} ${endX} ${bottom}`}
-        stroke={tones[tone].line}
-        strokeWidth={1.5}
+        tone={tone}
+        width={1.5}
       />
       <ArrowHead x={endX} y={holder.y} angle={90} tone={tone} />
       {!isAnswered && hasRouter && (
@@ -123,16 +135,15 @@ function Client(props: {
   const y = box.y + box.height / 2 + 5
   return (
     <>
-      <rect
+      <Cell
         {...box}
-        rx={box.height / 2}
-        fill="var(--paper)"
-        stroke={tones[isHarmed ? 'failure' : 'context'].line}
-        strokeWidth={1.25}
+        radius={box.height / 2}
+        tone={isHarmed ? 'failure' : 'context'}
+        state="hollow"
       />
-      <Label x={box.x + 14} y={y} size={14} isBold maxWidth={nameWidth + 1}>
+      <Title x={box.x + 14} y={y} maxWidth={nameWidth + 1}>
         {name}
-      </Label>
+      </Title>
       {request && (
         <Label
           x={box.x + box.width - 14}

@@ -1,13 +1,16 @@
 /** Each client has a lane of responses, which are cards if they fit and dots otherwise. */
 import type { ReplicaRequest, ReplicasData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
+import { axisLeftPx, type Frame } from '../../frame.ts'
+import { RowCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { listPastOutages } from '../../parts/past-outages.ts'
-import { type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
-import { TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { describeOutage, listPastOutages } from '../../parts/outages.ts'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label, measureText } from '../../parts/text.tsx'
-import { getElapsedSpan, OutageBand, TrackLine } from '../../parts/tracks.tsx'
+import { getElapsedSpan, OutageBand, Track } from '../../parts/tracks.tsx'
 import { historyHeaderPx, type ReplicasLayout } from './lay-out-replicas.ts'
 import { getDotState } from './ReplicaClients.tsx'
 import { hasLines, isHarmful, placeCards } from './replicas-state.ts'
@@ -27,15 +30,7 @@ export function ReplicaHistory(props: HistoryProps) {
   const top = layout.historyTop + historyHeaderPx
   return (
     <>
-      {total && (
-        <BigNumber
-          x={marginPx}
-          y={top - 8}
-          value={String(total.value)}
-          label={total.label}
-          isFailure={total.isFailure ?? false}
-        />
-      )}
+      {total && <BigNumber y={top - 8} {...total} />}
       <Outages {...props} />
       <TimeAxis frame={frame} top={top} />
       {[...layout.clients.keys()].map((client, i) => (
@@ -57,12 +52,10 @@ function Outages({ data, frame, layout }: HistoryProps) {
   const bands = outages.map(({ kind, name, from, to, peer }) => {
     const { x, width } = getElapsedSpan(frame, from, to)
     if (width <= 0 || (kind === 'partition' && name > peer && layout.boxes.has(peer))) return null
-    const title = { name: getTitle(data, name) }
-    const texts: Record<string, string> = {
-      crash: t('replicasFigure.down', title),
-      pause: t('replicasFigure.paused', title),
-    }
-    const text = texts[kind] ?? t('replicasFigure.partition')
+    const text =
+      kind === 'partition'
+        ? t('replicasFigure.partition')
+        : `${getTitle(data, name)} ${describeOutage(kind)}`
     const textX = Math.max(x + 6, axisLeftPx + 24)
     const textEnd = textX + measureText(text, { isBold: true })
     const hasRoom = textX >= freeX && textEnd < frame.width
@@ -70,7 +63,7 @@ function Outages({ data, frame, layout }: HistoryProps) {
     return (
       <g key={`${name} ${peer} ${from}`}>
         <OutageBand {...{ frame, x, y, width }} />
-        <path d={`M${x} ${y}h${width}`} stroke={tones.failure.line} strokeWidth={2} />
+        <Stroke d={`M${x} ${y}h${width}`} tone="failure" width={2} />
         {hasRoom && (
           <Label x={textX} y={y + 17} isBold ink="failure">
             {text}
@@ -92,8 +85,6 @@ function Lane({ data, frame, layout, client, y }: HistoryProps & { client: strin
   })
   const getEndX = ({ endEvent }: ReplicaRequest) =>
     frame.getX(Math.min(run.getMs(endEvent), period.toMs))
-  const getElapsedX = (event: number | undefined) =>
-    frame.getX(Math.min(frame.nowMs, run.getMs(event)))
   const getWidth = ({ reply }: ReplicaRequest) =>
     isTall ? 114 : Math.min(230, measureText(reply, { isBold: true }) + 32)
   const cards = requests.map((request, i) => {
@@ -107,22 +98,18 @@ function Lane({ data, frame, layout, client, y }: HistoryProps & { client: strin
   const middle = y + height / 2
   const counts = { shown: layout.clients.size, count: data.clients.length }
   const isSample = isTall && counts.count > 1
+  const detail = isSample ? t('replicasFigure.oneOf', counts) : undefined
   return (
     <>
-      <TrackLabel
-        y={middle}
-        title={client}
-        {...(isSample && { detail: t('replicasFigure.oneOf', counts) })}
-      />
-      <TrackLine frame={frame} y={middle} />
+      <Track frame={frame} y={middle} title={client} detail={detail} />
       {requests
         .filter(({ event }) => frame.has(event))
         .map(({ event, endEvent, tone = 'subject' }) => (
-          <path
+          <Stroke
             key={event}
-            d={`M${getElapsedX(event)} ${middle}H${getElapsedX(endEvent)}`}
-            stroke={tones[tone].line}
-            strokeWidth={3}
+            d={`M${frame.getEventX(event)} ${middle}H${frame.getElapsedX(endEvent)}`}
+            tone={tone}
+            width={3}
           />
         ))}
       {requests.map((request, i) => {
@@ -207,29 +194,18 @@ function Card(props: {
           {source}
         </Label>
       )}
-      {request.lines?.map(({ key, tone = 'subject', isMissing }, i) => {
-        const top = y + 26 + i * linePitch
-        return (
-          <g key={key}>
-            <Cell
-              x={x + 6}
-              y={top}
-              width={width - 12}
-              height={linePitch - 4}
-              tone={isMissing ? 'failure' : tone}
-              state={isMissing ? 'missing' : 'normal'}
-            />
-            <Label
-              x={x + 10}
-              y={top + linePitch / 2 + 2.5}
-              ink={isMissing ? 'failure' : 'strong'}
-              maxWidth={width - 18}
-            >
-              {isMissing ? t('replicasFigure.missing', { key }) : key}
-            </Label>
-          </g>
-        )
-      })}
+      {request.lines?.map(({ key, tone, isMissing }, i) => (
+        <RowCell
+          key={key}
+          x={x + 3}
+          y={y + 26 + i * linePitch}
+          width={width - 6}
+          height={linePitch - 4}
+          tone={isMissing ? 'failure' : tone}
+          state={isMissing ? 'missing' : 'normal'}
+          text={isMissing ? t('replicasFigure.missing', { key }) : key}
+        />
+      ))}
     </>
   )
 }

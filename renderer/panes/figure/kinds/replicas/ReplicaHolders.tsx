@@ -7,9 +7,12 @@ import type {
 } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { centerText, Label, measureText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { Label, measureText } from '../../parts/text.tsx'
 import { getCenterX, type ReplicasLayout } from './lay-out-replicas.ts'
 import { type Contents, chooseKeys } from './replicas-state.ts'
 
@@ -34,22 +37,11 @@ export function ReplicaHolders(props: HoldersProps) {
     if (box !== undefined && holder.isMissing)
       return (
         frame.coverRow === null && (
-          <MissingHolder key={holder.name} title={holder.title} box={box} />
+          <Placeholder key={holder.name} {...box} radius={8} text={holder.title} />
         )
       )
     return box && <Holder key={holder.name} {...props} holder={holder} box={box} />
   })
-}
-
-function MissingHolder({ title, box }: { title: string; box: Box }) {
-  return (
-    <>
-      <Cell {...box} tone="context" state="missing" radius={8} />
-      <Label {...centerText(box)} ink="faint" maxWidth={box.width}>
-        {title}
-      </Label>
-    </>
-  )
 }
 
 function Holder(props: HoldersProps & { holder: ReplicaHolder; box: Box }) {
@@ -127,7 +119,7 @@ function Summary({ summary, box, height }: { summary: ReplicaSummary; box: Box; 
         y={y + size * 0.35}
         size={size}
         isBold
-        ink={isFailure ? 'failure' : 'strong'}
+        isFailure={isFailure}
         maxWidth={width}
       >
         {text}

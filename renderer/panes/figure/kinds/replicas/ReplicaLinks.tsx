@@ -2,9 +2,11 @@
 import type { ReplicasData, ReplicaTransfer } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, ease, type Frame, hopShare, interpolate } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { Arrow, ArrowHead, MessagePill, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { MessagePill } from '../../parts/cells.tsx'
+import type { Point } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { getBottom, getCenterX, type ReplicasLayout } from './lay-out-replicas.ts'
 
 interface LinksProps {
@@ -111,11 +113,11 @@ function LinkLine(props: { link: Link; frame: Frame; oneWayLabel: string | undef
   const reach = riseY === undefined ? 13 : 9
   return (
     <>
-      <path
+      <Stroke
         d={`${start}${gap}${end}`}
-        stroke={tones[cut ? 'failure' : 'context'].line}
-        strokeWidth={riseY === undefined ? 2 : 1.25}
-        strokeDasharray={cut ? '5 4' : undefined}
+        tone={cut ? 'failure' : 'context'}
+        width={riseY === undefined ? 2 : 1.25}
+        isDashed={cut}
       />
       {riseY === undefined && !cut && (
         <>
@@ -125,9 +127,9 @@ function LinkLine(props: { link: Link; frame: Frame; oneWayLabel: string | undef
       )}
       {cut && <RequestDot x={middle} y={y} state="failed" radius={reach - 3} />}
       {cut && riseY === undefined && (
-        <Label x={middle} y={y + 66} anchor="middle" size={16} isBold ink="failure">
+        <Title x={middle} y={y + 66} anchor="middle" size={16} ink="failure">
           {t('replicasFigure.partition')}
-        </Label>
+        </Title>
       )}
       {!cut && riseY === undefined && (
         <Label x={middle} y={y + 4.5} anchor="middle" ink="faint">

@@ -1,6 +1,6 @@
 /** The positions of rows and arrows in the layout `placed`. */
 import type { ReplicaHolder, ReplicaRow } from '../../../../../app/sdk/orrery.d.ts'
-import type { Box, Point } from '../../parts/shapes.tsx'
+import type { Box, Point } from '../../parts/geometry.ts'
 import { chooseKeys } from './replicas-state.ts'
 
 const headerPx = 33

@@ -1,7 +1,7 @@
 /** Holders of the same data stand side by side, above the responses that their clients received. */
 import type { ReplicasData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import type { DrawingProps, FigureKind } from '../../frame.ts'
 import { Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
 import { layOutReplicas } from './lay-out-replicas.ts'
@@ -46,7 +46,6 @@ function ReplicasDrawing({ data, frame }: DrawingProps<ReplicasData>) {
     ...layout.clients.keys(),
   ]
   const props = { data, frame, layout }
-  const band = { frame, x: marginPx - 7, width: frame.width - 2 * marginPx + 14 }
   const parts = { replicas: data.holders[0], store: data.store }
   return (
     <>
@@ -64,12 +63,18 @@ function ReplicasDrawing({ data, frame }: DrawingProps<ReplicasData>) {
         const box = holder && layout.boxes.get(holder.name)
         return (
           box && (
-            <Highlight key={part} {...band} part={part} y={box.y - 7} height={box.height + 14} />
+            <Highlight
+              key={part}
+              frame={frame}
+              part={part}
+              y={box.y - 7}
+              height={box.height + 14}
+            />
           )
         )
       })}
       <Highlight
-        {...band}
+        frame={frame}
         part="responses"
         y={layout.historyTop}
         height={frame.height - axisHeightPx - layout.historyTop}

@@ -1,9 +1,10 @@
 /** The ring itself: who owns each range now and before the last change, and where the keys are. */
-
 import { t } from '../../../../base/i18n/translate.ts'
 import { findLatest } from '../../../../workspace/current-run/view-records.ts'
-import { ArrowHead, Highlight, type Point } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { centerBox, type Point } from '../../parts/geometry.ts'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { groupPaths, type RingLayout, type RingProps } from './lay-out-ring.ts'
 import { computeArcs, type RingArc, toShare } from './ring-state.ts'
 
@@ -48,14 +49,7 @@ export function RingDial(props: RingProps) {
   const reach = radius + (layout.hasNames ? 50 : 20)
   return (
     <>
-      <Highlight
-        frame={frame}
-        part="ring"
-        x={center.x - reach}
-        y={center.y - reach}
-        width={2 * reach}
-        height={2 * reach}
-      />
+      <Highlight frame={frame} part="ring" {...centerBox(center, 2 * reach, 2 * reach)} />
       {current.length === 0 && (
         <circle cx={center.x} cy={center.y} r={radius} stroke="var(--line)" strokeWidth={2} />
       )}
@@ -81,24 +75,21 @@ export function RingDial(props: RingProps) {
           return (
             <g key={to}>
               <rect
-                x={x - 13}
-                y={y - 13}
-                width={26}
-                height={26}
+                {...centerBox({ x, y }, 26, 26)}
                 rx={7}
                 fill={layout.getColor(owner)}
                 stroke="var(--paper)"
                 strokeWidth={2.5}
               />
-              <Label x={x} y={y + 5} size={14} anchor="middle" ink="inverse" isBold>
+              <Title x={x} y={y + 5} anchor="middle" ink="inverse">
                 {String(names.indexOf(owner) + 1)}
-              </Label>
+              </Title>
             </g>
           )
         })}
       {hasMarkers && current.length > 0 && (
         <>
-          <path d={getArcPath(layout, 0.41, 0.585, innerRadius - 18)} stroke="var(--line2)" />
+          <Stroke d={getArcPath(layout, 0.41, 0.585, innerRadius - 18)} />
           <ArrowHead {...getPoint(layout, 0.59, innerRadius - 18)} angle={0.585 * 360} />
         </>
       )}

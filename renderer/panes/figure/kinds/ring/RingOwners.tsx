@@ -1,7 +1,10 @@
 /** Each owner with the keys that it stores. A key keeps the color of its first owner. */
 import { t } from '../../../../base/i18n/translate.ts'
 import { ease, interpolate } from '../../frame.ts'
-import { type Box, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { Placeholder } from '../../parts/cells.tsx'
+import { DotPile } from '../../parts/dots.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
 import { centerText, Label, measureText } from '../../parts/text.tsx'
 import { groupPaths, ownerWidth, type RingProps } from './lay-out-ring.ts'
 import { isPresent, listStays, type Stay } from './ring-state.ts'
@@ -34,6 +37,7 @@ function Owner({ data, frame, layout, name }: RingProps & { name: string }) {
   )
   const queueY = layout.getY(name) - getLaneHeight(pitch) / 2 + 7
   const room = Math.floor((right - laneX - 100) / 11)
+  const line = { x: laneX, y: queueY - 5.5, width: 11 * room, height: 11 }
   return (
     <>
       <InstanceBox {...{ frame, name, x, y, height, titleY }} width={ownerWidth} />
@@ -43,16 +47,14 @@ function Owner({ data, frame, layout, name }: RingProps & { name: string }) {
           {t('ringFigure.size', { count: sizes.get(name) ?? 0, noun: getNoun(data.noun) })}
         </Label>
       )}
-      {waiting.slice(0, room).map(({ event }, i) => (
-        <RequestDot
-          key={event}
-          event={event}
-          x={laneX + 5 + 11 * i}
-          y={queueY}
-          radius={4.5}
-          tone="cost"
-        />
-      ))}
+      <DotPile
+        frame={frame}
+        items={waiting.slice(0, room)}
+        box={line}
+        side="left"
+        maxPitch={11}
+        tone="cost"
+      />
       {waiting.length > 2 && (
         <Label x={laneX + 8 + 11 * Math.min(room, waiting.length)} y={queueY + 4.5} isBold>
           {t('ringFigure.waiting', { count: waiting.length })}
@@ -142,13 +144,7 @@ function StoredKeys(props: RingProps) {
         )
       })}
       {vacated.map((box) => (
-        <rect
-          key={`${box.x} ${box.y}`}
-          {...box}
-          rx={2}
-          stroke="var(--line2)"
-          strokeDasharray="4 3"
-        />
+        <Placeholder key={`${box.x} ${box.y}`} {...box} />
       ))}
       {shown.map((item) => {
         const { stay, color, box } = item

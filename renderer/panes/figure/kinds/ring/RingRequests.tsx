@@ -1,13 +1,13 @@
 /** The request that a figure explains, and the latencies of all requests. */
 import type { RingData, RingRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { getCurvePath } from '../../parts/geometry.ts'
-import { ArrowHead, Highlight } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, wrapText } from '../../parts/text.tsx'
-import { LatencyDots } from '../../parts/tracks.tsx'
+import { type Frame, marginPx } from '../../frame.ts'
+import { LatencyDots, ScaleLine } from '../../parts/charts.tsx'
+import { Arrow } from '../../parts/lines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { LabelLines, wrapText } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import type { RingProps } from './lay-out-ring.ts'
 
 const minScaleMs = 500
@@ -27,36 +27,26 @@ export function ExplainedRequest({ data, frame, layout }: RingProps) {
   const maxWidth = ownerX - marginPx - 16
   return (
     <>
-      {wrapText(request.text!, maxWidth / 1.12, 2).map((line, i) => (
-        <Label
-          key={line}
-          x={marginPx}
-          y={16 + 18 * i}
-          size={14}
-          isBold
-          ink={request.outcome ? 'failure' : 'strong'}
-          maxWidth={maxWidth}
-        >
-          {line}
-        </Label>
-      ))}
+      <LabelLines
+        x={marginPx}
+        y={16}
+        lines={wrapText(request.text!, maxWidth / 1.12, 2)}
+        size={14}
+        isBold
+        isFailure={tone === 'failure'}
+        maxWidth={maxWidth}
+      />
       {names
         .filter((name) => request.owners?.includes(name))
-        .map((name) => (
-          <g key={name}>
-            <path
-              d={getCurvePath(from, { x: ownerX - 7, y: getY(name) })}
-              stroke={tones[tone].line}
-              strokeWidth={2}
-            />
-            <ArrowHead x={ownerX - 1} y={getY(name)} tone={tone} />
-          </g>
-        ))}
+        .map((name) => {
+          const to = { x: ownerX - 1, y: getY(name) }
+          return <Arrow key={name} from={from} to={to} tone={tone} width={2} isCurved />
+        })}
     </>
   )
 }
 
-export function RingLatencies({ data, frame, layout: { bottom, right } }: RingProps) {
+export function RingLatencies({ data, frame, layout: { bottom } }: RingProps) {
   if (data.requests === undefined) return null
   const { run } = frame
   const ended = data.requests
@@ -67,10 +57,7 @@ export function RingLatencies({ data, frame, layout: { bottom, right } }: RingPr
   const [ceiling, floor] = [bottom + 14, frame.height - axisHeightPx - 7]
   return (
     <>
-      <path d={`M${axisLeftPx} ${ceiling}H${right}`} stroke="var(--line)" strokeDasharray="4 3" />
-      <Label x={axisLeftPx - 10} y={ceiling + 4} anchor="end" ink="faint">
-        {formatMs(scaleMs)}
-      </Label>
+      <ScaleLine frame={frame} y={ceiling} text={formatMs(scaleMs)} />
       <TrackLabel
         y={floor - 16}
         title={data.requestsTitle ?? t('ringFigure.latency')}

@@ -13,8 +13,6 @@ export const ownerWidth = 108
 export type RingLayout = ReturnType<typeof layOutRing>
 export type RingProps = DrawingProps<RingData> & { readonly layout: RingLayout }
 
-export const formatName = (name: string): string => name.replace('#', ' ')
-
 /** Returns the event at which each owner first appears. */
 function listJoins(data: RingData): Map<string, number> {
   const named = (data.owners ?? []).map(({ event, name }) => ({ event, owner: name }))

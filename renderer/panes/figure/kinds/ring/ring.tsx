@@ -3,14 +3,8 @@ import type { RingData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import type { DrawingProps, FigureKind, Frame } from '../../frame.ts'
 import { Highlight } from '../../parts/shapes.tsx'
-import { BigNumber } from '../../parts/text.tsx'
-import {
-  countHiddenOwners,
-  formatName,
-  layOutRing,
-  ownersTop,
-  type RingLayout,
-} from './lay-out-ring.ts'
+import { BigNumber, formatInstance } from '../../parts/text.tsx'
+import { countHiddenOwners, layOutRing, ownersTop, type RingLayout } from './lay-out-ring.ts'
 import { RingDial } from './RingDial.tsx'
 import { getNoun, RingOwners } from './RingOwners.tsx'
 import { ExplainedRequest, RingLatencies } from './RingRequests.tsx'
@@ -26,7 +20,7 @@ export const ring: FigureKind<RingData> = {
 
 function measure(data: RingData, { sizes, keys }: RingLayout) {
   const [name, largest] = [...sizes].sort(([, a], [, b]) => b - a)[0] ?? ['', 0]
-  return { name: formatName(name), largest, total: keys.length, noun: getNoun(data.noun) }
+  return { name: formatInstance(name), largest, total: keys.length, noun: getNoun(data.noun) }
 }
 
 /** The number of moves matters once an owner has joined. Otherwise, only an imbalance does. */
@@ -58,7 +52,7 @@ function RingDrawing({ data, frame }: DrawingProps<RingData>) {
         width={right - ownerX + 16}
         height={bottom - ownersTop + 6}
       />
-      {headline && <BigNumber x={ownerX} y={32} {...headline} />}
+      {headline && <BigNumber x={ownerX} {...headline} />}
       <RingDial {...props} />
       <ExplainedRequest {...props} />
       <RingOwners {...props} />

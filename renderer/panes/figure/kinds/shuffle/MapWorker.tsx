@@ -2,10 +2,13 @@
 import type { ShuffleData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { describeOutage } from '../../parts/outage-words.ts'
-import { type Box, Cell, getStripes } from '../../parts/shapes.tsx'
-import { Label, wrapText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { describeFault } from '../../parts/outages.ts'
+import { Meter } from '../../parts/shapes.tsx'
+import { formatInstance, Label, LabelLines, Title, wrapText } from '../../parts/text.tsx'
 import { type MapRow, partitionTones } from './shuffle-state.ts'
 
 export const minRowPx = 20
@@ -33,35 +36,26 @@ function TaskRow(props: WorkerProps & { row: MapRow; y: number }) {
   const isGone = status === 'lost' || status === 'replaced'
   const startMs = frame.run.getMs(attempt.event)
   const progress = (frame.nowMs - startMs) / (frame.run.getMs(attempt.endEvent) - startMs)
-  const bar = { x: pillsX, y: y - 3, height: 6, rx: 3 }
+  const bar = { x: pillsX + 58, y: y - 3, width: Math.max(0, pillsWidth - 64), height: 6 }
   return (
     <>
       <Label x={textX - 7} y={y + 4.5} anchor="end" isBold>
         {String(attempt.split)}
       </Label>
-      {lines.map((line, index) => (
-        <Label
-          key={`${index > 0} ${line}`}
-          x={textX}
-          y={y + 4.5 + 16 * (index - (lines.length - 1) / 2)}
-          maxWidth={textWidth}
-          isBold={role !== 'first'}
-        >
-          {line}
-        </Label>
-      ))}
+      <LabelLines
+        x={textX}
+        y={y + 12.5 - 8 * lines.length}
+        lines={lines}
+        pitch={16}
+        maxWidth={textWidth}
+        isBold={role !== 'first'}
+      />
       {status === 'running' && (
         <>
           <Label x={pillsX} y={y + 4.5} ink="faint">
             {t('shuffleFigure.running')}
           </Label>
-          <rect {...bar} x={pillsX + 58} width={Math.max(0, pillsWidth - 64)} fill="var(--line)" />
-          <rect
-            {...bar}
-            x={pillsX + 58}
-            width={Math.max(0, pillsWidth - 64) * clamp(progress || 0, 0, 1)}
-            fill={tones.context.line}
-          />
+          <Meter {...bar} share={progress || 0} fill={tones.context.line} />
         </>
       )}
       {status === 'failed' && (
@@ -76,27 +70,19 @@ function TaskRow(props: WorkerProps & { row: MapRow; y: number }) {
           const x = pillsX + index * pillWidth
           const goneTone = status === 'lost' ? 'failure' : 'context'
           return (
-            <g key={number}>
-              <Cell
-                event={attempt.event}
-                x={x}
-                y={y - height / 2}
-                width={pillWidth - 4}
-                height={height}
-                radius={height / 2}
-                tone={isGone ? goneTone : partitionTones[index]!}
-                state={isGone ? 'missing' : 'normal'}
-              />
-              <Label
-                x={x + pillWidth / 2 - 2}
-                y={y + 4.5}
-                anchor="middle"
-                ink={isGone ? 'faint' : 'strong'}
-                maxWidth={pillWidth - 10}
-              >
-                {`${key} ${value ?? '?'}`}
-              </Label>
-            </g>
+            <TextCell
+              key={number}
+              event={attempt.event}
+              x={x}
+              y={y - height / 2}
+              width={pillWidth - 4}
+              height={height}
+              radius={height / 2}
+              tone={isGone ? goneTone : partitionTones[index]!}
+              state={isGone ? 'missing' : 'normal'}
+              text={`${key} ${value ?? '?'}`}
+              ink={isGone ? 'faint' : 'strong'}
+            />
           )
         })}
     </>
@@ -105,8 +91,6 @@ function TaskRow(props: WorkerProps & { row: MapRow; y: number }) {
 
 export function MapWorker(props: WorkerProps & { name: string; rows: readonly MapRow[] }) {
   const { frame, box, name, rows, pitch } = props
-  const outage = frame.getOutage(name)
-  const isDown = outage === 'crash'
   const shown = rows.slice(-Math.max(1, Math.floor((box.height - 3) / pitch)))
   const top = box.y + Math.min(box.height, pitch + clamp(box.height % pitch, 3, 12)) / 2
   const isLost = rows.some(({ status }) => status === 'lost')
@@ -114,29 +98,22 @@ export function MapWorker(props: WorkerProps & { name: string; rows: readonly Ma
   const hidden = rows.length - shown.length
 
   const notes = [
-    { text: describeOutage(outage), isFailure: true },
+    { text: describeFault(frame, name), isFailure: true },
     { text: isErased && t('shuffleFigure.diskLost'), isFailure: isLost },
     { text: hidden > 0 && t('shuffleFigure.earlier', { count: hidden }), isFailure: false },
   ].filter(({ text }) => text)
   return (
     <>
-      <rect
-        {...box}
-        rx={8}
-        data-machine={name}
-        fill={isDown ? getStripes('failure') : tones.context.fill}
-        stroke={tones[isDown ? 'failure' : 'context'].line}
-        strokeWidth={1.25}
-      />
-      <Label x={box.x + 10} y={top + 4.5} size={14} isBold maxWidth={nameWidthPx - 10}>
-        {name.replace('#', ' ')}
-      </Label>
+      <MachineOutline {...box} frame={frame} name={name} />
+      <Title x={box.x + 10} y={top + 4.5} maxWidth={nameWidthPx - 10}>
+        {formatInstance(name)}
+      </Title>
       {notes.slice(0, Math.floor((box.y + box.height - top - 8) / 17)).map((note, index) => (
         <Label
           key={String(note.text)}
           x={box.x + 10}
           y={top + 22 + index * 17}
-          ink={note.isFailure ? 'failure' : 'normal'}
+          isFailure={note.isFailure}
           isBold={note.isFailure}
           maxWidth={nameWidthPx - 6}
         >

@@ -1,8 +1,10 @@
 /** A reduce task with one slot for each split, which holds that split's value for one key. */
 import type { ShuffleData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { type Box, Cell } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Cell } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { partitionTones, type ReducerState } from './shuffle-state.ts'
 
 const maxSlots = 192
@@ -29,26 +31,16 @@ function Slots({ data, index, box, state }: ReducerProps) {
     const text = isMissing ? '?' : value === '' ? '–' : (value ?? '')
     const emptyTone = isMissing ? 'failure' : 'context'
     return (
-      <g key={`${x} ${y}`}>
-        <Cell
-          x={x}
-          y={y}
-          width={width - 3}
-          height={height - 3}
-          tone={isReceived ? partitionTones[index]! : emptyTone}
-          state={isReceived ? 'normal' : 'missing'}
-        />
-        {height >= 18 && text !== '' && measureText(text) <= width - 2 && (
-          <Label
-            x={x + width / 2 - 1.5}
-            y={y + height / 2 + 3}
-            anchor="middle"
-            ink={isMissing ? 'failure' : 'strong'}
-          >
-            {text}
-          </Label>
-        )}
-      </g>
+      <TextCell
+        key={`${x} ${y}`}
+        x={x}
+        y={y}
+        width={width - 3}
+        height={height - 3}
+        tone={isReceived ? partitionTones[index]! : emptyTone}
+        state={isReceived ? 'normal' : 'missing'}
+        text={height >= 18 && measureText(text) <= width - 3 ? text : ''}
+      />
     )
   })
 }
@@ -80,7 +72,7 @@ function Outcome({ box, state: { attempt, isDone, missing } }: ReducerProps) {
         maxWidth={place.maxWidth - noteWidth - 4}
         size={size}
         isBold
-        ink={isWrong ? 'failure' : 'strong'}
+        isFailure={isWrong}
       >
         {`= ${result}`}
       </Label>
@@ -104,16 +96,15 @@ export function Reducer(props: ReducerProps) {
   return (
     <>
       <Cell event={props.state.attempt?.event} {...box} tone="context" radius={8} />
-      <Label
+      <Title
         x={box.x + 10}
         y={box.y + 21}
         size={15}
-        isBold
         ink={partitionTones[index]!}
         maxWidth={box.width - 24 - measureText(title)}
       >
         {key}
-      </Label>
+      </Title>
       <Label x={box.x + box.width - 10} y={box.y + 21} anchor="end">
         {title}
       </Label>

@@ -4,9 +4,9 @@ import type { ShuffleData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
-import { type Box, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { type Box, getCurvePath, getCurvePoint, padBox } from '../../parts/geometry.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { InlineHeading, Label, measureText, Title } from '../../parts/text.tsx'
 import { MapWorker, minRowPx } from './MapWorker.tsx'
 import { Reducer } from './Reducer.tsx'
 import { getReducerState, listMapRows, partitionTones, type ReducerState } from './shuffle-state.ts'
@@ -110,17 +110,7 @@ function Fetches(
 }
 
 function Heading({ box, title, detail }: { box: Box; title: string; detail: string }) {
-  const offset = measureText(title, { size: 14, isBold: true }) + 7
-  return (
-    <>
-      <Label x={box.x} y={20} size={14} isBold>
-        {title}
-      </Label>
-      <Label x={box.x + offset} y={20} maxWidth={box.width - offset + 16}>
-        {detail}
-      </Label>
-    </>
-  )
+  return <InlineHeading x={box.x} y={20} right={box.x + box.width + 17} {...{ title, detail }} />
 }
 
 function ShuffleDrawing({ data, frame }: DrawingProps<ShuffleData>) {
@@ -133,9 +123,9 @@ function ShuffleDrawing({ data, frame }: DrawingProps<ShuffleData>) {
   return (
     <>
       <Heading box={map} title={t('shuffleFigure.map')} detail={data.titles.map} />
-      <Label x={shuffle.x + shuffle.width / 2} y={20} anchor="middle" size={14} isBold>
+      <Title x={shuffle.x + shuffle.width / 2} y={20} anchor="middle">
         {t('shuffleFigure.shuffle')}
-      </Label>
+      </Title>
       <Heading box={reduce} title={t('shuffleFigure.reduce')} detail={data.titles.reduce} />
       {data.workers.map((name, index) => (
         <MapWorker
@@ -160,17 +150,15 @@ function ShuffleDrawing({ data, frame }: DrawingProps<ShuffleData>) {
         {data.note}
       </Label>
       {status && (
-        <Label
+        <Title
           x={width - marginPx}
           y={height - 11}
           anchor="end"
-          size={14}
-          isBold
           ink={status.isFailure ? 'failure' : 'strong'}
           maxWidth={reduce.width}
         >
           {status.text}
-        </Label>
+        </Title>
       )}
       {Object.entries(layout.areas).map(([part, box]) => (
         <Highlight key={part} {...{ frame, part }} {...padBox(box)} />

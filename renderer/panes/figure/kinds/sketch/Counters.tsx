@@ -1,9 +1,11 @@
 import type { SketchData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { centerText, Label, measureText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { centerText, Label, measureText, Title } from '../../parts/text.tsx'
 
 /** Draws the grid of a sketch or the entries of a map, and the latest lookup in it. */
 export function Counters({ data, frame, box }: DrawingProps<SketchData> & { box: Box }) {
@@ -31,15 +33,14 @@ export function Counters({ data, frame, box }: DrawingProps<SketchData> & { box:
     <InstanceBox {...box} frame={frame} name={data.owner} note={note}>
       {rows && <Grid box={inner} rows={rows} columns={lookup?.columns ?? []} event={event} />}
       {entries.map(({ key, count }, i) => (
-        <g key={i}>
-          <Cell {...getSlot(i)} event={event} tone={key === lookup?.key ? 'other' : 'subject'} />
-          <Label
-            {...centerText(getSlot(i))}
-            isMono
-            ink="strong"
-            maxWidth={getSlot(i).width}
-          >{`${key}: ${count}`}</Label>
-        </g>
+        <TextCell
+          key={i}
+          {...getSlot(i)}
+          event={event}
+          tone={key === lookup?.key ? 'other' : 'subject'}
+          text={`${key}: ${count}`}
+          isMono
+        />
       ))}
       {size !== undefined && size > entries.length && (
         <Label {...centerText(getSlot(entries.length))} isBold>
@@ -47,11 +48,9 @@ export function Counters({ data, frame, box }: DrawingProps<SketchData> & { box:
         </Label>
       )}
       {lookup && (
-        <Label
+        <Title
           x={inner.x}
           y={box.y + box.height - 11}
-          size={14}
-          isBold
           ink={lookup.isWrong ? 'failure' : 'other'}
           maxWidth={inner.width}
         >
@@ -61,7 +60,7 @@ export function Counters({ data, frame, box }: DrawingProps<SketchData> & { box:
             count: lookup.count,
             actual: lookup.actual,
           })}
-        </Label>
+        </Title>
       )}
     </InstanceBox>
   )

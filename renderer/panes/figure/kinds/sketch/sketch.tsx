@@ -2,8 +2,9 @@
 import type { SketchCount, SketchData, ViewRecord } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Area, ScaleLine } from '../../parts/charts.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
 import { Counters } from './Counters.tsx'
 
@@ -35,16 +36,10 @@ function SketchDrawing({ data, frame }: DrawingProps<SketchData>) {
   const scale = Math.max(1, ...[...actual, ...reported].map(({ count }) => count))
   return (
     <>
-      <BigNumber
-        x={marginPx}
-        y={32}
-        value={String(totals.distinct)}
-        label={t('sketchFigure.distinct', totals)}
-      />
+      <BigNumber value={totals.distinct} label={t('sketchFigure.distinct', totals)} />
       {totals.peakKb > 0 && (
         <BigNumber
           x={frame.width * 0.46}
-          y={32}
           anchor="middle"
           value={t('sketchFigure.kb', { kb: Math.ceil(totals.peakKb * 10) / 10 })}
           label={t('sketchFigure.peak')}
@@ -53,9 +48,8 @@ function SketchDrawing({ data, frame }: DrawingProps<SketchData>) {
       )}
       <BigNumber
         x={frame.width - marginPx}
-        y={32}
         anchor="end"
-        value={String(Math.round(totals.error))}
+        value={Math.round(totals.error)}
         label={t('sketchFigure.error')}
         isFailure={reported.some(({ isWrong }) => isWrong)}
       />
@@ -133,36 +127,33 @@ function Ranking({ x, y, width, height, title, places, scale, event }: RankingPr
 function MemoryHistory(props: DrawingProps<SketchData> & { top: number; peakKb: number }) {
   const { data, frame, top, peakKb } = props
   const bottom = frame.height - 6
-  const getX = (event: number) => frame.getX(frame.run.getMs(event))
   const getY = (kb: number) => bottom - (kb / Math.max(data.limitKb * 1.2, peakKb)) * (bottom - top)
   const samples = data.memory.filter(({ event }) => frame.has(event))
-  const line = samples.map(({ event, kb }) => `L${getX(event)} ${getY(kb)}`).join('')
-  const limitY = getY(data.limitKb)
+  const line = samples.map(({ event, kb }) => `L${frame.getEventX(event)} ${getY(kb)}`).join('')
+  const left = frame.getEventX(samples[0]?.event ?? 0)
+  const outline = `M${left} ${bottom}${line}H${frame.getX(frame.nowMs)}`
+  const limit = t('sketchFigure.limit', { kb: data.limitKb })
   return (
     <>
       <Label x={marginPx} y={bottom - 4} isBold>
         {t('sketchFigure.memory')}
       </Label>
-      <Label x={frame.getX(0) - 8} y={limitY + 4} anchor="end">
-        {t('sketchFigure.limit', { kb: data.limitKb })}
-      </Label>
-      <path
-        d={`M${getX(samples[0]?.event ?? 0)} ${bottom}${line}H${frame.getX(frame.nowMs)}V${bottom}z`}
-        fill={tones.cost.fill}
-        stroke={tones.cost.line}
-      />
-      <path
-        d={`M${frame.getX(0)} ${limitY}H${frame.width - marginPx}`}
-        stroke="var(--ink3)"
-        strokeDasharray="4 3"
-      />
+      <Area d={outline} left={left} floor={bottom} tone="cost" />
+      <ScaleLine frame={frame} y={getY(data.limitKb)} text={limit} isLimit />
       {data.overflows
         .filter(({ event }) => frame.has(event))
         .map(({ event }, i) => (
           <g key={event}>
-            <RequestDot event={event} x={getX(event)} y={top} state="failed" />
+            <RequestDot event={event} x={frame.getEventX(event)} y={top} state="failed" />
             {i === 0 && (
-              <Label x={getX(event) - 12} y={top + 3} anchor="end" ink="failure" isBold hasHalo>
+              <Label
+                x={frame.getEventX(event) - 12}
+                y={top + 3}
+                anchor="end"
+                ink="failure"
+                isBold
+                hasHalo
+              >
                 {t('sketchFigure.overflow')}
               </Label>
             )}

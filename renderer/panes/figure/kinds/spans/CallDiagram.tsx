@@ -1,10 +1,18 @@
 /** The lanes as boxes, with the calls of one request traveling between them. */
 import type { Span } from '../../../../../app/sdk/orrery.d.ts'
 import { clamp, type Frame, hopShare, interpolate } from '../../frame.ts'
+import { ClientPill } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint, getRoutePoint } from '../../parts/geometry.ts'
-import { type Box, ClientPill, InstanceBox, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import {
+  type Box,
+  getCurvePath,
+  getCurvePoint,
+  getRoutePoint,
+  type Point,
+} from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import type { TraceProps } from './spans-state.ts'
 
 /** Only a box of this height has room for the result of its call. */
@@ -99,16 +107,14 @@ export function CallDiagram(props: TraceProps & { area: Box; boxHeight: number; 
         return (
           <InstanceBox key={name} {...box} {...note} frame={frame} name={instance} title={name}>
             {height >= tallBoxPx && (
-              <Label
+              <Title
                 x={box.x + 12}
                 y={box.y + height - 11}
-                size={14}
-                isBold
                 ink={hasFailed(call) ? 'failure' : 'subject'}
                 maxWidth={width - 16}
               >
                 {result ?? ''}
-              </Label>
+              </Title>
             )}
           </InstanceBox>
         )

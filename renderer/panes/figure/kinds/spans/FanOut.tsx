@@ -2,11 +2,13 @@
 import type { Span } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { Cell, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx } from '../../parts/TimeAxis.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { StatusLine, Stopwatch } from './SpanResult.tsx'
 import { dropOverlapping, getExtent, type TraceProps } from './spans-state.ts'
 import { TraceAxis } from './TraceAxis.tsx'
@@ -114,13 +116,12 @@ function PartGrid(props: { total: number; arrived: Set<number>; harmed: Set<numb
           height: pitch - 2.5,
         }
         const tone = harmed.has(index + 1) ? 'failure' : 'subject'
-        if (!arrived.has(index + 1))
-          return <Cell key={index} {...box} tone="context" state="missing" />
+        if (!arrived.has(index + 1)) return <Placeholder key={index} {...box} />
         return <rect key={index} {...box} rx={2} fill={tones[tone].line} />
       })}
-      <Label x={marginPx} y={y + Math.ceil(total / columns) * pitch + 18} size={14} isBold>
+      <Title x={marginPx} y={y + Math.ceil(total / columns) * pitch + 18}>
         {t('spansFigure.parts', { done: arrived.size, total })}
-      </Label>
+      </Title>
     </>
   )
 }

@@ -4,9 +4,10 @@ import { formatCount } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, Label, measureText, Title } from '../../parts/text.tsx'
 import { CallDiagram } from './CallDiagram.tsx'
 import { Stopwatch } from './SpanResult.tsx'
 import { getExtent, getStatus, listParts, type TraceProps } from './spans-state.ts'
@@ -51,9 +52,9 @@ export function PhoneScreen(props: TraceProps) {
       />
       <Phone {...props} box={phone} />
       <Stopwatch {...{ frame, trace }} y={phone.height + 54} />
-      <Label x={marginPx} y={phone.height + 108} size={15} isBold>
+      <Title x={marginPx} y={phone.height + 108} size={15}>
         {t('spansFigure.requests', { total: calls.filter(({ event }) => frame.has(event)).length })}
-      </Label>
+      </Title>
       <Cell x={x} y={top - 38} width={16} height={16} tone="cost" />
       <BigNumber
         x={x + 24}

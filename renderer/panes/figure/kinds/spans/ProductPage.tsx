@@ -2,10 +2,12 @@
 import type { Span, SpanPart } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { marginPx } from '../../frame.ts'
+import { RowCell, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Title } from '../../parts/text.tsx'
 import { CallDiagram } from './CallDiagram.tsx'
 import { SpanLanes } from './SpanLanes.tsx'
 import { StatusLine } from './SpanResult.tsx'
@@ -73,15 +75,15 @@ function Page({ frame, trace, box }: TraceProps & { box: Box }) {
         strokeWidth={1.5}
       />
       <Highlight frame={frame} part="result" {...box} />
-      <Label x={x} y={box.y + 25} size={15} isBold maxWidth={width}>
+      <Title x={x} y={box.y + 25} size={15} maxWidth={width}>
         {trace.title}
-      </Label>
+      </Title>
       {isError ? (
         <>
           <RequestDot x={center} y={middle - 20} state="failed" radius={16} />
-          <Label x={center} y={middle + 36} anchor="middle" size={24} isBold ink="failure">
+          <Title x={center} y={middle + 36} anchor="middle" size={24} ink="failure">
             {t('spansFigure.error')}
-          </Label>
+          </Title>
         </>
       ) : (
         <>
@@ -89,22 +91,15 @@ function Page({ frame, trace, box }: TraceProps & { box: Box }) {
           {parts.map((part, index) => (
             <Field key={part.key} {...{ part, x, width }} y={fieldsY + 38 * index} height={32} />
           ))}
-          <rect
+          <TextCell
             {...{ x, width }}
             y={buttonY}
             height={30}
-            rx={15}
-            fill={hasData ? tones.subject.line : tones.context.fill}
-          />
-          <Label
-            x={center}
-            y={buttonY + 20}
-            anchor="middle"
+            radius={15}
+            {...(hasData ? { state: 'solid' } : { tone: 'context', ink: 'faint' })}
+            text={hasData ? t('spansFigure.buy') : t('spansFigure.loading')}
             isBold
-            ink={hasData ? 'inverse' : 'faint'}
-          >
-            {hasData ? t('spansFigure.buy') : t('spansFigure.loading')}
-          </Label>
+          />
         </>
       )}
     </>
@@ -128,16 +123,6 @@ function Picture(box: Box) {
 
 function Field({ part: { key, value, state }, ...box }: Box & { part: SpanPart }) {
   const { ink, ...outline } = partStyles[state]
-  const y = box.y + 21
-  return (
-    <>
-      <Cell {...box} radius={4} {...outline} />
-      <Label x={box.x + 8} y={y} maxWidth={58}>
-        {key}
-      </Label>
-      <Label x={box.x + box.width - 8} {...{ y, ink }} anchor="end" size={14} isBold maxWidth={112}>
-        {value}
-      </Label>
-    </>
-  )
+  const texts = { text: key, note: value, noteStyle: { ink, size: 14, isBold: true } }
+  return <RowCell {...box} radius={4} {...outline} {...texts} ink="normal" />
 }

@@ -2,10 +2,10 @@
 import type { SpanSeries } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { ValueColumn } from '../../parts/charts.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { dropOverlapping } from './spans-state.ts'
 
 const getLatest = ({ samples }: SpanSeries, frame: Frame) =>
@@ -52,7 +52,7 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
     return { label, isFailure, y: getY(value) - 5, from, to: from + measureText(label) + 6 }
   })
   const latest = shown.at(-1)
-  const color = tones[series.isSecondary ? 'other' : 'subject'].line
+  const tone = series.isSecondary ? 'other' : 'subject'
   const textTop = bottom - height + Math.max(22, (height - 36) / 2)
   const isLow = height < 84
   return (
@@ -77,13 +77,13 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
         </>
       )}
       {shown.map(({ event, atMs, value, isFailure }) => (
-        <path
+        <ValueColumn
           key={`${event} ${atMs}`}
-          data-event={event}
-          d={`M${getLeft(atMs) + width / 2} ${bottom}V${getTop(value)}`}
-          stroke={isFailure ? tones.failure.line : color}
-          strokeWidth={width}
-          strokeLinecap="butt"
+          {...{ event, width }}
+          x={getLeft(atMs) + width / 2}
+          y={bottom}
+          height={bottom - getTop(value)}
+          tone={isFailure ? 'failure' : tone}
         />
       ))}
       {limit && (
@@ -100,7 +100,7 @@ function Series(props: { series: SpanSeries; frame: Frame; bottom: number; heigh
         </>
       )}
       {dropOverlapping(labels.toReversed()).map(({ label, isFailure, from, y }) => (
-        <Label key={from} x={from} y={y} ink={isFailure ? 'failure' : 'normal'} hasHalo>
+        <Label key={from} x={from} y={y} isFailure={isFailure} hasHalo>
           {label}
         </Label>
       ))}

@@ -1,8 +1,11 @@
 import type { Span, SpansData, SpanTrace } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { clamp, type DrawingProps, type Frame } from '../../frame.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { describeFault, describeOutage, listPastOutages } from '../../parts/outages.ts'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { getElapsedSpan, TrackLabel } from '../../parts/tracks.tsx'
 import { dropOverlapping } from './spans-state.ts'
 
 type LanesProps = DrawingProps<SpansData> & {
@@ -47,30 +50,19 @@ export function SpanLanes(props: LanesProps) {
       {started.map(
         ({ event, lane, parentLane }) =>
           parentLane !== undefined && (
-            <path
+            <Stroke
               key={`${event} ${lane}`}
-              d={`M${frame.getX(frame.run.getMs(event))} ${getY(parentLane)}V${getY(lane)}`}
-              stroke="var(--line2)"
-              strokeDasharray="1 4"
+              d={`M${frame.getEventX(event)} ${getY(parentLane)}V${getY(lane)}`}
+              isDotted
             />
           ),
       )}
       {named.map(({ index, name, instance, detail, outages }) => {
-        const fault = outages.at(-1)?.text
-        const second = pitch >= 38 ? (fault ?? detail) : undefined
-        const text = { x: marginPx, maxWidth: axisLeftPx - marginPx - 12 }
-        return (
-          <g key={index} data-machine={instance}>
-            <Label {...text} y={getY(index) + (second ? -3 : 5)} size={14} isBold>
-              {name}
-            </Label>
-            {second && (
-              <Label {...text} y={getY(index) + 14} ink={fault ? 'failure' : 'normal'}>
-                {second}
-              </Label>
-            )}
-          </g>
-        )
+        const current = describeFault(frame, instance)
+        // A lane with a second line also has room for a fault that has ended.
+        const fault = current ?? outages.at(-1)?.text
+        const texts = pitch >= 38 ? { fault, detail: fault ?? detail } : { fault: current }
+        return <TrackLabel key={index} y={getY(index)} title={name} machine={instance} {...texts} />
       })}
       {lanes.map(({ index, outages }) => (
         <Bars
@@ -89,18 +81,12 @@ const getOutcome = ({ endEvent, outcome }: Span, frame: Frame) =>
 
 /** Lists the faults of an instance that have affected the period so far. */
 function listOutages(frame: Frame, instance: string | undefined) {
-  const texts: Record<string, string> = {
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-    partition: t('spansFigure.unreachable'),
-  }
-  return (instance ? frame.run.listOutages(instance) : []).flatMap(({ kind, from, to }) => {
-    const toMs = Math.min(frame.nowMs, frame.run.getMs(to))
-    const fault = texts[kind]
-    if (fault === undefined || !frame.has(from) || toMs < frame.period.fromMs) return []
-    const x = frame.getX(frame.run.getMs(from))
+  const outages = instance ? listPastOutages(frame, instance, ['crash', 'pause', 'partition']) : []
+  return outages.flatMap(({ kind, from, to }) => {
+    if (frame.run.getMs(to) < frame.period.fromMs) return []
+    const fault = kind === 'partition' ? t('spansFigure.unreachable') : describeOutage(kind)!
     const text = frame.has(to) ? t('spansFigure.earlier', { fault }) : fault
-    return { x, width: frame.getX(toMs) - x, text }
+    return { ...getElapsedSpan(frame, from, to), text }
   })
 }
 
@@ -117,7 +103,7 @@ function Bars(props: {
     const hasEnded = frame.has(span.endEvent)
     const endMs = hasEnded ? frame.run.getMs(span.endEvent) : frame.nowMs
     if (endMs < frame.period.fromMs) return []
-    const [left, right] = [frame.getX(frame.run.getMs(span.event)), frame.getX(endMs)]
+    const [left, right] = [frame.getEventX(span.event), frame.getX(endMs)]
     const text = (hasEnded ? span.result : undefined) ?? span.label ?? ''
     return { span, left, right, text, outcome: getOutcome(span, frame), isDot: right - left < 5 }
   })
@@ -152,7 +138,7 @@ function Bars(props: {
     <>
       {bars.map(({ span, left, right, outcome, isDot }) => {
         const tone = roleTones[span.role ?? 'call']
-        const abandonX = Math.max(left, frame.getX(frame.run.getMs(span.abandonEvent)))
+        const abandonX = Math.max(left, frame.getEventX(span.abandonEvent))
         return (
           <g key={span.event}>
             {!isDot && (
@@ -196,7 +182,7 @@ function Bars(props: {
           y={isAbove ? y - raise : y + 4.5}
           isBold
           hasHalo={!isInside}
-          ink={isFailure ? 'failure' : 'strong'}
+          isFailure={isFailure}
         >
           {text}
         </Label>

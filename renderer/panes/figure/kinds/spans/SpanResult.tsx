@@ -1,9 +1,12 @@
 import type { SpanPart, SpanTrace } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
-import { type Box, Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
-import { formatMs, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { MessagePill } from '../../parts/cells.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { formatMs } from '../../parts/TimeAxis.tsx'
+import { Label, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { getStatus, getWaitedMs, listParts, partStyles } from './spans-state.ts'
 
 /** Narrower cards have no text. */
@@ -57,9 +60,9 @@ export function Stopwatch({ frame, trace, y }: { frame: Frame; trace: SpanTrace;
   const ink = getStatus(trace, frame)?.isFailure ? 'failure' : 'strong'
   return (
     <>
-      <Label x={marginPx} y={y} size={30} isBold ink={ink} maxWidth={144}>
+      <Title x={marginPx} y={y} size={30} ink={ink} maxWidth={144}>
         {formatMs(getWaitedMs(trace, frame))}
-      </Label>
+      </Title>
       <Label x={marginPx} y={y + 22}>
         {t('spansFigure.waited')}
       </Label>
@@ -73,9 +76,9 @@ export function StatusLine(props: { frame: Frame; trace: SpanTrace; x: number; y
   const status = getStatus(trace, frame)
   const ink = status?.isFailure ? 'failure' : 'strong'
   return (
-    <Label {...{ x, y, ink }} size={15} isBold maxWidth={frame.width - marginPx - x}>
+    <Title {...{ x, y, ink }} size={15} maxWidth={frame.width - marginPx - x}>
       {status?.text ?? ''}
-    </Label>
+    </Title>
   )
 }
 
@@ -94,7 +97,7 @@ function Card({ part: { event, key, value, note, state }, box }: { part: SpanPar
           <Label {...text} y={middle + 7} size={box.width < 130 ? 18 : 20} isBold ink={ink}>
             {value}
           </Label>
-          <Label {...text} y={middle + 27} ink={state === 'failed' ? 'failure' : 'normal'}>
+          <Label {...text} y={middle + 27} isFailure={state === 'failed'}>
             {note ?? ''}
           </Label>
         </>

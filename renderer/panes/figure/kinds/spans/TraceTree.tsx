@@ -3,9 +3,11 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { labelMachine } from '../../parts/machines.tsx'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { StatusLine } from './SpanResult.tsx'
 import { getExtent, type TraceProps } from './spans-state.ts'
 import { TraceAxis } from './TraceAxis.tsx'
@@ -97,22 +99,18 @@ export function TraceTree({ data, frame, trace }: TraceProps) {
         const text = [hasEnded && span.result, self].filter(Boolean).join(' · ')
         const width = measureText(text, { isBold: true })
         const { textX, isInside, isOnSolid } = placeText(row, own, width, frame.width - marginPx)
+        const lane = data.lanes[span.lane]
+        const machine = labelMachine(frame, lane?.instance ?? lane?.name)
         const bar = { y: y - height / 2, height }
         return (
           <g key={`${span.event} ${span.node?.id}`}>
             {parent && (
-              <path
-                d={`M${parent.x} ${parent.y}V${y}H${x}`}
-                stroke={tones.subject.line}
-                strokeWidth={1.5}
-              />
+              <Stroke d={`M${parent.x} ${parent.y}V${y}H${x}`} tone="subject" width={1.5} />
             )}
             <RequestDot x={x} y={y} tone={tone} state={hasFailed ? 'failed' : 'normal'} />
-            <g data-machine={data.lanes[span.lane]?.instance ?? data.lanes[span.lane]?.name}>
-              <Label x={x + 12} y={y + 5} size={14} isBold maxWidth={axisLeftPx - x - 14}>
-                {data.lanes[span.lane]?.name ?? ''}
-              </Label>
-            </g>
+            <Title x={x + 12} y={y + 5} {...machine} maxWidth={axisLeftPx - x - 14}>
+              {lane?.name ?? ''}
+            </Title>
             <Cell event={span.event} {...bar} x={from} width={Math.max(2, to - from)} tone={tone} />
             {own.map((part) => (
               <rect

@@ -2,7 +2,8 @@
 import type { SplitData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
-import { Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import {
   arrangeTargets,
@@ -93,10 +94,8 @@ export function CachesLayout({ data, frame }: DrawingProps<SplitData>) {
         frame={frame}
         name={directory.name}
         title={directory.title ?? directory.name}
+        lines={[directory.detail]}
       >
-        <Label x={box.x + 12} y={box.y + 44} maxWidth={box.width - 16}>
-          {directory.detail ?? ''}
-        </Label>
         {records.slice(0, 3).map((route, i) => (
           <Entry
             key={route.key}

@@ -2,11 +2,22 @@
 import type { SplitData, SplitGroup, SplitRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { DotPile, MovingDots } from '../../parts/dots.tsx'
+import {
+  type Box,
+  centerBox,
+  fitDotGrid,
+  getCurvePath,
+  getCurvePoint,
+  type Point,
+} from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, Cell, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { describeFault } from '../../parts/outages.ts'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
 import {
   computeShares,
@@ -30,7 +41,7 @@ export function ClientsLayout({ data, frame }: DrawingProps<SplitData>) {
   return (
     <>
       <Crowd data={data} frame={frame} box={grid} sent={sent} />
-      <path d={`M${edge - 6} ${grid.y}h6v${grid.height}h-6`} stroke="var(--line2)" />
+      <Stroke d={`M${edge - 6} ${grid.y}h6v${grid.height}h-6`} />
       <rect x={edge} y={middle - bandPx / 2} width={22} height={bandPx} fill="var(--line)" />
       {groups.slice(0, 2).map((group, i) => {
         const y = i === 0 ? middle - 8 - card.height : middle + 8
@@ -58,9 +69,9 @@ export function ClientsLayout({ data, frame }: DrawingProps<SplitData>) {
         ]}
       />
       {router && <SplitRouterBox {...{ data, frame, router, box }} />}
-      <Label x={frame.width - marginPx} y={32} anchor="end" size={14} isBold maxWidth={360}>
+      <Title x={frame.width - marginPx} y={32} anchor="end" maxWidth={360}>
         {data.marks?.findLast(({ event }) => frame.has(event))?.text ?? ''}
-      </Label>
+      </Title>
       <Highlight frame={frame} part="clients" {...grid} x={grid.x - 4} width={grid.width + 8} />
     </>
   )
@@ -91,14 +102,7 @@ function Crowd({ data, frame, box, sent }: PartProps) {
     return (
       <g key={client}>
         {isExposed && (
-          <rect
-            x={x - width / 2 + 1}
-            y={y - height / 2 + 1}
-            width={width - 2}
-            height={height - 2}
-            rx={5}
-            fill={tones[tone].fill}
-          />
+          <rect {...centerBox({ x, y }, width - 2, height - 2)} rx={5} fill={tones[tone].fill} />
         )}
         <path
           d={`M${x - 7.5} ${y + 4}a7.5 8 0 0 1 15 0zM${x} ${y - 14}a4 4 0 1 0 0.01 0z`}
@@ -138,8 +142,7 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
   const shift = ({ x, y }: Point, by: number) => ({ x, y: y + by })
   const upper = getCurvePath(shift(from, -half), shift(to, -half))
   const lower = getCurvePath(shift(to, half), shift(from, half)).replace('M', 'L')
-  const columns = Math.floor((box.width - 20) / 14)
-  const capacity = columns * Math.floor((box.height - 112) / 14)
+  const pile = { x: box.x + 11, y: box.y + 64, width: box.width - 20, height: box.height - 112 }
   const failed = sent.filter((request) => isHarmed(request, frame)).length
   const percent = (100 * failed) / Math.max(1, sent.length)
   const isRunning = members.some(({ name }) => frame.getOutage(name) !== 'gone')
@@ -147,64 +150,56 @@ function Version(props: PartProps & { group: SplitGroup; from: Point; side: 1 | 
   return (
     <>
       <path d={`${upper}${lower}z`} fill={tones[tone].line} opacity={share < 0.3 ? 0.7 : 0.4} />
-      {data.requests?.map(({ event, group: name }) => {
-        const way = name === group.name && share > 0 ? frame.approach(event, 0.5) : 0
-        if (way === 0 || way === 1) return null
-        const point = shift(getCurvePoint(from, to, way), half * 0.7 * Math.sin(event))
-        return <RequestDot key={event} event={event} {...point} radius={3.5} tone={tone} />
-      })}
-      <Label
-        x={to.x - 8}
-        y={to.y + side * (half + 14) + 5}
-        anchor="end"
-        size={17}
-        isBold
-        ink={tone}
-      >
+      <MovingDots
+        {...{ frame, tone }}
+        items={data.requests?.filter((request) => request.group === group.name && share > 0)}
+        hops={0.5}
+        route={(way, { event }) =>
+          shift(getCurvePoint(from, to, way), half * 0.7 * Math.sin(event))
+        }
+        radius={3.5}
+      />
+      <Title x={to.x - 8} y={to.y + side * (half + 14) + 5} anchor="end" size={17} ink={tone}>
         {`${Math.round(share * 100)}%`}
-      </Label>
+      </Title>
       <Cell {...box} radius={8} tone={tone} state={isRunning ? 'normal' : 'missing'} />
-      <Label x={left} y={box.y + 25} size={18} isBold ink={tone} maxWidth={60}>
+      <Title x={left} y={box.y + 25} size={18} ink={tone} maxWidth={60}>
         {group.name}
-      </Label>
-      <Label x={left + measureText(group.name, { size: 18 }) + 8} y={box.y + 25} size={14} isBold>
+      </Title>
+      <Title x={left + measureText(group.name, { size: 18 }) + 8} y={box.y + 25}>
         {group.detail ?? ''}
-      </Label>
+      </Title>
       {members.slice(-2).map(({ name }, i) => {
         const outage = frame.getOutage(name)
         const isDown = outage === 'crash' || (outage === 'gone' && shares.has(name))
         const width = (box.width - 30) / 2
         const chip = { x: left + i * (width + 6), y: box.y + 34, width, height: 22 }
-        const state = isDown ? 'violation' : outage === null ? 'normal' : 'missing'
+        const fault = isDown ? t('figure.down') : describeFault(frame, name)
         return (
           <g key={name} data-machine={name}>
-            <Cell {...chip} radius={6} tone={isDown ? 'failure' : 'context'} state={state} />
-            <Label x={chip.x + width / 2} y={chip.y + 15.5} anchor="middle" maxWidth={width - 4}>
-              {isDown ? t('figure.down') : name.replace('#', ' ')}
-            </Label>
+            <TextCell
+              {...chip}
+              radius={6}
+              tone={fault ? 'failure' : 'context'}
+              state={isDown ? 'violation' : fault || outage === null ? 'normal' : 'missing'}
+              text={fault ?? formatInstance(name)}
+            />
           </g>
         )
       })}
-      {sent.slice(-capacity).map((request, i) => (
-        <RequestDot
-          key={request.event}
-          event={request.event}
-          x={left + 6 + (i % columns) * 14}
-          y={box.y + 71 + Math.floor(i / columns) * 14}
-          radius={4.5}
-          tone={tone}
-          state={getDotState(request, frame)}
-        />
-      ))}
+      <DotPile
+        {...{ frame, tone }}
+        items={sent.slice(-fitDotGrid(pile, 0, 14).capacity)}
+        box={pile}
+        side="top"
+        maxPitch={14}
+        radius={4.5}
+        getStyle={(request) => ({ state: getDotState(request, frame) })}
+      />
       <Label x={left} y={box.y + box.height - 30} size={14} ink="strong">
         {t('splitFigure.requests', { count: sent.length })}
       </Label>
-      <Label
-        x={left}
-        y={box.y + box.height - 11}
-        size={14}
-        ink={percent > 3 ? 'failure' : 'normal'}
-      >
+      <Label x={left} y={box.y + box.height - 11} size={14} isFailure={percent > 3}>
         {t('splitFigure.failedShare', {
           count: failed,
           percent: Number(percent.toFixed(percent < 10 ? 1 : 0)),

@@ -2,10 +2,19 @@
 import type { SplitData, SplitRequest, SplitRoute } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import type { DrawingProps, Frame } from '../../frame.ts'
+import { Placeholder, RowCell } from '../../parts/cells.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import { type Box, Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { MovingDots } from '../../parts/dots.tsx'
+import {
+  type Box,
+  getCurvePath,
+  getCurvePoint,
+  getPointAlong,
+  getRoundedPath,
+  type Point,
+} from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { Meter, RequestDot } from '../../parts/shapes.tsx'
 import { measureHistory } from './SplitHistory.tsx'
 import { findLatest, getLifeLeft, getMaxTargets, type PathState } from './split-state.ts'
 
@@ -26,50 +35,18 @@ export const listMessages = (data: SplitData, frame: Frame, peer: string) =>
 
 /** An entry of a table. It has stripes if it is stale, and only an outline if it is missing. */
 export function Entry(props: Box & { route: SplitRoute | undefined; isStale?: boolean }) {
-  const { route, isStale, x, y, width, height } = props
-  const box = { x, y, width, height }
-  const baseline = y + height / 2 + 4.5
-  if (route === undefined)
-    return (
-      <>
-        <Cell {...box} tone="context" state="missing" />
-        <Label x={x + 8} y={baseline} ink="faint">
-          {t('splitFigure.noEntry')}
-        </Label>
-      </>
-    )
-  const { label = route.key, detail } = route
-  const room = width - 20 - measureText(label, { isMono: true })
-  return (
-    <>
-      <Cell
-        event={route.event}
-        {...box}
-        state={isStale ? 'violation' : 'normal'}
-        tone={isStale ? 'failure' : 'subject'}
-      />
-      <Label x={x + 8} y={baseline} isMono ink="strong" maxWidth={width - 12}>
-        {label}
-      </Label>
-      {detail !== undefined && room > 20 && (
-        <Label x={x + width - 6} y={baseline} anchor="end" maxWidth={room}>
-          {detail}
-        </Label>
-      )}
-    </>
-  )
+  const { route, isStale, ...box } = props
+  if (route === undefined) return <Placeholder {...box} text={t('splitFigure.noEntry')} />
+  const { event, label: text = route.key, detail: note } = route
+  const style = isStale && ({ tone: 'failure', state: 'violation' } as const)
+  const texts = { text, note, ink: 'strong', noteStyle: { ink: 'normal' } } as const
+  return <RowCell {...box} {...style} {...texts} event={event} isMono />
 }
 
 /** A bar that drains until an entry expires. */
 export function LifeBar({ route, frame, ...box }: Box & { route: SplitRoute; frame: Frame }) {
   const left = getLifeLeft(route, frame)
-  if (left === undefined) return null
-  return (
-    <>
-      <rect {...box} rx={2} fill="var(--line)" />
-      <rect {...box} rx={2} width={box.width * left} fill={tones.cost.line} />
-    </>
-  )
+  return left !== undefined && <Meter {...box} share={left} fill={tones.cost.line} />
 }
 
 export function formatLifeLeft({ expiresMs }: SplitRoute, { nowMs }: Frame): string {
@@ -134,27 +111,22 @@ export function Flow(props: FlowProps) {
 export function MessageLine(props: DrawingProps<SplitData> & { peer: string; points: Point[] }) {
   const { data, frame, peer, points } = props
   const isFailing = listMessages(data, frame, peer).at(-1)?.isFailure
-  const getPoint = (share: number) => {
-    const position = share * (points.length - 1)
-    const [from, to] = [points[Math.floor(position)]!, points[Math.ceil(position)]!]
-    const rest = position % 1
-    return { x: from.x + (to.x - from.x) * rest, y: from.y + (to.y - from.y) * rest }
-  }
   return (
     <>
-      <path
-        d={`M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`}
-        stroke={tones[isFailing ? 'failure' : 'context'].line}
-        strokeWidth={1.25}
-        strokeDasharray="4 3"
+      <Stroke
+        d={getRoundedPath(points)}
+        tone={isFailing ? 'failure' : 'context'}
+        width={1.25}
+        isDashed
       />
-      {data.messages?.map(({ event, peer: name, isFailure }) => {
-        const way = name === peer && !isFailure ? frame.approach(event, 0.4) : 0
-        if (way === 0 || way === 1) return null
-        return (
-          <RequestDot key={event} event={event} {...getPoint(way)} radius={3.5} tone="context" />
-        )
-      })}
+      <MovingDots
+        frame={frame}
+        items={data.messages?.filter((message) => message.peer === peer && !message.isFailure)}
+        hops={0.4}
+        route={(share) => getPointAlong(points, share)}
+        radius={3.5}
+        tone="context"
+      />
     </>
   )
 }

@@ -4,9 +4,11 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { sortNames } from '../../../../workspace/current-run/view-records.ts'
 import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import { type Box, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { MovingDots } from '../../parts/dots.tsx'
+import { type Box, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { Ribbon } from '../../parts/lines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { measureHistory, SplitHistory } from './SplitHistory.tsx'
 import { SplitRouterBox } from './SplitRouterBox.tsx'
 import { Retries, Store } from './SplitSides.tsx'
@@ -69,9 +71,9 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
               strokeWidth={isLive ? 2.5 : 1}
               strokeDasharray={exists ? undefined : '4 3'}
             />
-            <Label x={box.x + 12} y={box.y + 18} size={14} isBold ink={group.color} maxWidth={130}>
+            <Title x={box.x + 12} y={box.y + 18} ink={group.color} maxWidth={130}>
               {[group.name, group.detail].filter(Boolean).join(' · ')}
-            </Label>
+            </Title>
             <Label x={box.x + box.width - 12} y={box.y + 18} anchor="end" isBold={isLive}>
               {t(`splitFigure.${status}`)}
             </Label>
@@ -81,6 +83,9 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
       {routers.map((router, i) => {
         const y = routersTop + i * routerPitch
         const box = { x: marginPx, y, width: 144, height: routerPitch - 6 }
+        const sent = data.requests?.filter(
+          ({ previous, router: sender = routers[0]!.name }) => sender === router.name && !previous,
+        )
         return (
           <g key={router.name}>
             {[...boxes].map(([name, { x, y: top, height }], n) => {
@@ -91,28 +96,14 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
               const share = routed[i]!.get(name) ?? 0
               return (
                 <g key={name}>
-                  <path
-                    d={getCurvePath(from, to)}
-                    stroke={tones[tone].line}
-                    strokeWidth={clamp(share * 44, 0, 16)}
-                    strokeLinecap="butt"
-                    opacity={0.35}
+                  <Ribbon d={getCurvePath(from, to)} tone={tone} width={clamp(share * 44, 0, 16)} />
+                  <MovingDots
+                    frame={frame}
+                    items={sent?.filter(({ target }) => target === name && share > 0)}
+                    hops={0.5}
+                    route={(way) => getCurvePoint(from, to, way)}
+                    getStyle={({ group }) => ({ tone: getTone(data, group) })}
                   />
-                  {data.requests?.map((request) => {
-                    const { event, target, previous, router: sender = routers[0]!.name } = request
-                    const isOwn = target === name && sender === router.name && !previous
-                    const way = isOwn && share > 0 ? frame.approach(event, 0.5) : 0
-                    if (way === 0 || way === 1) return null
-                    const point = getCurvePoint(from, to, way)
-                    return (
-                      <RequestDot
-                        key={event}
-                        event={event}
-                        {...point}
-                        tone={getTone(data, request.group)}
-                      />
-                    )
-                  })}
                 </g>
               )
             })}
@@ -129,9 +120,9 @@ export function InstancesLayout({ data, frame }: DrawingProps<SplitData>) {
         const target = targets.get(name)
         return target && <SplitTargetBox key={name} {...{ data, frame, target, box }} />
       })}
-      <Label x={marginPx} y={58} size={14} isBold maxWidth={area.x - marginPx - 30}>
+      <Title x={marginPx} y={58} maxWidth={area.x - marginPx - 30}>
         {data.marks?.findLast(({ event }) => frame.has(event))?.text ?? ''}
-      </Label>
+      </Title>
       <Highlight frame={frame} part="targets" {...area} x={area.x - 6} width={area.width + 12} />
       <SplitHistory data={data} frame={frame} names={names} top={historyTop} />
     </>

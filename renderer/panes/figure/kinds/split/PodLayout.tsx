@@ -2,8 +2,12 @@
 import type { SplitData, SplitTarget } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Ribbon } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
 import { Label, wrapText } from '../../parts/text.tsx'
 import { arrangeTargets, Entry, Flow, listMessages, MessageLine } from './DirectoryParts.tsx'
 import { SplitHistory } from './SplitHistory.tsx'
@@ -63,21 +67,18 @@ export function PodLayout({ data, frame }: DrawingProps<SplitData>) {
           </Label>
         </>
       )}
-      <InstanceBox {...caller} frame={frame} name={service.name}>
-        {wrapText(service.title ?? '', 100, 4).map((line, i) => (
-          <Label key={line} x={caller.x + 12} y={caller.y + 45 + 18 * i} maxWidth={102}>
-            {line}
-          </Label>
-        ))}
-      </InstanceBox>
+      <InstanceBox
+        {...caller}
+        frame={frame}
+        name={service.name}
+        lines={wrapText(service.title ?? '', 100, 4)}
+      />
       {proxy && (
         <>
-          <path
+          <Ribbon
             d={`M${caller.x + caller.width} ${linkY}H${x}`}
-            stroke={tones[isCut ? 'failure' : 'subject'].line}
-            strokeWidth={16}
-            strokeLinecap="butt"
-            opacity={0.35}
+            tone={isCut ? 'failure' : 'subject'}
+            width={16}
           />
           <Label x={(caller.x + caller.width + x) / 2} y={linkY - 15} anchor="middle">
             {t('splitFigure.localhost')}
@@ -137,22 +138,11 @@ function Shard(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box 
     request.target === target.name && frame.has(request.endEvent) ? (request.error ?? []) : [],
   )
   const error = errors.at(-1)
+  const row = { y: box.y + 35, width: 22, height: 24 }
   return (
     <InstanceBox {...box} frame={frame} name={target.name} note={target.detail ?? ''}>
       {target.rows?.slice(0, 8).map((key, i) => (
-        <g key={key}>
-          <Cell x={box.x + 12 + 25 * i} y={box.y + 35} width={22} height={24} />
-          <Label
-            x={box.x + 23 + 25 * i}
-            y={box.y + 51.5}
-            anchor="middle"
-            isMono
-            ink="strong"
-            maxWidth={20}
-          >
-            {key}
-          </Label>
-        </g>
+        <TextCell key={key} {...row} x={box.x + 12 + 25 * i} text={key} isMono />
       ))}
       {error !== undefined && (
         <Label x={box.x + 12} y={box.y + 80} isBold maxWidth={box.width - 20}>

@@ -2,10 +2,13 @@
 import type { SplitData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, drawingSize, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { Placeholder, TextCell } from '../../parts/cells.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
 import { arrangeTargets, Flow, LifeBar, listMessages } from './DirectoryParts.tsx'
 import { SplitHistory } from './SplitHistory.tsx'
 import { SplitTargetBox } from './SplitTargetBox.tsx'
@@ -44,30 +47,16 @@ export function RegionsLayout({ data, frame }: DrawingProps<SplitData>) {
         return (
           <g key={name}>
             {answer && (
-              <>
-                <Cell
-                  {...column}
-                  y={strip.y + 32}
-                  height={24}
-                  tone={getTone(data, answer.targets[0])}
-                />
-                <Label
-                  x={getMiddle(i)}
-                  y={strip.y + 48.5}
-                  anchor="middle"
-                  isMono
-                  ink="strong"
-                  maxWidth={column.width - 8}
-                >
-                  {answer.label ?? ''}
-                </Label>
-              </>
+              <TextCell
+                {...column}
+                y={strip.y + 32}
+                height={24}
+                tone={getTone(data, answer.targets[0])}
+                text={answer.label ?? ''}
+                isMono
+              />
             )}
-            <path
-              d={`M${getMiddle(i)} ${strip.y + strip.height}V${city.y}`}
-              stroke={tones.context.line}
-              strokeDasharray="4 3"
-            />
+            <Stroke d={`M${getMiddle(i)} ${strip.y + strip.height}V${city.y}`} isDashed />
             {names.map((target, n) => {
               const requests = own.filter((request) => request.target === target)
               const count = recent.filter((request) => request.target === target).length
@@ -148,10 +137,10 @@ function City({ data, frame, name, box }: DrawingProps<SplitData> & { name: stri
   const time = last?.outcome ? t('splitFigure.dots.failed') : formatMs(Math.round(latencyMs ?? 0))
   return (
     <>
-      <rect {...box} rx={16} fill="var(--paper)" stroke={tones.context.line} strokeWidth={1.25} />
-      <Label x={box.x + 10} y={box.y + 21} size={14} isBold maxWidth={80}>
+      <Cell {...box} radius={16} tone="context" state="hollow" />
+      <Title x={box.x + 10} y={box.y + 21} maxWidth={80}>
         {name}
-      </Label>
+      </Title>
       {last && (
         <Label
           x={box.x + box.width - 10}
@@ -170,20 +159,11 @@ function City({ data, frame, name, box }: DrawingProps<SplitData> & { name: stri
         const key = route?.key ?? i
         const cell = { x: box.x + 8 + i * pitch, y: box.y + 46, width: pitch - 2, height: 20 }
         if (route === undefined || getLifeLeft(route, frame) === 0)
-          return <Cell key={key} {...cell} tone="context" state="missing" />
+          return <Placeholder key={key} {...cell} />
+        const tone = getTone(data, route.targets[0])
         return (
           <g key={key}>
-            <Cell event={route.event} {...cell} tone={getTone(data, route.targets[0])} />
-            <Label
-              x={cell.x + cell.width / 2}
-              y={cell.y + 14.5}
-              anchor="middle"
-              isMono
-              ink="strong"
-              maxWidth={cell.width}
-            >
-              {route.label ?? ''}
-            </Label>
+            <TextCell event={route.event} {...cell} tone={tone} text={route.label ?? ''} isMono />
             <LifeBar {...{ route, frame }} {...cell} y={cell.y + 22} height={4} />
           </g>
         )

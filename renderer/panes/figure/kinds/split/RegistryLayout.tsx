@@ -2,7 +2,8 @@
 import type { SplitData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
-import { Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 import {
   arrangeTargets,
@@ -59,7 +60,7 @@ export function RegistryLayout({ data, frame }: DrawingProps<SplitData>) {
         x={frame.width / 2}
         y={lookupY - 9}
         anchor="middle"
-        ink={lookup?.isFailure ? 'failure' : 'normal'}
+        isFailure={lookup?.isFailure}
         maxWidth={320}
       >
         {lookup?.text ?? ''}

@@ -2,12 +2,16 @@
 import type { SplitData, SplitGauge } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { ScaleLabel } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
+import { TrackDot } from '../../parts/dots.tsx'
 import { Legend } from '../../parts/Legend.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { listPastOutages } from '../../parts/outages.ts'
 import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
+import { getElapsedSpan, OutageBars, TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { getDotState, getTone, isHarmed, listSent, packRows } from './split-state.ts'
 
 const marksPx = 26
@@ -53,11 +57,7 @@ export function SplitHistory(props: DrawingProps<SplitData> & { names: string[];
         if (fits) freeX = left + width + 8
         return (
           <g key={`${event} ${text}`}>
-            <path
-              d={`M${x} ${top - 6}V${data.gauge ? bottom : axisY}`}
-              stroke="var(--line2)"
-              strokeDasharray="2 3"
-            />
+            <Stroke d={`M${x} ${top - 6}V${data.gauge ? bottom : axisY}`} isDashed />
             {fits && (
               <Label x={left} y={top - 11} ink="strong">
                 {text}
@@ -89,8 +89,9 @@ function Bars({ data, frame, top, bottom }: TrackProps) {
     ({ event, endEvent }) =>
       run.getMs(endEvent) >= period.fromMs && run.getMs(event) <= period.toMs,
   )
-  const getX = (event: number | undefined) => frame.getX(run.getMs(event))
-  const rows = packRows(requests.map(({ event, endEvent }) => [getX(event), getX(endEvent) + 5]))
+  const rows = packRows(
+    requests.map(({ event, endEvent }) => [frame.getEventX(event), frame.getEventX(endEvent) + 5]),
+  )
   const pitch = Math.min(9, (bottom - top) / (Math.max(0, ...rows) + 1))
   return (
     <>
@@ -103,14 +104,14 @@ function Bars({ data, frame, top, bottom }: TrackProps) {
         const { event, endEvent, group, outcome } = request
         if (!frame.has(event)) return null
         const y = bottom - (rows[i]! + 0.5) * pitch
-        const endX = frame.has(endEvent) ? getX(endEvent) : frame.getX(frame.nowMs)
+        const endX = frame.has(endEvent) ? frame.getEventX(endEvent) : frame.getX(frame.nowMs)
         const isFailed = isHarmed(request, frame)
         return (
           <g key={event} data-event={event}>
-            <path
-              d={`M${getX(event)} ${y}H${endX}`}
-              stroke={tones[isFailed ? 'failure' : getTone(data, group)].line}
-              strokeWidth={Math.max(1, pitch * 0.5)}
+            <Stroke
+              d={`M${frame.getEventX(event)} ${y}H${endX}`}
+              tone={isFailed ? 'failure' : getTone(data, group)}
+              width={Math.max(1, pitch * 0.5)}
               opacity={isFailed || outcome === 'retried' ? 0.45 : 0.8}
             />
             {isFailed && (
@@ -126,24 +127,18 @@ function Bars({ data, frame, top, bottom }: TrackProps) {
 /** The versions that an instance ran, its outages, and the outcome of each request to it. */
 function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string; y: number }) {
   const { run } = frame
-  const getX = (event: number | undefined) =>
-    frame.getX(frame.has(event) ? run.getMs(event) : frame.nowMs)
-  const getBox = (from: number, to: number | undefined) => {
-    const height = getLanePitch(frame) - 3
-    return { x: getX(from), y: y - height / 2, width: getX(to) - getX(from), height }
-  }
+  const height = getLanePitch(frame) - 3
+  const band = { y: y - height / 2, height }
+  const getBox = (from: number, to?: number) => ({ ...getElapsedSpan(frame, from, to), ...band })
   const own = data.targets?.filter((target) => target.name === name && frame.has(target.event))
   // Failures are drawn last, so that other requests do not cover them.
   const requests = listMarked(data, frame)
     .filter(({ target }) => target === name)
     .sort((a, b) => Number(isHarmed(a, frame)) - Number(isHarmed(b, frame)))
-  const outages = run
-    .listOutages(name)
-    .filter(({ kind, from }) => frame.has(from) && kind !== 'partition' && kind !== 'draining')
   return (
     <>
       <Label x={axisLeftPx - 10} y={y + 4.5} anchor="end" maxWidth={140} machine={name}>
-        {name.replace('#', ' ')}
+        {formatInstance(name)}
       </Label>
       {own?.map(({ event, group, fault }, i) => {
         const box = getBox(event, own[i + 1]?.event)
@@ -151,27 +146,27 @@ function Lane({ data, frame, name, y }: DrawingProps<SplitData> & { name: string
           return <Cell key={event} event={event} {...box} tone="failure" state="stale" />
         return <rect key={event} {...box} fill={tones[getTone(data, group)].line} opacity={0.22} />
       })}
-      {outages.map(({ kind, from, to }) => {
-        const box = getBox(from, to)
-        if (kind === 'gone' || kind === 'starting')
-          return <rect key={`${kind} ${from}`} {...box} fill="var(--paper)" />
-        return (
-          box.width > 0 && <Cell key={`${kind} ${from}`} {...box} tone="failure" state="stale" />
-        )
-      })}
+      <OutageBars
+        frame={frame}
+        machine={name}
+        {...band}
+        kinds={['crash', 'pause', 'slow']}
+        isClear={() => false}
+      />
+      {listPastOutages(frame, name, ['gone', 'starting']).map(({ from, to }) => (
+        <rect key={from} {...getBox(from, to)} fill="var(--paper)" />
+      ))}
       {requests.map((request) => {
         const { event, endEvent, group } = request
         if (!frame.has(endEvent) || run.getMs(endEvent) < frame.period.fromMs) return null
         return (
-          <RequestDot
+          <TrackDot
             key={event}
-            event={event}
-            x={getX(endEvent)}
-            y={y}
+            {...{ frame, event, y }}
+            at={endEvent}
             radius={isHarmed(request, frame) ? 4.5 : 3}
             tone={getTone(data, group)}
             state={getDotState(request, frame)}
-            isFocus={frame.isFocus(event)}
           />
         )
       })}
@@ -188,8 +183,8 @@ function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: nu
   const limit = gauge.limits[0]?.value ?? 0
   const paths = { subject: '', failure: '' }
   for (const [i, { event, value }] of points.entries()) {
-    const x = frame.getX(frame.run.getMs(event))
-    const endX = frame.getX(Math.min(frame.nowMs, frame.run.getMs(points[i + 1]?.event)))
+    const x = frame.getEventX(event)
+    const endX = frame.getElapsedX(points[i + 1]?.event)
     const fromY = getY(points[i - 1]?.value ?? value)
     if (endX > axisLeftPx)
       paths[value < limit ? 'failure' : 'subject'] += `M${x} ${fromY}V${getY(value)}H${endX}`
@@ -197,24 +192,16 @@ function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: nu
   const current = points.at(-1)?.value
   return (
     <>
-      <Label x={marginPx} y={top + 30} size={14} isBold maxWidth={140}>
+      <Title x={marginPx} y={top + 30} maxWidth={140}>
         {gauge.name}
-      </Label>
+      </Title>
       {current !== undefined && (
-        <Label
-          x={marginPx}
-          y={top + 58}
-          size={24}
-          isBold
-          ink={current < limit ? 'failure' : 'strong'}
-        >
+        <Title x={marginPx} y={top + 58} size={24} isFailure={current < limit}>
           {`${Math.round(current)}%`}
-        </Label>
+        </Title>
       )}
       {[100, lowest].map((value) => (
-        <Label key={value} x={axisLeftPx - 8} y={getY(value) + 4} anchor="end" ink="faint">
-          {`${value}%`}
-        </Label>
+        <ScaleLabel key={value} y={getY(value)} text={`${value}%`} />
       ))}
       {gauge.limits.map(({ label, value }, i) => {
         if (value < lowest) return null
@@ -237,8 +224,8 @@ function Gauge(props: { gauge: SplitGauge; frame: Frame; top: number; bottom: nu
           </g>
         )
       })}
-      <path d={paths.subject} stroke={tones.subject.line} strokeWidth={2.5} />
-      <path d={paths.failure} stroke={tones.failure.line} strokeWidth={2.5} />
+      <Stroke d={paths.subject} tone="subject" width={2.5} />
+      <Stroke d={paths.failure} tone="failure" width={2.5} />
     </>
   )
 }

@@ -1,9 +1,11 @@
 /** A router with the entries of its table. */
 import type { SplitData, SplitRouter } from '../../../../../app/sdk/orrery.d.ts'
 import type { DrawingProps } from '../../frame.ts'
+import { RowCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { Label, wrapText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { wrapText } from '../../parts/text.tsx'
 import { findLatest, getLifeLeft, getTone, listRoutes } from './split-state.ts'
 
 export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitRouter; box: Box }) {
@@ -15,12 +17,7 @@ export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitR
     .slice(0, Math.max(0, Math.floor((box.height - top - 4) / 30)))
   const targets = findLatest(data.targets, frame, ({ name }) => name)
   return (
-    <InstanceBox {...box} frame={frame} name={router.name}>
-      {lines.map((line, i) => (
-        <Label key={line} x={box.x + 12} y={box.y + 44 + 18 * i} maxWidth={box.width - 16}>
-          {line}
-        </Label>
-      ))}
+    <InstanceBox {...box} frame={frame} name={router.name} lines={lines}>
       {entries.map((route, i) => {
         const {
           key,
@@ -32,11 +29,13 @@ export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitR
         const tone = getTone(data, targets.get(first)?.group)
         return (
           <g key={key}>
-            <Cell
+            <RowCell
               event={route.event}
               {...cell}
               tone={tone}
               state={left === 0 ? 'stale' : 'normal'}
+              text={label}
+              isMono
             />
             <rect
               {...cell}
@@ -45,9 +44,6 @@ export function SplitRouterBox(props: DrawingProps<SplitData> & { router: SplitR
               height={3}
               fill={tones.cost.line}
             />
-            <Label x={cell.x + 8} y={cell.y + 17} isMono ink="strong" maxWidth={cell.width - 12}>
-              {label}
-            </Label>
           </g>
         )
       })}

@@ -2,10 +2,11 @@
 import type { SplitData, SplitRequest } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { getCurvePath } from '../../parts/geometry.ts'
-import { ArrowHead, type Box, Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { type Box, getCurvePath } from '../../parts/geometry.ts'
+import { ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { formatInstance, Label, Title } from '../../parts/text.tsx'
 import { findLatest, getTone, isHarmed, listSent } from './split-state.ts'
 
 type SideProps = DrawingProps<SplitData> & { boxes: ReadonlyMap<string, Box>; area: Box }
@@ -23,34 +24,28 @@ export function Store({ data, frame, boxes, area }: SideProps) {
   const running = [...findLatest(data.targets, frame, ({ name }) => name).values()].filter(
     ({ name }) => boxes.has(name) && !['gone', 'starting'].includes(frame.getOutage(name) ?? ''),
   )
-  const outage = frame.getOutage('database/main')
   return (
     <>
-      <Cell
-        {...box}
-        tone="context"
-        radius={8}
-        state={outage === 'crash' ? 'violation' : 'normal'}
-      />
-      <Label x={x + 10} y={box.y + 23} size={14} isBold maxWidth={width - 16}>
+      <MachineOutline {...box} frame={frame} name="database/main" />
+      <Title x={x + 10} y={box.y + 23} maxWidth={width - 16}>
         {data.store?.name ?? ''}
-      </Label>
+      </Title>
       {running.map(({ name, group, reads, writes }) => {
         const from = getRightEdge(boxes.get(name)!)
         const tone = getTone(data, group)
         if (reads === undefined && writes === undefined) {
           const path = getCurvePath(from, { x, y: box.y + height / 2 })
-          return <path key={name} d={path} stroke={tones[tone].line} opacity={0.6} />
+          return <Stroke key={name} d={path} tone={tone} opacity={0.6} />
         }
         return fields.map((field, i) => {
           const isRead = reads?.includes(field.name)
           if (!isRead && !writes?.includes(field.name)) return null
           return (
-            <path
+            <Stroke
               key={`${name} ${field.name}`}
               d={getCurvePath(from, { x: x + 8, y: getY(i) + 24 })}
-              stroke={tones[field.state === 'missing' ? 'failure' : tone].line}
-              strokeWidth={isRead ? 2.5 : 1}
+              tone={field.state === 'missing' ? 'failure' : tone}
+              width={isRead ? 2.5 : 1}
             />
           )
         })
@@ -109,16 +104,16 @@ export function Retries({ data, frame, boxes, area }: SideProps) {
     rows.add(last.previous)
     return (
       <g key={key}>
-        <path
+        <Stroke
           d={`M${from.x} ${from.y + gap}C${from.x + bend} ${from.y + gap} ${to.x + bend} ${to.y - gap} ${to.x + 8} ${to.y - gap}`}
-          stroke={tones[tone].line}
-          strokeWidth={2.5}
+          tone={tone}
+          width={2.5}
         />
         <ArrowHead x={to.x + 1} y={to.y - gap} angle={180} tone={tone} />
         {isLabeled && (
           <>
             <Label x={textX} y={from.y + gap} maxWidth={frame.width - textX - 4}>
-              {t('splitFigure.retriedOn', { name: last.target!.replace('#', ' ') })}
+              {t('splitFigure.retriedOn', { name: formatInstance(last.target!) })}
             </Label>
             {isFailing && (
               <>

@@ -2,9 +2,10 @@
 import type { SplitData, SplitTarget } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps } from '../../frame.ts'
-import { describeOutage } from '../../parts/outage-words.ts'
-import { type Box, Cell, RequestDot } from '../../parts/shapes.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { describeFault } from '../../parts/outages.ts'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { getTone, listSent } from './split-state.ts'
 
 export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitTarget; box: Box }) {
@@ -29,10 +30,11 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
     draining: t('splitFigure.draining'),
     gone: t('splitFigure.stopped'),
   }
-  const isFaulty = outage === 'crash' || outage === 'pause' || outage === 'slow'
+  const fault = target.fault ?? describeFault(frame, target.name)
+  const isFaulty = fault !== undefined
   const isAbsent = outage === 'gone' || outage === 'starting'
   const note = [
-    target.fault ?? describeOutage(outage) ?? statuses[outage ?? ''],
+    fault ?? statuses[outage ?? ''],
     failed > 0 && t('splitFigure.failed', { count: failed }),
     wrong > 0 && t('splitFigure.wrong', { count: wrong }),
   ]
@@ -41,7 +43,7 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
   const hasDetail = box.height >= 44 && (target.detail !== undefined || !data.gauge)
   const y = box.y + box.height / 2 + (hasDetail ? -4 : 5)
   const version = data.hasFrames || target.group === target.name ? '' : (target.group ?? '')
-  const title = target.name.replace('#', ' ')
+  const title = formatInstance(target.name)
   const titleX = box.x + 12 + (version === '' ? 0 : measureText(version, { size: 18 }) + 8)
   const dotsX = titleX + measureText(title, { size: 14 }) + 14
   const noteWidth = Math.min(measureText(note, { isBold: true }), box.x + box.width - dotsX)
@@ -58,12 +60,12 @@ export function SplitTargetBox(props: DrawingProps<SplitData> & { target: SplitT
         tone={isFaulty ? 'failure' : isAbsent ? 'context' : tone}
         state={outage === 'crash' ? 'stale' : isAbsent ? 'missing' : 'normal'}
       />
-      <Label x={box.x + 12} y={y + 1} size={18} isBold ink={isAbsent ? 'faint' : tone}>
+      <Title x={box.x + 12} y={y + 1} size={18} ink={isAbsent ? 'faint' : tone}>
         {version}
-      </Label>
-      <Label x={titleX} y={y} size={14} isBold ink={isAbsent ? 'faint' : 'strong'}>
+      </Title>
+      <Title x={titleX} y={y} ink={isAbsent ? 'faint' : 'strong'}>
         {title}
-      </Label>
+      </Title>
       {shown.map(({ event }, i) => (
         <RequestDot
           key={event}

@@ -4,6 +4,7 @@ import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
+import { Stroke } from '../../parts/lines.tsx'
 import { RequestDot } from '../../parts/shapes.tsx'
 import { Label } from '../../parts/text.tsx'
 
@@ -59,10 +60,10 @@ export function TestsLayout({ data: { scores = [] }, frame }: DrawingProps<Split
           const path = points.map((point) => `L${getX(point.size)} ${getY(point.score)}`).join('')
           return (
             <g key={test}>
-              <path
+              <Stroke
                 d={`M${left} ${getY(0)}${path}`}
-                stroke={tones[tone].line}
-                strokeWidth={width}
+                tone={tone}
+                width={width}
                 opacity={opacity}
               />
               {hasWinner && (
@@ -83,7 +84,7 @@ export function TestsLayout({ data: { scores = [] }, frame }: DrawingProps<Split
         maxWidth={180}
         items={styles.map(({ tone, text }) => ({ text, line: tones[tone].line }))}
       />
-      <path d={`M${left} ${bottom}H${right}`} stroke="var(--line2)" />
+      <Stroke d={`M${left} ${bottom}H${right}`} />
       {(['start', 'middle', 'end'] as const).map((anchor, i) => (
         <Label key={anchor} x={getX((maxSize * i) / 2)} y={bottom + 19} anchor={anchor} ink="faint">
           {t('splitFigure.visitors', { count: Math.round((maxSize * i) / 2) })}

@@ -1,7 +1,7 @@
 /** Routing tables send requests to instances. Each layout draws one aspect of that. */
 import type { SplitData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { type FigureKind, marginPx } from '../../frame.ts'
+import type { FigureKind } from '../../frame.ts'
 import { BigNumber } from '../../parts/text.tsx'
 import { CachesLayout } from './CachesLayout.tsx'
 import { ClientsLayout } from './ClientsLayout.tsx'
@@ -30,9 +30,7 @@ export const split: FigureKind<SplitData> = {
       <>
         <Layout data={data} frame={frame} />
         <BigNumber
-          x={marginPx}
-          y={34}
-          value={String(count)}
+          value={count}
           label={t('splitFigure.tally', { total, text: data.tally })}
           isFailure={count > (data.tallyLimit ?? 0)}
         />

@@ -7,10 +7,14 @@ import type {
 } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, ease, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { MessagePill, TextCell } from '../../parts/cells.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
+import { centerBox, type Point } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { Arrow, Highlight, InstanceBox, MessagePill, type Point } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Title } from '../../parts/text.tsx'
 import { StepFacts } from './StepFacts.tsx'
 import { chooseWorkflow } from './steps-state.ts'
 
@@ -130,7 +134,7 @@ function Reaction(props: {
   const isNoteLeft = to.x > frame.width * 0.6
   return (
     <>
-      <path d={`M${startX} ${from.y}H${pillX}V${to.y}`} stroke={tones[tone].line} strokeWidth={2} />
+      <Stroke d={`M${startX} ${from.y}H${pillX}V${to.y}`} tone={tone} width={2} />
       {count > 0 && <Arrow from={to} to={{ x: to.x, y: stepY - 13 }} tone={tone} width={2} />}
       <MessagePill event={event} x={pillX} y={to.y} text={topic} tone={tone} />
       {(count > 0 || hasProblem) && (
@@ -143,55 +147,30 @@ function Reaction(props: {
         />
       )}
       {(hasProblem || (count > 1 && !frame.has(endEvent))) && (
-        <Label
+        <Title
           x={to.x + (isNoteLeft ? -1 : 1) * (stepWidthPx / 2 + 10)}
           y={stepY + 5}
           anchor={isNoteLeft ? 'end' : 'start'}
-          size={14}
-          isBold
           ink={hasProblem ? 'failure' : 'normal'}
           maxWidth={frame.width * 0.4}
           hasHalo
         >
           {notes.filter(Boolean).join(', ')}
-        </Label>
+        </Title>
       )}
     </>
   )
 }
 
 /** A step is solid when it is complete. With the tone `failure`, it never started. */
-function Step({
-  x,
-  y,
-  title,
-  tone,
-  isDone,
-}: Point & { title: string; tone: Tone; isDone: boolean }) {
-  const isMissing = tone === 'failure'
+function Step(props: Point & { title: string; tone: Tone; isDone: boolean }) {
+  const { x, y, title, tone, isDone } = props
+  const box = centerBox({ x, y }, stepWidthPx, 26)
+  const state = isDone ? 'solid' : tone === 'failure' ? 'missing' : 'hollow'
   return (
     <>
-      <rect
-        x={x - stepWidthPx / 2}
-        y={y - 13}
-        width={stepWidthPx}
-        height={26}
-        rx={4}
-        fill={isDone ? tones[tone].line : 'var(--paper)'}
-        stroke={tones[tone].line}
-        strokeWidth={1.5}
-        strokeDasharray={isMissing ? '4 3' : undefined}
-      />
-      <Label
-        x={x}
-        y={y + 4.5}
-        anchor="middle"
-        isBold
-        ink={isDone ? 'inverse' : isMissing ? 'failure' : 'strong'}
-        maxWidth={stepWidthPx - 2}
-      >
-        {title}
-      </Label>
+      <rect {...box} fill="var(--paper)" />
+      <TextCell {...box} radius={4} tone={tone} state={state} text={title} isBold />
     </>
   )
 }

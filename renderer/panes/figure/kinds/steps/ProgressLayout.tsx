@@ -2,11 +2,14 @@
 import type { StepsData, Workflow, WorkflowProgress } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { RowCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { Arrow, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { StepMark } from './StepTrack.tsx'
 import { getStepState, type StepState } from './steps-state.ts'
 
@@ -63,17 +66,17 @@ export function ProgressLayout(props: ProgressProps) {
       {steps.map(({ title, detail }, i) => (
         <g key={title}>
           <Arrow from={{ x: getX(i), y: 38 }} to={{ x: getX(i), y: 56 }} />
-          <Label x={getX(i)} y={73} anchor="middle" size={14} isBold maxWidth={pitch}>
+          <Title x={getX(i)} y={73} anchor="middle" maxWidth={pitch}>
             {title}
-          </Label>
+          </Title>
           <Label x={getX(i)} y={90} anchor="middle" maxWidth={pitch + 8}>
             {detail}
           </Label>
         </g>
       ))}
-      <Label x={storeX} y={73} size={14} isBold maxWidth={storeWidthPx}>
+      <Title x={storeX} y={73} maxWidth={storeWidthPx}>
         {progress.store}
-      </Label>
+      </Title>
       {hasCheckpoints && (
         <Legend
           x={storeX}
@@ -102,13 +105,8 @@ export function ProgressLayout(props: ProgressProps) {
   )
 }
 
-function Row({
-  data,
-  frame,
-  progress,
-  workflow,
-  y,
-}: ProgressProps & { workflow: Workflow; y: number }) {
+function Row(props: ProgressProps & { workflow: Workflow; y: number }) {
+  const { data, frame, progress, workflow, y } = props
   const { storeX, pitch, getX } = layOut(frame, workflow.steps.length)
   const isShown = (record: { workflow: string; event: number }) =>
     record.workflow === workflow.name && frame.has(record.event)
@@ -129,12 +127,12 @@ function Row({
         const note = harm?.text ?? describeStep(state, isAbandoned)
         return (
           <g key={workflow.steps[i]!.title}>
-            <path d={`M${left} ${y}H${x - 14}`} stroke="var(--line2)" strokeDasharray="0.5 5" />
+            <Stroke d={`M${left} ${y}H${x - 14}`} isDotted />
             {state.progress > 0 && (
-              <path
+              <Stroke
                 d={`M${left} ${y}H${interpolate(left, x - 18, state.progress)}`}
-                stroke={tones.subject.line}
-                strokeWidth={2.5}
+                tone="subject"
+                width={2.5}
               />
             )}
             {isAbandoned ? (
@@ -170,26 +168,17 @@ function Row({
         )
       })}
       {stored && (
-        <>
-          <Cell
-            event={stored.event}
-            x={storeX}
-            y={y - 14}
-            width={storeWidthPx}
-            height={28}
-            tone={isLost ? 'failure' : 'context'}
-            state={isLost ? 'missing' : 'normal'}
-          />
-          <Label
-            x={storeX + 8}
-            y={y + 5}
-            isMono
-            ink={isLost ? 'failure' : 'strong'}
-            maxWidth={storeWidthPx - 12}
-          >
-            {stored.text}
-          </Label>
-        </>
+        <RowCell
+          event={stored.event}
+          x={storeX}
+          y={y - 14}
+          width={storeWidthPx}
+          height={28}
+          tone={isLost ? 'failure' : 'context'}
+          state={isLost ? 'missing' : 'normal'}
+          text={stored.text}
+          isMono
+        />
       )}
     </>
   )

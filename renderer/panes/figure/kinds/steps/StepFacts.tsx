@@ -1,8 +1,11 @@
 /** One card for each service, with what it has stored for the workflow. */
 import type { StepFact } from '../../../../../app/sdk/orrery.d.ts'
 import { type Frame, marginPx } from '../../frame.ts'
-import { type Box, Cell, InstanceBox } from '../../parts/shapes.tsx'
-import { Label, measureText, wrapText } from '../../parts/text.tsx'
+import { RowCell, TextCell } from '../../parts/cells.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell } from '../../parts/shapes.tsx'
+import { LabelLines, measureText, wrapText } from '../../parts/text.tsx'
 
 const gapPx = 10
 
@@ -39,17 +42,14 @@ export function StepFacts(props: {
             <Row row={fact.row} isFailure={isFailure} slot={slot} />
           )}
         </g>
-        {wrapText(fact.text, slot.width, 2).map((line, n) => (
-          <Label
-            key={line}
-            x={slot.x}
-            y={top + 87 + 17 * n}
-            ink={isFailure ? 'failure' : 'normal'}
-            maxWidth={slot.width + 6}
-          >
-            {line}
-          </Label>
-        ))}
+        <LabelLines
+          x={slot.x}
+          y={top + 87}
+          lines={wrapText(fact.text, slot.width, 2)}
+          pitch={17}
+          isFailure={isFailure}
+          maxWidth={slot.width + 6}
+        />
       </InstanceBox>
     )
   })
@@ -58,38 +58,19 @@ export function StepFacts(props: {
 function Row({ row, isFailure, slot }: { row: StepFact['row']; isFailure: boolean; slot: Box }) {
   if (row === undefined)
     return <Cell {...slot} tone={isFailure ? 'failure' : 'context'} state="missing" />
-  const keyWidth = Math.min(slot.width / 2, measureText(row.key, { isMono: true }))
+  const texts = { text: row.key, note: row.value, noteStyle: { isMono: true, isBold: true } }
   return (
-    <>
-      <Cell {...slot} tone={isFailure ? 'failure' : 'subject'} />
-      <Label x={slot.x + 6} y={slot.y + 21} isMono maxWidth={keyWidth}>
-        {row.key}
-      </Label>
-      <Label
-        x={slot.x + slot.width - 6}
-        y={slot.y + 21}
-        anchor="end"
-        isMono
-        isBold
-        ink={isFailure ? 'failure' : 'strong'}
-        maxWidth={slot.width - keyWidth - 16}
-      >
-        {row.value}
-      </Label>
-    </>
+    <RowCell {...slot} {...texts} tone={isFailure ? 'failure' : 'subject'} ink="normal" isMono />
   )
 }
 
 /** An amount that is divided into parts. A small part is widened until its label fits. */
-function Segments({
-  segments,
-  isFailure,
-  slot,
-}: {
+function Segments(props: {
   segments: NonNullable<StepFact['segments']>
   isFailure: boolean
   slot: Box
 }) {
+  const { segments, isFailure, slot } = props
   const minWidths = segments.map(({ label }) => measureText(label, { isBold: true }) + 8)
   const spare = slot.width - minWidths.reduce((sum, width) => sum + width, 0)
   const total = segments.reduce((sum, { amount }) => sum + Math.abs(amount), 0)
@@ -99,25 +80,8 @@ function Segments({
       minWidths[i]! + spare * (total > 0 ? Math.abs(amount) / total : 1 / segments.length)
     const isHarm = amount < 0 || (isHeld && isFailure)
     right += width
-    return (
-      <g key={label}>
-        <Cell
-          {...slot}
-          x={right - width}
-          width={width}
-          tone={isHarm ? 'failure' : isHeld ? 'subject' : 'cost'}
-        />
-        <Label
-          x={right - width / 2}
-          y={slot.y + 21}
-          anchor="middle"
-          isBold
-          ink={isHarm ? 'failure' : 'strong'}
-          maxWidth={width - 2}
-        >
-          {label}
-        </Label>
-      </g>
-    )
+    const box = { ...slot, x: right - width, width }
+    const tone = isHarm ? 'failure' : isHeld ? 'subject' : 'cost'
+    return <TextCell key={label} {...box} tone={tone} text={label} isBold />
   })
 }

@@ -4,8 +4,10 @@ import { formatTime } from '../../../../../app/trace/text/format-value.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type Frame, interpolate, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { Arrow, ArrowHead, Highlight, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import type { Point } from '../../parts/geometry.ts'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { getStepState, type StepState } from './steps-state.ts'
 
 const radius = 18
@@ -49,12 +51,7 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
         const center = { x: getX(i), anchor: 'middle', maxWidth: pitch - 4 } as const
         return (
           <g key={title}>
-            <path
-              d={`M${left} ${y}H${right}`}
-              stroke="var(--line2)"
-              strokeWidth={1.5}
-              strokeDasharray="0.5 5"
-            />
+            <Stroke d={`M${left} ${y}H${right}`} width={1.5} isDotted />
             {tip > left + 8 && (
               <Arrow from={{ x: left, y }} to={{ x: tip, y }} tone="subject" width={3} />
             )}
@@ -119,12 +116,7 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
         return (
           <g key={i}>
             {!isBelow && (
-              <path
-                d={`M${x} ${y + radius + 5}V${undoY - radius - 4}`}
-                stroke="var(--line2)"
-                strokeWidth={1.5}
-                strokeDasharray="0.5 5"
-              />
+              <Stroke d={`M${x} ${y + radius + 5}V${undoY - radius - 4}`} width={1.5} isDotted />
             )}
             <path
               d={path}
@@ -155,24 +147,18 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
                 <StepMark x={x} y={undoY} state={state} isUndo />
               </g>
             )}
-            <Label
+            <Title
               {...center}
               y={undoY + 38}
               size={15}
-              isBold
               ink={isMissing ? 'failure' : 'other'}
               maxWidth={
                 undos.some((other) => Math.abs(other.i - i) === 1) ? pitch : center.maxWidth
               }
             >
               {undo!}
-            </Label>
-            <Label
-              {...center}
-              y={undoY + 55}
-              ink={isMissing ? 'failure' : 'normal'}
-              maxWidth={pitch}
-            >
+            </Title>
+            <Label {...center} y={undoY + 55} isFailure={isMissing} maxWidth={pitch}>
               {isMissing
                 ? t('stepsFigure.neverSent')
                 : state.status === 'done'
@@ -198,24 +184,25 @@ export function StepTrack({ workflow, attempts, frame, spacing }: TrackProps) {
 }
 
 /** Brackets the consecutive steps that have the same phase. */
-function Phases({
-  workflow: { steps },
-  getX,
-  pitch,
-  y,
-}: {
+function Phases(props: {
   workflow: Workflow
   getX: (step: number) => number
   pitch: number
   y: number
 }) {
+  const {
+    workflow: { steps },
+    getX,
+    pitch,
+    y,
+  } = props
   return steps.map(({ phase, title }, first) => {
     if (phase === undefined || phase === steps[first - 1]?.phase) return null
     const length = [...steps, undefined].slice(first).findIndex((step) => step?.phase !== phase)
     const [left, right] = [getX(first) - pitch / 2 + 8, getX(first + length - 1) + pitch / 2 - 8]
     return (
       <g key={title}>
-        <path d={`M${left} ${y + 5}v-5H${right}v5`} stroke="var(--line2)" />
+        <Stroke d={`M${left} ${y + 5}v-5H${right}v5`} />
         <Label x={(left + right) / 2} y={y - 8} anchor="middle" maxWidth={right - left + 12}>
           {phase}
         </Label>
@@ -224,12 +211,13 @@ function Phases({
   })
 }
 
-export function StepMark({
-  x,
-  y,
-  state: { status },
-  isUndo,
-}: Point & { state: StepState; isUndo?: boolean }) {
+export function StepMark(props: Point & { state: StepState; isUndo?: boolean }) {
+  const {
+    x,
+    y,
+    state: { status },
+    isUndo,
+  } = props
   const { line, fill } = tones[isUndo ? 'other' : 'subject']
   const circle = { cx: x, cy: y, r: radius }
   const symbol = isUndo

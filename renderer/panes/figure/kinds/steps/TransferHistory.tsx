@@ -3,11 +3,14 @@ import type { TransferProtocol, Workflow } from '../../../../../app/sdk/orrery.d
 import type { OutageKind } from '../../../../../app/trace/indexes/outages.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import type { Frame } from '../../frame.ts'
+import { Bar } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { getElapsedSpan, OutageBars, TrackLine } from '../../parts/tracks.tsx'
+import { TrackDot } from '../../parts/dots.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { formatInstance, Label } from '../../parts/text.tsx'
+import { getElapsedSpan, OutageBars, Track } from '../../parts/tracks.tsx'
 
 interface Props {
   readonly transfers: TransferProtocol
@@ -27,21 +30,21 @@ export function TransferHistory(props: Props & { driver: string; top: number }) 
         if (message.workflow !== workflow.name || !frame.has(endEvent)) return null
         const rows = [1, participant === first ? 0 : 2].map((row) => top + 1 + (row + 0.5) * pitch)
         const [from, to] = isFromParticipant ? rows.reverse() : rows
-        const [left, right] = [event, endEvent].map((item) => frame.getX(frame.run.getMs(item)))
+        const [left, right] = [event, endEvent].map((item) => frame.getEventX(item))
         const { line } = tones[isSecondPhase ? 'other' : 'subject']
         return (
           <path key={event} d={`M${left} ${from}L${right} ${to}`} stroke={line} strokeWidth={1.5} />
         )
       })}
       {[first, driver, second].map((name, i) => (
-        <Track key={name} {...props} name={name} y={top + 4 + i * pitch} height={pitch - 6} />
+        <Machine key={name} {...props} name={name} y={top + 4 + i * pitch} height={pitch - 6} />
       ))}
       <TimeAxis frame={frame} top={top} />
     </>
   )
 }
 
-function Track(props: Props & { name: string; driver: string; y: number; height: number }) {
+function Machine(props: Props & { name: string; driver: string; y: number; height: number }) {
   const { transfers, workflow, frame, name, driver, y, height } = props
   const { run } = frame
   const getEndMs = (event: number | undefined) => Math.min(frame.nowMs, run.getMs(event))
@@ -57,7 +60,7 @@ function Track(props: Props & { name: string; driver: string; y: number; height:
   const requests = (transfers.requests ?? [])
     .filter(({ participant, account }) => participant === name && account === states[0]?.account)
     .filter(({ event }) => frame.has(event) && run.getMs(event) >= frame.period.fromMs)
-    .map((request) => ({ ...request, x: frame.getX(run.getMs(request.event)) }))
+    .map((request) => ({ ...request, x: frame.getEventX(request.event) }))
   const labeled = requests.find(({ event }) => frame.isFocus(event)) ?? requests[0]
   const textY = y + height / 2 + 4.5
   const lockText = t('stepsFigure.lockedFor', { time: time ?? '' })
@@ -70,35 +73,27 @@ function Track(props: Props & { name: string; driver: string; y: number; height:
   const isClear = outages.length === 0 && labeled === undefined
   return (
     <>
-      <TrackLabel y={y + height / 2} title={name.replace('#', ' ')} />
-      <TrackLine frame={frame} y={y + height / 2} />
-      {lockSpan && lockSpan.width > 0 && <Cell {...lockSpan} tone="cost" />}
-      {lockSpan && isClear && measureText(lockText) + 10 < lockSpan.width && (
-        <Label x={lockSpan.x + 6} y={textY} ink="strong">
-          {lockText}
-        </Label>
-      )}
-      <OutageBars {...{ frame, name, y, height, kinds }} isClear={() => !labeled} />
+      <Track frame={frame} y={y + height / 2} title={formatInstance(name)} machine={name} />
+      {lockSpan && <Bar {...lockSpan} tone="cost" texts={[isClear && lockText]} />}
+      <OutageBars {...{ frame, y, height, kinds }} machine={name} isClear={() => !labeled} />
       {requests.map(
         ({ event, endEvent, x }) =>
           endEvent !== undefined && (
-            <path
+            <Stroke
               key={event}
               d={`M${x} ${y + height / 2}H${frame.getX(getEndMs(endEvent))}m0 -6v12`}
-              stroke={tones.failure.line}
-              strokeWidth={2}
+              tone="failure"
+              width={2}
             />
           ),
       )}
-      {requests.map(({ event, endEvent, x, isRejected }) => (
-        <RequestDot
+      {requests.map(({ event, endEvent, isRejected }) => (
+        <TrackDot
           key={event}
-          event={event}
-          x={x}
+          {...{ frame, event }}
           y={y + height / 2}
           radius={6}
           state={isRejected ? 'failed' : endEvent === undefined ? 'normal' : 'wrong'}
-          isFocus={frame.isFocus(event)}
         />
       ))}
       {labeled && (
@@ -108,7 +103,7 @@ function Track(props: Props & { name: string; driver: string; y: number; height:
           anchor={labeled.x > frame.width - 260 ? 'end' : 'start'}
           isBold
           hasHalo
-          ink={labeled.isRejected ? 'failure' : 'strong'}
+          isFailure={labeled.isRejected}
           maxWidth={220}
         >
           {labeled.text}

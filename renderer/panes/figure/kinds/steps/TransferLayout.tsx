@@ -8,8 +8,10 @@ import type {
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { type Box, Cell, Highlight, InstanceBox } from '../../parts/shapes.tsx'
-import { formatAmount, Label } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { formatAmount, Label, Title } from '../../parts/text.tsx'
 import { chooseWorkflow } from './steps-state.ts'
 import { TransferHistory } from './TransferHistory.tsx'
 import { TransferMessages } from './TransferMessages.tsx'
@@ -84,9 +86,9 @@ function Driver({ transfers, workflow, frame, name, box }: Props & { name: strin
   return (
     <InstanceBox {...box} frame={frame} name={name}>
       {frame.getOutage(name) === 'crash' && (
-        <Label {...middle} y={box.y + 76} size={19} isBold ink="failure">
+        <Title {...middle} y={box.y + 76} size={19} ink="failure">
           {t('figure.down')}
-        </Label>
+        </Title>
       )}
       {transfers.decisions === undefined ? (
         <Label {...middle} y={row.y + 30}>
@@ -130,9 +132,9 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
       <Label {...middle} y={y - 28} ink={ink}>
         {balance < 0 ? t('stepsFigure.overdrawn', { account }) : account}
       </Label>
-      <Label {...middle} y={y + 4} size={30} isBold ink={ink}>
+      <Title {...middle} y={y + 4} size={30} ink={ink}>
         {formatAmount(transfers.unit, balance)}
-      </Label>
+      </Title>
       {isLocked && (
         <>
           <path
@@ -141,9 +143,9 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
             strokeWidth={2.5}
           />
           <rect x={middle.x - 40} y={y + 25} width={19} height={15} rx={3} fill="var(--cost)" />
-          <Label x={middle.x - 14} y={y + 37} size={14} isBold>
+          <Title x={middle.x - 14} y={y + 37}>
             {t('stepsFigure.locked')}
-          </Label>
+          </Title>
         </>
       )}
       <Cell
@@ -158,21 +160,17 @@ function Participant(props: Props & { account: TransferAccount; box: Box }) {
           : t('stepsFigure.noRecord', { name: workflow.name })}
       </Label>
       {change && (
-        <Label {...middle} y={row.y + 39} size={14} isBold>
+        <Title {...middle} y={row.y + 39}>
           {t('stepsFigure.status', { status: change.status })}
-        </Label>
+        </Title>
       )}
     </InstanceBox>
   )
 }
 
 /** The balances fill a bar from both ends, so a debit without its credit leaves a gap. */
-function Sum({
-  transfers,
-  frame,
-  accounts,
-  y,
-}: Props & { accounts: TransferAccount[]; y: number }) {
+function Sum(props: Props & { accounts: TransferAccount[]; y: number }) {
+  const { transfers, frame, accounts, y } = props
   const [left, right] = accounts as [TransferAccount, TransferAccount]
   const total = left.balance + right.balance
   const difference = left.committed + right.committed
@@ -189,16 +187,15 @@ function Sum({
   })
   return (
     <>
-      <Label
+      <Title
         x={frame.width / 2}
         y={y - 13}
         anchor="middle"
         size={20}
-        isBold
         ink={difference === 0 ? 'strong' : 'failure'}
       >
         {`${format(left.balance)} ${right.balance < 0 ? '−' : '+'} ${format(rightSize)} = ${format(total)}`}
-      </Label>
+      </Title>
       <Cell {...bar} x={marginPx} width={leftSize * scale - 1.5} tone={getTone(left)} />
       <Cell
         {...bar}

@@ -6,8 +6,8 @@ import type {
 } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type Frame, interpolate } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { ArrowHead, MessagePill, RequestDot } from '../../parts/shapes.tsx'
+import { MessagePill } from '../../parts/cells.tsx'
+import { Arrow } from '../../parts/lines.tsx'
 import { measureText } from '../../parts/text.tsx'
 
 const rowCount = 5
@@ -64,15 +64,15 @@ export function TransferMessages(props: {
       const tip = interpolate(from + 2 * half + 12 * direction, end, progress)
       return (
         <g key={event}>
-          <path
-            d={`M${from} ${y}H${tip - 4 * direction}`}
-            stroke={tones[tone].line}
-            strokeWidth={2}
-            strokeDasharray={isLost ? '3 4' : undefined}
+          <Arrow
+            from={{ x: from, y }}
+            to={{ x: tip, y }}
+            tone={tone}
+            width={2}
+            isDashed={isLost}
+            lostAt={isLost && 1}
           />
           <MessagePill event={event} x={x} y={y} text={label} tone={tone} />
-          {isLost && <RequestDot x={tip} y={y} state="failed" />}
-          {!isLost && <ArrowHead x={tip} y={y} angle={direction > 0 ? 0 : 180} tone={tone} />}
         </g>
       )
     })

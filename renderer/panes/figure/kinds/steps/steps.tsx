@@ -2,12 +2,13 @@
 import type { StepAttempt, StepsData, Workflow } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type FigureKind, type Frame, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { listPastOutages } from '../../parts/past-outages.ts'
-import { Cell, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
-import { getElapsedSpan, OutageBars } from '../../parts/tracks.tsx'
+import { TextCell } from '../../parts/cells.tsx'
+import { labelOwner } from '../../parts/machines.tsx'
+import { listPastOutages } from '../../parts/outages.ts'
+import { Highlight, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { Title } from '../../parts/text.tsx'
+import { getElapsedSpan, OutageBars, TrackLabel } from '../../parts/tracks.tsx'
 import { ChoreographyLayout, describeChoreography } from './ChoreographyLayout.tsx'
 import { describeProgress, ProgressLayout } from './ProgressLayout.tsx'
 import { StepFacts } from './StepFacts.tsx'
@@ -63,9 +64,9 @@ function StepsDrawing({ data, frame }: DrawingProps<StepsData>) {
   return (
     <>
       <StepTrack workflow={workflow} attempts={attempts} frame={frame} spacing={spacing} />
-      <Label x={marginPx} y={factsTop - 10} size={14} isBold maxWidth={frame.width - 2 * marginPx}>
+      <Title x={marginPx} y={factsTop - 10} maxWidth={frame.width - 2 * marginPx}>
         {t('stepsFigure.committed', { name: workflow.name })}
-      </Label>
+      </Title>
       <StepFacts
         facts={data.facts.filter((fact) => fact.workflow === workflow.name)}
         frame={frame}
@@ -79,15 +80,8 @@ function StepsDrawing({ data, frame }: DrawingProps<StepsData>) {
 }
 
 /** Each attempt is a bar on the time axis, with the number of its step if that fits. */
-function Commands({
-  driver,
-  attempts,
-  frame,
-}: {
-  driver: string
-  attempts: readonly StepAttempt[]
-  frame: Frame
-}) {
+function Commands(props: { driver: string; attempts: readonly StepAttempt[]; frame: Frame }) {
+  const { driver, attempts, frame } = props
   const y = frame.height - axisHeightPx - 30
   const getSpan = (from: number, to: number | undefined) => {
     const { x, width } = getElapsedSpan(frame, from, to)
@@ -102,28 +96,19 @@ function Commands({
         y={y + 10}
         title={t('stepsFigure.commands')}
         detail={t('stepsFigure.from', { driver })}
+        {...labelOwner(frame, driver)}
       />
-      <OutageBars frame={frame} name={driver} y={y} height={22} />
+      <OutageBars frame={frame} machine={driver} y={y} height={22} />
       {attempts
         .filter(({ event }) => frame.has(event))
         .map((attempt) => {
           const span = getSpan(attempt.event, getEnd(attempt))
           const hasFailed = attempt.outcome === 'failed' && frame.has(attempt.endEvent)
           const tone = hasFailed ? 'context' : attempt.isUndo ? 'other' : 'subject'
+          const text = span.width > (hasFailed ? 30 : 12) ? String(attempt.step + 1) : ''
           return (
             <g key={attempt.event}>
-              <Cell event={attempt.event} {...span} tone={tone} />
-              {span.width > (hasFailed ? 30 : 12) && (
-                <text
-                  x={span.x + span.width / 2}
-                  y={y + 16}
-                  fontSize={13}
-                  textAnchor="middle"
-                  fill={tone === 'context' ? 'var(--ink2)' : tones[tone].line}
-                >
-                  {attempt.step + 1}
-                </text>
-              )}
+              <TextCell event={attempt.event} {...span} tone={tone} text={text} />
               {hasFailed && (
                 <RequestDot x={span.x + span.width} y={y + 11} state="failed" radius={4.5} />
               )}

@@ -1,10 +1,11 @@
 import type { TapeRequests } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, ease, interpolate } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
-import { Arrow, ArrowHead, Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
+import { MessagePill, Placeholder, TextCell } from '../../parts/cells.tsx'
+import { Arrow, ArrowHead, Stroke } from '../../parts/lines.tsx'
+import { Cell } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { formatAmount, Label } from '../../parts/text.tsx'
+import { formatAmount, Label, Title } from '../../parts/text.tsx'
 import type { TapeColumn } from './tape-state.ts'
 
 export interface TapeLayout {
@@ -38,9 +39,9 @@ export function Column(props: ColumnProps) {
   const half = layout.pitch / 2 - 12
   return (
     <>
-      <Label x={x} y={24} anchor="middle" size={14} isBold ink={tone} maxWidth={layout.pitch - 8}>
+      <Title x={x} y={24} anchor="middle" ink={tone} maxWidth={layout.pitch - 8}>
         {entry.title}
-      </Label>
+      </Title>
       {isFocus && <path d={`M${x - half} 4h${2 * half}`} className="figure-focus" />}
       <MessagePill event={entry.event} x={x} y={pillY} text={entry.text} tone={tone} />
       {frame.has(entry.lossEvent) ? (
@@ -72,8 +73,7 @@ export function IncomingEntry({ data, frame, x }: DrawingProps<TapeRequests> & {
 function Loss({ x, from, text }: { x: number; from: number; text: string }) {
   return (
     <>
-      <path d={`M${x} ${from}v8`} stroke={tones.failure.line} strokeWidth={1.5} />
-      <RequestDot x={x} y={from + 17} state="failed" radius={6} />
+      <Arrow from={{ x, y: from }} to={{ x, y: from + 17 }} tone="failure" lostAt={1} />
       <Label x={x} y={from + 39} anchor="middle" isBold ink="failure">
         {text}
       </Label>
@@ -86,15 +86,7 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
   const box = { x: x - width / 2, width, ...layout.row }
   if (row === undefined) {
     const isMissing = data.rows.length > 0 && frame.has(total?.event) && total?.change !== 0
-    if (!isMissing) return null
-    return (
-      <>
-        <Cell {...box} tone="context" state="missing" />
-        <Label x={x} y={box.y + 28} anchor="middle">
-          {t('tapeFigure.notStored')}
-        </Label>
-      </>
-    )
+    return isMissing && <Placeholder {...box} text={t('tapeFigure.notStored')} />
   }
   const tone = row.isRemoved ? 'context' : row.match === undefined ? 'subject' : 'other'
   const bottom = box.y + box.height + 2
@@ -109,9 +101,9 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
         tone={tone}
         state={tone === 'subject' ? 'normal' : 'missing'}
       />
-      <Label x={x} y={box.y + 19} anchor="middle" size={14} isBold isMono maxWidth={width - 8}>
+      <Title x={x} y={box.y + 19} anchor="middle" isMono maxWidth={width - 8}>
         {row.key}
-      </Label>
+      </Title>
       <Label
         x={x}
         y={box.y + 37}
@@ -123,10 +115,10 @@ function Row({ data, frame, layout, column: { row, total }, x }: PartProps) {
       </Label>
       {originalX !== undefined && (
         <>
-          <path
+          <Stroke
             d={`M${x} ${bottom}C${x} ${dip} ${matchX} ${dip} ${matchX} ${bottom + 6}`}
-            stroke={tones.other.line}
-            strokeWidth={1.75}
+            tone="other"
+            width={1.75}
           />
           <ArrowHead x={matchX} y={bottom} angle={-90} tone="other" />
         </>
@@ -169,9 +161,9 @@ function Total({ data, frame, layout, column: { entry, total }, x }: PartProps) 
       )}
       {growth === 1 && (
         <>
-          <Label x={x} y={labelY} anchor="middle" size={20} isBold ink={ink}>
+          <Title x={x} y={labelY} anchor="middle" size={20} ink={ink}>
             {formatAmount('', total.total)}
-          </Label>
+          </Title>
           {beforeY - topY >= 14 && (
             <Label x={x} y={middleY} anchor="middle" isBold ink={ink}>
               {`+${change}`}
@@ -197,7 +189,8 @@ function Total({ data, frame, layout, column: { entry, total }, x }: PartProps) 
 
 function Reply({ data, frame, layout, column: { entry, reply }, x }: PartProps) {
   const width = layout.pitch - 10
-  const box = { x: x - width / 2, width, ...layout.reply }
+  const box = { x: x - width / 2, width, ...layout.reply, radius: 8, event: entry.event }
+  const tone = reply?.isFailure ? 'failure' : 'context'
   const from = layout.baseY + 2
   const arrival = entry.arrivalEvent ?? Number.POSITIVE_INFINITY
   const crash = frame.run
@@ -215,30 +208,10 @@ function Reply({ data, frame, layout, column: { entry, reply }, x }: PartProps) 
       {hasEnded && !reply.isFailure && (
         <Arrow from={{ x, y: from }} to={{ x, y: box.y - 2 }} tone="context" />
       )}
-      <Cell
-        event={entry.event}
-        {...box}
-        radius={8}
-        tone={hasEnded && reply.isFailure ? 'failure' : 'context'}
-        state={hasEnded ? 'normal' : 'missing'}
-      />
-      {!hasEnded && (
-        <Label x={x} y={box.y + 23} anchor="middle" ink="faint" maxWidth={width - 4}>
-          {t('tapeFigure.waiting', { time: formatMs(waitedMs) })}
-        </Label>
-      )}
-      {hasEnded && (
-        <Label
-          x={x}
-          y={box.y + 23}
-          anchor="middle"
-          size={14}
-          isBold
-          ink={reply.isFailure ? 'failure' : 'strong'}
-          maxWidth={width - 6}
-        >
-          {reply.text}
-        </Label>
+      {hasEnded ? (
+        <TextCell {...box} tone={tone} text={reply.text} size={14} isBold />
+      ) : (
+        <Placeholder {...box} text={t('tapeFigure.waiting', { time: formatMs(waitedMs) })} />
       )}
     </>
   )

@@ -10,11 +10,16 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { type Tone, tones } from '../../parts/colors.ts'
+import { getStepPath } from '../../parts/charts.tsx'
+import { inks, type Tone, tones } from '../../parts/colors.ts'
+import { TrackDot } from '../../parts/dots.tsx'
 import { Legend } from '../../parts/Legend.tsx'
-import { Cell, getStripes, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { labelMachine } from '../../parts/machines.tsx'
+import { Cell, getStripes, Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 
 type Props = DrawingProps<TapeLayers>
 const bandHeight = 30
@@ -82,11 +87,10 @@ function LayersDrawing({ data, frame }: Props) {
   const jobEndMs = Math.min(frame.run.getMs(running?.endEvent), frame.run.endMs)
   const jobStartMs = frame.run.getMs(running?.event)
 
-  const band = { frame, x: marginPx - 10, width: frame.width - 2 * marginPx + 20 }
   return (
     <>
-      <Highlight {...band} part="rows" y={batchY - 10} height={step + bandHeight + 34} />
-      <Highlight {...band} part="totals" y={sumY - 6} height={50} />
+      <Highlight frame={frame} part="rows" y={batchY - 10} height={step + bandHeight + 34} />
+      <Highlight frame={frame} part="totals" y={sumY - 6} height={50} />
       <TrackLabel
         y={datasetY + 15}
         title={t('tapeFigure.layers.dataset')}
@@ -97,13 +101,13 @@ function LayersDrawing({ data, frame }: Props) {
         title={t('tapeFigure.layers.batch')}
         detail={t('tapeFigure.layers.exact')}
       />
-      <g data-machine={data.speedInstance}>
-        <TrackLabel
-          y={speedY + 15}
-          title={t('tapeFigure.layers.speed')}
-          detail={t('tapeFigure.layers.fresh')}
-        />
-      </g>
+
+      <TrackLabel
+        y={speedY + 15}
+        title={t('tapeFigure.layers.speed')}
+        detail={t('tapeFigure.layers.fresh')}
+        {...labelMachine(frame, data.speedInstance)}
+      />
       <TrackLabel
         y={sumY + 19}
         title={t('tapeFigure.layers.serving')}
@@ -151,10 +155,10 @@ function LayersDrawing({ data, frame }: Props) {
             height={bandHeight}
             state="missing"
           />
-          <path
+          <Stroke
             d={`M${axisLeftPx} ${batchY + bandHeight + 4}h${(running.cutoff * pitch * (frame.nowMs - jobStartMs)) / Math.max(1, jobEndMs - jobStartMs)}`}
-            stroke={tones.subject.line}
-            strokeWidth={4}
+            tone="subject"
+            width={4}
           />
           <Label x={axisLeftPx} y={batchY + bandHeight + 22} isBold ink="subject">
             {frame.has(running.resultEvent)
@@ -171,11 +175,6 @@ function LayersDrawing({ data, frame }: Props) {
           return way > 0 && !frame.has(removedEvent) && copy(position, speedY, 'other', way)
         })}
       </g>
-      {isDown && (
-        <Label x={axisLeftPx + 8} y={speedY + 20} isBold ink="failure" hasHalo>
-          {t('figure.down')}
-        </Label>
-      )}
       {gap[0] && (
         <Cell
           {...box(gap[0].position, speedY)}
@@ -204,13 +203,8 @@ function LayersDrawing({ data, frame }: Props) {
   )
 }
 
-function Cutoff({
-  x,
-  from,
-  to,
-  y,
-  position,
-}: Record<'x' | 'from' | 'to' | 'y' | 'position', number>) {
+function Cutoff(props: Record<'x' | 'from' | 'to' | 'y' | 'position', number>) {
+  const { x, from, to, y, position } = props
   return (
     <>
       <path d={`M${x} ${from}V${to}`} stroke="var(--ink)" strokeWidth={1.5} />
@@ -221,11 +215,8 @@ function Cutoff({
   )
 }
 
-function Sum({
-  data,
-  answer,
-  y,
-}: Pick<Props, 'data'> & { answer: TapeLayers['answers'][number]; y: number }) {
+function Sum(props: Pick<Props, 'data'> & { answer: TapeLayers['answers'][number]; y: number }) {
+  const { data, answer, y } = props
   const terms = [
     {
       tone: 'subject',
@@ -245,9 +236,9 @@ function Sum({
       {terms.map(({ tone, value, name, sign }, index) => (
         <g key={tone} transform={`translate(${axisLeftPx + index * 196} ${y})`}>
           <Cell x={0} y={0} width={160} height={38} tone={tone} />
-          <Label x={12} y={26} size={20} isBold ink={tone}>
+          <Title x={12} y={26} size={20} ink={tone}>
             {String(value)}
-          </Label>
+          </Title>
           <Label x={150} y={24} anchor="end">
             {name}
           </Label>
@@ -259,9 +250,9 @@ function Sum({
       <BigNumber
         x={axisLeftPx + 396}
         y={y + 30}
-        value={String(answer.count)}
+        value={answer.count}
         label={data.nouns.result}
-        isFailure={answer.isFailure === true}
+        isFailure={answer.isFailure}
       />
     </>
   )
@@ -272,35 +263,22 @@ function History({ data, frame, top }: Props & { top: number }) {
   const valid = data.records.filter(({ isValid }) => isValid)
   const max = valid.length * 1.15 + 1
   const getY = (count: number) => interpolate(bottom, top, Math.max(0, Math.min(1, count / max)))
-  const getX = (event: number) => frame.getX(frame.run.getMs(event))
-  const getPath = (points: readonly { event: number; count: number }[]) =>
-    `M${axisLeftPx} ${bottom}${points.map(({ event, count }) => (frame.has(event) ? `H${getX(event)}V${getY(count)}` : '')).join('')}H${frame.getX(frame.nowMs)}`
+  const actual = valid.map(({ event }, index) => ({ event, count: index + 1 }))
   const series = [
-    {
-      name: t('tapeFigure.layers.reported'),
-      points: data.answers,
-      stroke: 'var(--ink)',
-      strokeWidth: 2,
-    },
-    {
-      name: t('tapeFigure.layers.actual'),
-      points: valid.map(({ event }, index) => ({ event, count: index + 1 })),
-      stroke: tones.third.line,
-      strokeWidth: 1.5,
-    },
+    { name: t('tapeFigure.layers.reported'), points: data.answers, line: inks.strong, width: 2 },
+    { name: t('tapeFigure.layers.actual'), points: actual, line: inks.third, width: 1.5 },
   ]
+  const legend = series.map(({ name, points, line }) => ({
+    text: `${name}: ${points.findLast(({ event }) => frame.has(event))?.count ?? 0}`,
+    line,
+  }))
   return (
     <>
       <TrackLabel y={top + 20} title={t('tapeFigure.layers.history')} />
-      {series.map(({ name, points, ...line }, index) => {
-        const count = points.findLast(({ event }) => frame.has(event))?.count ?? 0
-        return (
-          <g key={name}>
-            <path d={getPath(points)} {...line} />
-            <path d={`M${marginPx} ${top + 44 + 22 * index}h18`} {...line} />
-            <Label x={marginPx + 24} y={top + 48 + 22 * index}>{`${name}: ${count}`}</Label>
-          </g>
-        )
+      <Legend x={marginPx} y={top + 48} pitch={22} items={legend} />
+      {series.map(({ name, points, line, width }) => {
+        const d = getStepPath(frame, bottom, points, ({ count }) => getY(count))
+        return <path key={name} d={d} stroke={line} strokeWidth={width} />
       })}
       <TimeAxis frame={frame} top={top} />
       {data.answers.map(
@@ -308,14 +286,7 @@ function History({ data, frame, top }: Props & { top: number }) {
           isFailure &&
           !data.answers[index - 1]?.isFailure &&
           frame.has(event) && (
-            <RequestDot
-              key={event}
-              event={event}
-              x={getX(event)}
-              y={getY(count)}
-              state="wrong"
-              radius={7}
-            />
+            <TrackDot key={event} {...{ frame, event }} y={getY(count)} state="wrong" radius={7} />
           ),
       )}
     </>

@@ -10,9 +10,12 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
-import { Arrow, Cell, Highlight, MessagePill } from '../../parts/shapes.tsx'
-import { TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { MessagePill, Placeholder, TextCell } from '../../parts/cells.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { labelOwner } from '../../parts/machines.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { Strike, Summary } from './marks.tsx'
 
 const row = { y: 92, height: 48 }
@@ -64,12 +67,11 @@ function LedgerDrawing({ data, frame }: Props) {
   )
   const cards = [...latest.values()].slice(-maxCards)
   const replay = data.replays.findLast(({ event }) => frame.approach(event, hops) > 0)
-  const band = { frame, x: marginPx - 10, width: frame.width - 2 * marginPx + 20 }
   return (
     <>
-      <Highlight {...band} part="rows" y={row.y - 26} height={row.height + 34} />
-      <Highlight {...band} part="totals" y={replayY + 16} height={floorY - replayY - 8} />
-      <Highlight {...band} part="replies" y={cardY - 6} height={cardHeight + 12} />
+      <Highlight frame={frame} part="rows" y={row.y - 26} height={row.height + 34} />
+      <Highlight frame={frame} part="totals" y={replayY + 16} height={floorY - replayY - 8} />
+      <Highlight frame={frame} part="replies" y={cardY - 6} height={cardHeight + 12} />
       <Summary summaries={data.summaries} frame={frame} y={40} />
       {data.changes[0]?.command && <TrackLabel y={32} title={t('tapeFigure.ledger.commands')} />}
       <Label x={marginPx} y={row.y - 8} ink="faint">
@@ -77,12 +79,12 @@ function LedgerDrawing({ data, frame }: Props) {
       </Label>
       <TrackLabel
         y={row.y + row.height / 2}
-        machine={frame.run.getMachine(data.changes[0]?.event)}
+        {...labelOwner(frame, frame.run.getMachine(data.changes[0]?.event))}
         {...tracks.changes}
       />
       <TrackLabel y={(replayY + 52 + floorY) / 2} {...tracks.totals} />
       <TrackLabel y={cardY + cardHeight / 2} {...tracks.cards} />
-      <path d={`M${axisLeftPx} ${scale.getY(0)}h${width}`} stroke="var(--line2)" />
+      <Stroke d={`M${axisLeftPx} ${scale.getY(0)}h${width}`} />
       {data.changes.slice(first - 1, first - 1 + capacity).map(({ event }, index) => {
         const version = first + index
         const isRead =
@@ -165,16 +167,9 @@ function Total({ data, frame, scale, version, isRead, isMissed }: ColumnProps) {
     height: Math.abs(getY(a) - getY(b)),
   })
   if (frame.has(overwrittenEvent)) {
-    if (!isMissed) return <Cell {...span(0, total)} tone="context" state="missing" />
+    if (!isMissed) return <Placeholder {...span(0, total)} />
     const box = span(0, data.scale * 0.6)
-    return (
-      <>
-        <Cell {...box} tone="failure" state="missing" />
-        <Label x={x} y={box.y + box.height / 2 + 9} anchor="middle" size={26} isBold ink="failure">
-          ?
-        </Label>
-      </>
-    )
+    return <TextCell {...box} tone="failure" state="missing" text="?" size={26} isBold />
   }
   // A stored total does not reveal the change that led to it.
   const before = previous?.overwrittenEvent === undefined ? (previous?.total ?? 0) : total
@@ -218,11 +213,10 @@ function Total({ data, frame, scale, version, isRead, isMissed }: ColumnProps) {
   )
 }
 
-function Replay({
-  frame,
-  scale,
-  replay,
-}: Pick<Props, 'frame'> & { scale: Scale; replay: TapeLedger['replays'][number] }) {
+function Replay(
+  props: Pick<Props, 'frame'> & { scale: Scale; replay: TapeLedger['replays'][number] },
+) {
+  const { frame, scale, replay } = props
   const from = scale.getX(replay.from) - scale.pitch / 2 + 2
   const end = scale.getX(replay.through) + scale.pitch / 2 - 2
   const to = interpolate(from + 8, end, frame.approach(replay.event, hops))
@@ -263,17 +257,16 @@ function Cards(
         <Label x={x} y={cardY + 20} anchor="middle" maxWidth={width - 6}>
           {title}
         </Label>
-        <Label
+        <Title
           x={x}
           y={cardY + 41}
           anchor="middle"
           size={15}
-          isBold
           maxWidth={width - 6}
           ink={status === 'failed' ? 'failure' : 'strong'}
         >
           {text}
-        </Label>
+        </Title>
       </g>
     )
   })

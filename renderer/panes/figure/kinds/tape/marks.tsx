@@ -1,7 +1,7 @@
 /** The marks that several layouts share. */
 import type { TapeSummary } from '../../../../../app/sdk/orrery.d.ts'
 import { type Frame, marginPx } from '../../frame.ts'
-import type { Point } from '../../parts/shapes.tsx'
+import type { Point } from '../../parts/geometry.ts'
 import { BigNumber } from '../../parts/text.tsx'
 
 /** Crosses out a text that starts at a point of its baseline. */

@@ -2,10 +2,10 @@
 import type { TapePage, TapePaging } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, ease, type FigureKind, type Frame } from '../../frame.ts'
+import { RowCell } from '../../parts/cells.tsx'
 import { type Tone, tones } from '../../parts/colors.ts'
-import { getCurvePath } from '../../parts/geometry.ts'
-import { ArrowHead, Cell } from '../../parts/shapes.tsx'
-import { Label, wrapText } from '../../parts/text.tsx'
+import { Arrow, Stroke } from '../../parts/lines.tsx'
+import { Label, LabelLines, Title, wrapText } from '../../parts/text.tsx'
 import { Summary } from './marks.tsx'
 import { findEarlierPage, type ListRow, listRowsAt, listSlots, slotCount } from './paging-state.ts'
 
@@ -83,6 +83,7 @@ function PagingDrawing({ data, frame }: DrawingProps<TapePaging>) {
   const slide =
     Math.abs(shift) <= 1 && data.rows.at(-1)?.event === 0 ? Math.max(-8, shift * pitch) : 0
   const laterSlots = slide > 0 ? slots.slice(0, -1) : slots
+  const noteLines = wrapText(later?.note ?? '', frame.width * 0.15, 3)
   const noteY = getY(frame, slots, start)
   return (
     <>
@@ -134,26 +135,23 @@ function PagingDrawing({ data, frame }: DrawingProps<TapePaging>) {
             const isHarmed = markLater(row, target).tone === 'failure'
             const tone = isHarmed ? 'failure' : position === end ? 'subject' : 'context'
             const from = { x: leftX + width + 8, y: getY(frame, slots, position) + pitch / 2 }
-            const to = { x: middleX - 14, y: getY(frame, slots, target) + pitch / 2 + slide }
+            const to = { x: middleX - 7, y: getY(frame, slots, target) + pitch / 2 + slide }
             return (
               <g key={position} opacity={tone === 'context' ? 0.55 : 1}>
-                <path
-                  d={getCurvePath(from, to)}
-                  stroke={tones[tone].line}
-                  strokeWidth={tone === 'context' ? 1 : 2}
+                <Arrow
+                  from={from}
+                  to={to}
+                  tone={tone}
+                  width={tone === 'context' ? 1 : 2}
+                  isCurved
                 />
-                <ArrowHead x={to.x + 7} y={to.y} tone={tone} />
               </g>
             )
           })}
         </>
       )}
       {later?.note && <path d={`M${middleX + width + 8} ${noteY}l9 -6v12z`} fill="var(--ink)" />}
-      {wrapText(later?.note ?? '', frame.width * 0.15, 3).map((line, i) => (
-        <Label key={line} x={middleX + width + 22} y={noteY + 4 + 19 * i} isBold>
-          {line}
-        </Label>
-      ))}
+      <LabelLines x={middleX + width + 22} y={noteY + 4} lines={noteLines} isBold />
       <Result {...{ data, frame, index, earlier, later }} />
       <Summary summaries={data.summaries} frame={frame} y={frame.height - 12} />
     </>
@@ -167,22 +165,18 @@ interface Mark {
   readonly isMissing?: boolean
 }
 
-function Heading({
-  x,
-  title,
-  detail = '',
-  maxWidth,
-}: {
+function Heading(props: {
   x: number
   title: string
   detail?: string | undefined
   maxWidth: number
 }) {
+  const { x, title, detail = '', maxWidth } = props
   return (
     <>
-      <Label x={x} y={top - 35} size={14} isBold maxWidth={maxWidth}>
+      <Title x={x} y={top - 35} maxWidth={maxWidth}>
         {title}
-      </Label>
+      </Title>
       <Label x={x} y={top - 14} isMono ink="strong" maxWidth={maxWidth}>
         {detail}
       </Label>
@@ -230,36 +224,22 @@ function List({ frame, x, slots, rows, page, mark }: ListProps) {
         const { tone, text, isMissing } = mark(row, position)
         const ink = tone === 'failure' || tone === 'other' ? tone : undefined
         return (
-          <g key={y}>
-            <Cell
-              event={page?.keys.includes(row.key) ? page.event : row.event}
-              x={x}
-              y={y + 2.5}
-              width={width}
-              height={pitch - 5}
-              tone={tone}
-              state={isMissing ? 'missing' : 'normal'}
-            />
-            <Label
-              x={x + 8}
-              y={y + pitch / 2 + 4.5}
-              isMono
-              isBold={tone !== 'context'}
-              {...(ink && { ink })}
-              maxWidth={48}
-            >
-              {row.key}
-            </Label>
-            <Label
-              x={x + width - 8}
-              y={y + pitch / 2 + 4.5}
-              anchor="end"
-              ink={ink ?? 'normal'}
-              maxWidth={width - 54}
-            >
-              {text ?? row.value}
-            </Label>
-          </g>
+          <RowCell
+            key={y}
+            event={page?.keys.includes(row.key) ? page.event : row.event}
+            x={x}
+            y={y + 2.5}
+            width={width}
+            height={pitch - 5}
+            tone={tone}
+            state={isMissing ? 'missing' : 'normal'}
+            text={row.key}
+            ink={tone === 'context' ? 'normal' : ink}
+            isMono
+            isBold={tone !== 'context'}
+            note={text ?? row.value}
+            noteStyle={{ ink }}
+          />
         )
       })}
       {Math.min(...edges) > 0 && (
@@ -341,11 +321,11 @@ function Result(
           (at) => getY(frame, slots, at) + pitch / 2,
         )
         return (
-          <path
+          <Stroke
             key={position}
             d={`M${x + width} ${from}c32 0 32 ${to! - from!} 0 ${to! - from!}`}
-            stroke={tones.failure.line}
-            strokeWidth={1.5}
+            tone="failure"
+            width={1.5}
           />
         )
       })}

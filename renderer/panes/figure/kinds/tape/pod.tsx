@@ -11,10 +11,15 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
+import { TextCell } from '../../parts/cells.tsx'
 import type { tones } from '../../parts/colors.ts'
-import { Arrow, type Box, Cell, Highlight, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { TrackDot } from '../../parts/dots.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Arrow } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
 import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label } from '../../parts/text.tsx'
+import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { OutageBars } from '../../parts/tracks.tsx'
 
 type Props = DrawingProps<TapePod>
@@ -92,12 +97,12 @@ function PodDrawing({ data, frame }: Props) {
         strokeWidth={2}
         strokeDasharray={isDeleted ? '6 5' : undefined}
       />
-      <Label x={left.x} y={27} size={14} isBold>
+      <Title x={left.x} y={27}>
         {t(isDeleted ? 'tapeFigure.pod.deleted' : 'tapeFigure.pod.pod')}
-      </Label>
-      <Label x={remote.x} y={27} size={14} isBold>
+      </Title>
+      <Title x={remote.x} y={27}>
         {t('tapeFigure.pod.remote')}
-      </Label>
+      </Title>
       <InstanceBox
         {...left}
         frame={frame}
@@ -112,30 +117,27 @@ function PodDrawing({ data, frame }: Props) {
           note={note(sender, t('tapeFigure.pod.sidecar'))}
         />
       )}
-      <Cell {...code} x={left.x + 10} width={ownWidth} tone="context" />
-      <Label
-        x={left.x + 10 + ownWidth / 2}
-        y={wireY + 5}
-        anchor="middle"
+      <TextCell
+        {...code}
+        x={left.x + 10}
+        width={ownWidth}
+        tone="context"
+        text={t('tapeFigure.pod.own')}
         ink={isWriting ? 'strong' : 'faint'}
-      >
-        {t('tapeFigure.pod.own')}
-      </Label>
+      />
       {sender === undefined ? (
         <Label x={right.x + width / 2} y={processRow.y + 36} anchor="middle" ink="faint">
           {t('tapeFigure.pod.noSidecar')}
         </Label>
       ) : (
         <>
-          <Cell {...code} {...helper} tone={isSending ? 'subject' : 'context'} />
-          <Label
-            x={helper.x + helper.width / 2}
-            y={wireY + 5}
-            anchor="middle"
+          <TextCell
+            {...code}
+            {...helper}
+            tone={isSending ? 'subject' : 'context'}
+            text={t(isLibrary ? 'tapeFigure.pod.library' : 'tapeFigure.pod.code')}
             ink={isSending ? 'strong' : 'faint'}
-          >
-            {t(isLibrary ? 'tapeFigure.pod.library' : 'tapeFigure.pod.code')}
-          </Label>
+          />
           {link(senderBox.x + width - 80, t('tapeFigure.pod.reads'), true, isSending)}
           <g opacity={isSending ? 1 : 0.3}>
             <Arrow
@@ -157,7 +159,7 @@ function PodDrawing({ data, frame }: Props) {
         <BigNumber
           x={remote.x + 12}
           y={volumeY - 6}
-          value={String(lostCount)}
+          value={lostCount}
           label={t('tapeFigure.pod.missingCount', { count: lostCount })}
           isFailure={lostCount > 0}
         />
@@ -241,13 +243,10 @@ function Lines({ data, frame, volume, remote }: Props & { volume: Box; remote: B
   )
 }
 
-function Line({
-  number,
-  text,
-  tone,
-  isMissing,
-  ...box
-}: Box & { number: string; text: string; tone: keyof typeof tones; isMissing?: boolean }) {
+function Line(
+  props: Box & { number: string; text: string; tone: keyof typeof tones; isMissing?: boolean },
+) {
+  const { number, text, tone, isMissing, ...box } = props
   const y = box.y + box.height / 2 + 4.5
   const ink = tone === 'failure' ? 'failure' : 'normal'
   return (
@@ -265,7 +264,6 @@ function Line({
 
 function Lifetimes({ data, frame, top }: Props & { top: number }) {
   const { application, sender, deletedEvent = Number.POSITIVE_INFINITY } = data
-  const getX = (event: number) => frame.getX(Math.min(frame.nowMs, frame.run.getMs(event)))
   const listEnds = (name: string) =>
     frame.run.listOutages(name).filter(({ kind }) => kind === 'crash' || kind === 'gone')
   const hasSidecar = sender !== undefined && sender !== application
@@ -295,11 +293,11 @@ function Lifetimes({ data, frame, top }: Props & { top: number }) {
             <Cell
               x={axisLeftPx}
               y={y + 1}
-              width={getX(gone) - axisLeftPx}
+              width={frame.getElapsedX(gone) - axisLeftPx}
               height={16}
               tone="context"
             />
-            <OutageBars {...{ frame, name }} y={y + 1} height={16} isClear={() => false} />
+            <OutageBars frame={frame} machine={name} y={y + 1} height={16} isClear={() => false} />
             {name === sender && (
               <Label x={axisLeftPx - 10} y={y + 13} anchor="end" ink="subject">
                 {t('tapeFigure.pod.sends')}
@@ -309,18 +307,18 @@ function Lifetimes({ data, frame, top }: Props & { top: number }) {
               data.sends.map(
                 ({ event }) =>
                   frame.has(event) && (
-                    <RequestDot key={event} event={event} x={getX(event)} y={y + 9} />
+                    <TrackDot key={event} frame={frame} event={event} y={y + 9} />
                   ),
               )}
             {last && (
               <Label
                 x={Math.min(
-                  getX(last.kind === 'crash' ? last.to : last.from) + 8,
+                  frame.getElapsedX(last.kind === 'crash' ? last.to : last.from) + 8,
                   frame.width - 84,
                 )}
                 y={y + 13.5}
                 hasHalo
-                ink={last.kind === 'crash' ? 'failure' : 'normal'}
+                isFailure={last.kind === 'crash'}
               >
                 {last.kind === 'crash' ? t('tapeFigure.pod.crashed') : word}
               </Label>

@@ -2,9 +2,12 @@
 import type { TapeRequests } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
-import { Cell, Highlight } from '../../parts/shapes.tsx'
-import { TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Placeholder } from '../../parts/cells.tsx'
+import { Stroke } from '../../parts/lines.tsx'
+import { labelOwner } from '../../parts/machines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { Column, IncomingEntry, type TapeLayout } from './TapeColumn.tsx'
 import { listColumns } from './tape-state.ts'
 
@@ -46,37 +49,37 @@ function TapeDrawing({ data, frame }: DrawingProps<TapeRequests>) {
     },
   }
   const numbers = data.summaries.findLast(({ event }) => frame.has(event))?.numbers ?? []
-  const band = { frame, x: marginPx - 10, width: frame.width - 2 * marginPx + 20 }
   const totalsY = row.y + row.height + 14
   const hidden = hiddenCount > 0 && { detail: t('tapeFigure.earlier', { count: hiddenCount }) }
   return (
     <>
-      <Highlight {...band} part="rows" y={row.y - 8} height={row.height + 16} />
-      <Highlight {...band} part="totals" y={totalsY} height={baseY - totalsY + 8} />
-      <Highlight {...band} part="replies" y={reply.y - 7} height={reply.height + 14} />
+      <Highlight frame={frame} part="rows" y={row.y - 8} height={row.height + 16} />
+      <Highlight frame={frame} part="totals" y={totalsY} height={baseY - totalsY + 8} />
+      <Highlight frame={frame} part="replies" y={reply.y - 7} height={reply.height + 14} />
       <TrackLabel y={40} {...tracks.entries} {...hidden} />
-      <g data-machine={data.instance}>
-        <TrackLabel y={row.y + row.height / 2} {...tracks.rows} />
-      </g>
+
+      <TrackLabel
+        y={row.y + row.height / 2}
+        {...tracks.rows}
+        {...labelOwner(frame, data.instance)}
+      />
       <TrackLabel y={baseY - 140} {...tracks.totals} />
       <TrackLabel y={reply.y + reply.height / 2} {...tracks.replies} />
       {numbers.map(({ value, label, isFailure }, index) => {
         const y = baseY - 92 + 62 * index
         return (
           <g key={label}>
-            <Label x={marginPx} y={y} size={30} isBold ink={isFailure ? 'failure' : 'strong'}>
+            <Title x={marginPx} y={y} size={30} isFailure={isFailure}>
               {String(value)}
-            </Label>
-            <Label x={marginPx} y={y + 22} ink={isFailure ? 'failure' : 'normal'} maxWidth={140}>
+            </Title>
+            <Label x={marginPx} y={y + 22} isFailure={isFailure} maxWidth={140}>
               {label}
             </Label>
           </g>
         )
       })}
-      {data.rows.length === 0 && (
-        <Cell x={axisLeftPx + 4} width={width - 8} {...row} tone="context" state="missing" />
-      )}
-      <path d={`M${axisLeftPx} ${baseY}h${width}`} stroke="var(--line2)" />
+      {data.rows.length === 0 && <Placeholder x={axisLeftPx + 4} width={width - 8} {...row} />}
+      <Stroke d={`M${axisLeftPx} ${baseY}h${width}`} />
       {columns.map((column) => (
         <Column key={column.entry.event} {...{ data, frame, layout, column }} />
       ))}

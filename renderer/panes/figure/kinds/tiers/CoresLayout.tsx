@@ -9,15 +9,17 @@ import {
   marginPx,
 } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
+import type { Box, Point } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { type Box, getStripes, Highlight, type Point } from '../../parts/shapes.tsx'
-import { axisHeightPx, roundUp, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
-import { EventPoints, OutageBars, TrackLine } from '../../parts/tracks.tsx'
+import { MachineOutline } from '../../parts/machines.tsx'
+import { Cell, Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, roundUp, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { BigNumber, formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
+import { EventPoints, OutageBars, TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { getLoad, type Job, type Machine, type PoolLoad } from './collect-load.ts'
 import { splitOutcomes } from './GroupLatencies.tsx'
 import { isWaitingVisit } from './LinesLayout.tsx'
-import { isDown, listPhases } from './machine-phases.ts'
+import { listPhases } from './machine-phases.ts'
 
 const machineX = 64
 const machineWidth = axisLeftPx - machineX - 6
@@ -104,8 +106,6 @@ function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
   return (
     <>
       <BigNumber
-        x={marginPx}
-        y={32}
         value={latest ? String(Math.round(latest.rate)) : '–'}
         label={t('tiersFigure.perSecond', { name })}
       />
@@ -146,19 +146,11 @@ function CoresDrawing({ data, frame }: DrawingProps<TiersData>) {
         const height = ((bottom - chartTop - 22) * rate) / maxRate
         return (
           <g key={fromMs}>
-            <rect
-              x={x + 3}
-              y={bottom - height}
-              width={width - 6}
-              height={height}
-              rx={2}
-              fill={tones[color].fill}
-              stroke={tones[color].line}
-            />
+            <Cell x={x + 3} y={bottom - height} width={width - 6} height={height} tone={color} />
             {latest && toMs <= latest.toMs && (
-              <Label x={x + width / 2} y={bottom - height - 6} anchor="middle" size={14} isBold>
+              <Title x={x + width / 2} y={bottom - height - 6} anchor="middle">
                 {String(Math.round(rate))}
-              </Label>
+              </Title>
             )}
           </g>
         )
@@ -237,20 +229,11 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
     const mark = `M${x.toFixed(1)} ${y.toFixed(1)}H${endX.toFixed(1)}`
     paths.set(group, (paths.get(group) ?? '') + mark)
   }
-  const phases = listPhases(frame.run, machine).filter(({ from }) => frame.has(from))
-  const isDownNow = phases.some((phase) => isDown(phase) && !frame.has(phase.to))
   const inset = { y: box.y + gap / 2, height: box.height - gap }
   const middle = box.y + box.height / 2
   return (
     <>
-      <rect
-        {...box}
-        {...inset}
-        data-machine={machine.name}
-        rx={5}
-        fill={isDownNow ? getStripes('failure') : tones.context.fill}
-        stroke={tones[isDownNow ? 'failure' : 'context'].line}
-      />
+      <MachineOutline {...box} {...inset} frame={frame} name={machine.name} radius={5} />
       <Label
         x={box.x + box.width / 2}
         y={middle + (machine.cores > 1 ? -4 : 4.5)}
@@ -258,7 +241,7 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
         isBold
         maxWidth={box.width - 4}
       >
-        {isShared ? (load.pool.title ?? load.pool.name) : machine.name.replace('#', ' ')}
+        {isShared ? (load.pool.title ?? load.pool.name) : formatInstance(machine.name)}
       </Label>
       {machine.cores > 1 && (
         <Label x={box.x + box.width / 2} y={middle + 14} anchor="middle">
@@ -268,7 +251,7 @@ function Lanes(props: DrawingProps<TiersData> & { load: PoolLoad; machine: Machi
       {Array.from({ length: machine.cores }, (_, core) => (
         <TrackLine key={core} frame={frame} y={box.y + (core + 0.5) * pitch} />
       ))}
-      <OutageBars frame={frame} name={machine.name} {...inset} />
+      <OutageBars frame={frame} machine={machine.name} {...inset} />
       <EventPoints points={points} />
       {[...paths].map(([group, path]) => (
         <path

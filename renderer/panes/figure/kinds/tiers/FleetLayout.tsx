@@ -9,11 +9,16 @@ import {
   type Frame,
   marginPx,
 } from '../../frame.ts'
+import { ScaleLine } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
+import type { Box } from '../../parts/geometry.ts'
 import { Legend } from '../../parts/Legend.tsx'
-import { ArrowHead, type Box, getStripes, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { ArrowHead } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { describeFault } from '../../parts/outages.ts'
+import { getStripes, RequestDot } from '../../parts/shapes.tsx'
 import { TimeAxis } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
+import { BigNumber, formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { TrackLine } from '../../parts/tracks.tsx'
 import { getLoad, type Job, listWaiting, sumBusyMs } from './collect-load.ts'
 import { GroupLatencies } from './GroupLatencies.tsx'
@@ -80,16 +85,13 @@ function FleetDrawing({ data, frame }: DrawingProps<TiersData>) {
   return (
     <>
       <BigNumber
-        x={marginPx}
-        y={32}
         value={t('tiersFigure.average', { count: average })}
         label={t('tiersFigure.paid')}
       />
       <BigNumber
         x={right}
-        y={32}
         anchor="end"
-        value={String(starts)}
+        value={starts}
         label={t('tiersFigure.starts', { count: starts })}
       />
       {waiting > 0 && (
@@ -106,12 +108,7 @@ function FleetDrawing({ data, frame }: DrawingProps<TiersData>) {
           name={scaler.name}
           title={scaler.title ?? scaler.name}
         >
-          <Label
-            x={marginPx + 12}
-            y={row.y + 43}
-            maxWidth={118}
-            ink={note?.isFailure ? 'failure' : 'normal'}
-          >
+          <Label x={marginPx + 12} y={row.y + 43} maxWidth={118} isFailure={note?.isFailure}>
             {note?.text ?? ''}
           </Label>
           <ArrowHead x={axisLeftPx - 3} y={row.y + row.height / 2} />
@@ -170,16 +167,15 @@ function Server(props: {
       ? (1_000 * (nowMs - fromMs)) / (run.reader.value(phase.from) || 1)
       : busyMs / windowMs,
   )
-  const text = {
-    running: `${Math.round(100 * share)}%`,
+  const fault = describeFault(frame, name)
+  const texts: Record<string, string> = {
     starting: t('tiersFigure.booting'),
     draining: t('tiersFigure.draining'),
-    crash: t('figure.down'),
-    pause: t('figure.paused'),
-  }[phase.state]
+  }
+  const text = fault ?? texts[phase.state] ?? `${Math.round(100 * share)}%`
   const waiting = listWaiting(jobs, frame)
   const room = Math.floor(box.width / 9)
-  const title = box.width >= 54 ? name.replace('#', ' ') : name.replace(/.*#/, '')
+  const title = box.width >= 54 ? formatInstance(name) : name.replace(/.*#/, '')
   const style = phaseStyles[phase.state]
   const level = isBooting
     ? { ...box, width: box.width * share }
@@ -190,7 +186,7 @@ function Server(props: {
       <rect
         {...box}
         rx={6}
-        stroke={style.stroke}
+        stroke={fault ? tones.failure.line : style.stroke}
         data-machine={name}
         strokeWidth={1.5}
         strokeDasharray={isBooting ? '4 3' : undefined}
@@ -209,7 +205,7 @@ function Server(props: {
           x={box.x + box.width / 2}
           y={box.y + box.height + 18}
           anchor="middle"
-          ink={isDown(phase) ? 'failure' : 'normal'}
+          isFailure={fault !== undefined}
         >
           {text}
         </Label>
@@ -234,14 +230,18 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
   const { data, frame, fleet, slots, top, bottom } = props
   const pitch = (bottom - top) / slots
   const getY = (servers: number) => bottom - Math.min(slots, servers) * pitch
-  const getX = (event: number) => frame.getX(Math.min(frame.nowMs, frame.run.getMs(event)))
   const demand = (data.demand ?? []).filter(({ event }) => frame.has(event))
   const line = demand.map(
-    ({ event, servers }) => `${getX(event).toFixed(1)},${getY(servers).toFixed(1)}`,
+    ({ event, servers }) => `${frame.getElapsedX(event).toFixed(1)},${getY(servers).toFixed(1)}`,
   )
   const tickStep = Math.ceil(slots / 5)
   const { running, booting, draining } = fleet.totals
   const hasDrained = fleet.phases.some(({ state }) => state === 'draining')
+  const rate = t('tiersFigure.rate', { count: Math.round(demand.at(-1)?.rate ?? 0) })
+  const demandLegend = [
+    { text: t('tiersFigure.demand'), ink: 'other', line: tones.other.line },
+    { text: data.demand?.length ? rate : '?', ink: 'other' },
+  ] as const
   const legend = [
     ['subject', t('tiersFigure.runningCount', { count: running })],
     ['cost', t('tiersFigure.bootingCount', { count: booting })],
@@ -252,21 +252,16 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
     <>
       {Array.from({ length: Math.floor(slots / tickStep) }, (_, i) => (i + 1) * tickStep).map(
         (n) => (
-          <g key={n}>
-            <TrackLine frame={frame} y={getY(n)} />
-            <Label x={axisLeftPx - 8} y={getY(n) + 4} anchor="end" ink="faint">
-              {String(n)}
-            </Label>
-          </g>
+          <ScaleLine key={n} frame={frame} y={getY(n)} text={String(n)} />
         ),
       )}
       {stackPhases(fleet.phases).map((phases, lane) =>
         phases.map(({ state, from, to }) => (
           <rect
             key={from}
-            x={getX(from)}
+            x={frame.getElapsedX(from)}
             y={getY(lane + 1) + 1}
-            width={getX(to) - getX(from)}
+            width={frame.getElapsedX(to) - frame.getElapsedX(from)}
             height={Math.max(1, pitch - 2.5)}
             rx={2}
             {...phaseStyles[state]}
@@ -279,20 +274,10 @@ function History(props: FleetProps & { slots: number; top: number; bottom: numbe
         strokeWidth={3}
         strokeLinejoin="round"
       />
-      <Label x={marginPx} y={top + 14} size={14} isBold>
+      <Title x={marginPx} y={top + 14}>
         {t('tiersFigure.servers')}
-      </Label>
-      <path d={`M${marginPx} ${top + 34}h14`} stroke={tones.other.line} strokeWidth={3} />
-      {[
-        t('tiersFigure.demand'),
-        data.demand?.length
-          ? t('tiersFigure.rate', { count: Math.round(demand.at(-1)?.rate ?? 0) })
-          : '?',
-      ].map((text, i) => (
-        <Label key={text} x={marginPx + 21} y={top + 38 + 17 * i} ink="other">
-          {text}
-        </Label>
-      ))}
+      </Title>
+      <Legend x={marginPx} y={top + 38} pitch={17} items={demandLegend} />
       <Legend
         x={marginPx}
         y={top + 80}

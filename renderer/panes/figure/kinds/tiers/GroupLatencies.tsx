@@ -2,10 +2,11 @@
 import type { TierRequest, TiersData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, interpolate, marginPx } from '../../frame.ts'
+import { ScaleLine } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { EventPoints } from '../../parts/tracks.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
 
@@ -33,7 +34,7 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
   const { served, failed, rejected } = splitOutcomes(data, frame)
   const [right, bottom] = [frame.width - marginPx, frame.height - axisHeightPx]
   const getY = (ms: number) => interpolate(bottom - 3, top + 20, Math.min(1, ms / maxMs))
-  const getX = ({ endEvent }: TierRequest) => frame.getX(frame.run.getMs(endEvent))
+  const getX = ({ endEvent }: TierRequest) => frame.getEventX(endEvent)
   const isInPeriod = (request: TierRequest) => getX(request) > axisLeftPx && getX(request) < right
   const plot = (requests: readonly TierRequest[], draw: (request: TierRequest) => string) =>
     requests
@@ -48,24 +49,14 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
     failed.length > 0 ? t('tiersFigure.failed', { count: failed.length }) : [],
     rejected.length > 0 ? t('tiersFigure.rejected', { count: rejected.length }) : [],
   ].flat()
-  const labelX = axisLeftPx - 8
+  const limit = t('tiersFigure.limit', { time: formatMs(limitMs) })
   return (
     <>
-      <Label x={marginPx} y={top + 25} size={14} isBold>
+      <Title x={marginPx} y={top + 25}>
         {t('tiersFigure.latency')}
-      </Label>
-      <Label x={labelX} y={top + 25} anchor="end" ink="faint">
-        {`≥ ${formatMs(maxMs)}`}
-      </Label>
-      <path d={`M${axisLeftPx} ${getY(maxMs)}H${right}`} stroke="var(--line)" />
-      <Label x={labelX} y={getY(limitMs) + 4} anchor="end" ink="faint">
-        {t('tiersFigure.limit', { time: formatMs(limitMs) })}
-      </Label>
-      <path
-        d={`M${axisLeftPx} ${getY(limitMs)}H${right}`}
-        stroke="var(--ink3)"
-        strokeDasharray="4 4"
-      />
+      </Title>
+      <ScaleLine frame={frame} y={getY(maxMs)} text={`≥ ${formatMs(maxMs)}`} />
+      <ScaleLine frame={frame} y={getY(limitMs)} text={limit} isLimit />
       {data.groups.map(({ name, color }) => {
         const isOwn = ({ group }: TierRequest) => group === name
         return (
@@ -101,11 +92,11 @@ export function GroupLatencies({ data, frame, top }: DrawingProps<TiersData> & {
         />
       )}
       <Label
-        x={labelX}
+        x={axisLeftPx - 8}
         y={top + 8}
         anchor="end"
         maxWidth={150}
-        ink={failed.length > 0 ? 'failure' : 'normal'}
+        isFailure={failed.length > 0}
       >
         {unanswered.join(', ')}
       </Label>

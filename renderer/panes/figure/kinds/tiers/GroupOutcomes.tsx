@@ -1,11 +1,10 @@
 import type { TierRequest, TiersData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type DrawingProps, marginPx } from '../../frame.ts'
+import { axisLeftPx, type DrawingProps } from '../../frame.ts'
 import { Legend } from '../../parts/Legend.tsx'
 import { Highlight, RequestDot } from '../../parts/shapes.tsx'
 import { axisHeightPx, formatMs } from '../../parts/TimeAxis.tsx'
-import { Label } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { RowLabel, TrackLine } from '../../parts/tracks.tsx'
 
 /** Gives each group its own track, so that a busy group does not hide how the others fare. */
 export function GroupOutcomes({ data, frame, top }: DrawingProps<TiersData> & { top: number }) {
@@ -33,29 +32,18 @@ export function GroupOutcomes({ data, frame, top }: DrawingProps<TiersData> & { 
         const y = top + 16 + (i + 0.5) * pitch
         const own = ended.filter(({ group }) => group === name)
         const share = own.filter((request) => getState(request) === 'normal').length / own.length
+        const fast = t('tiersFigure.fastShare', { percent: Math.floor(100 * share) })
         // Requests with the same position and outcome share a dot.
         const dots = new Map(
           own.map((request) => {
-            const x = 10 * Math.round(frame.getX(run.getMs(request.endEvent)) / 10)
+            const x = 10 * Math.round(frame.getEventX(request.endEvent) / 10)
             const state = getState(request)
             return [`${x} ${state}`, { x, state, event: request.event }] as const
           }),
         )
         return (
           <g key={name}>
-            <Label x={marginPx} y={y + 4.5} isBold maxWidth={64}>
-              {name}
-            </Label>
-            {own.length > 0 && (
-              <Label
-                x={axisLeftPx - 10}
-                y={y + 4.5}
-                anchor="end"
-                ink={share < 0.95 ? 'failure' : 'normal'}
-              >
-                {t('tiersFigure.fastShare', { percent: Math.floor(100 * share) })}
-              </Label>
-            )}
+            <RowLabel y={y} title={name} value={own.length ? fast : ''} isFailure={share < 0.95} />
             <TrackLine frame={frame} y={y} />
             {[...dots].map(([key, dot]) => (
               <RequestDot

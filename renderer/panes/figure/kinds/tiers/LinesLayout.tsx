@@ -9,21 +9,15 @@ import {
   interpolate,
   marginPx,
 } from '../../frame.ts'
+import { ClientPill, MessagePill, Placeholder, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { fitDotGrid, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import {
-  Arrow,
-  type Box,
-  BusyRing,
-  Cell,
-  ClientPill,
-  InstanceBox,
-  MessagePill,
-  type Point,
-  RequestDot,
-} from '../../parts/shapes.tsx'
+import { DotPile, MovingDots } from '../../parts/dots.tsx'
+import { type Box, getCurvePath, getCurvePoint, type Point } from '../../parts/geometry.ts'
+import { Arrow, Ribbon } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { BusyRing, Tray } from '../../parts/shapes.tsx'
 import { formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
-import { centerText, Label, measureText } from '../../parts/text.tsx'
+import { formatInstance, Label, measureText, Title } from '../../parts/text.tsx'
 import { GroupLatencies, getPercentileMs, splitOutcomes } from './GroupLatencies.tsx'
 import { GroupOutcomes } from './GroupOutcomes.tsx'
 import { getGroupTone } from './lay-out-tiers.ts'
@@ -117,17 +111,16 @@ function LinesDrawing({ data, frame }: DrawingProps<TiersData>) {
               })}
             </Label>
             {p95Ms !== undefined && (
-              <Label
+              <Title
                 x={marginPx + pillWidth / 2}
                 y={y + 37}
                 anchor="middle"
                 size={16}
-                isBold
                 hasHalo
-                ink={isSlow ? 'failure' : 'strong'}
+                isFailure={isSlow}
               >
                 {t('tiersFigure.percentile', { time: formatMs(Math.round(p95Ms)) })}
-              </Label>
+              </Title>
             )}
           </g>
         )
@@ -166,30 +159,17 @@ function Band(
     1.5,
     fullBandPx,
   )
+  const getRequest = (i: number) => frame.run.getRequest(visits[i]!.event)
   return (
     <>
-      <path
-        d={getCurvePath(from, to)}
-        stroke={tones[tone].line}
-        strokeOpacity={0.35}
-        strokeWidth={width}
-        strokeLinecap="butt"
+      <Ribbon d={getCurvePath(from, to)} tone={tone} width={width} />
+      <MovingDots
+        {...{ frame, tone }}
+        items={visits.filter((_, i) => i === 0 || getRequest(i) !== getRequest(i - 1))}
+        hops={0.7}
+        route={(share) => getCurvePoint(from, to, share)}
+        radius={3.5}
       />
-      {visits.map(({ event }, i) => {
-        const share = frame.approach(event, 0.7)
-        const isSameRequest =
-          i > 0 && frame.run.getRequest(event) === frame.run.getRequest(visits[i - 1]!.event)
-        if (share === 0 || share === 1 || isSameRequest) return null
-        return (
-          <RequestDot
-            key={event}
-            event={event}
-            {...getCurvePoint(from, to, share)}
-            radius={3.5}
-            tone={tone}
-          />
-        )
-      })}
     </>
   )
 }
@@ -199,32 +179,17 @@ function Line({ data, frame, box, visits, laneX }: RowProps & { laneX: number })
   const waiting = visits.filter((visit) => isWaitingVisit(visit, frame))
   const height = box.height > 100 ? 62 : Math.min(24, box.height - 2)
   const lane = { x: laneX, y: box.y + (box.height - height) / 2, width: box.x - laneX, height }
-  const { rows, capacity, pitch, radius } = fitDotGrid(
-    { width: lane.width - 8, height: height - 2 },
-    waiting.length,
-    18,
-  )
-  const top = lane.y + (height - rows * pitch) / 2
   return (
     <>
-      <rect
-        {...lane}
-        width={lane.width + 6}
-        rx={5}
-        fill={tones.context.fill}
-        stroke="var(--line)"
+      <Tray {...lane} width={lane.width + 6} />
+      <DotPile
+        frame={frame}
+        items={waiting}
+        box={{ x: lane.x + 4, y: lane.y + 1, width: lane.width - 8, height: height - 2 }}
+        side="right"
+        maxPitch={18}
+        getStyle={({ group }) => ({ tone: getGroupTone(data, group) })}
       />
-      {waiting.slice(0, capacity).map(({ event, group }, i) => (
-        <RequestDot
-          key={event}
-          event={event}
-          x={box.x - 4 - (Math.floor(i / rows) + 0.5) * pitch}
-          y={top + ((i % rows) + 0.5) * pitch}
-          radius={radius}
-          tone={getGroupTone(data, group)}
-          isFocus={frame.isFocus(event)}
-        />
-      ))}
       {box.height >= 40 && (
         <Label
           x={box.x - 8}
@@ -241,16 +206,8 @@ function Line({ data, frame, box, visits, laneX }: RowProps & { laneX: number })
 }
 
 function Pool({ data, frame, pool, box, visits }: RowProps) {
-  const title = pool.title ?? pool.name.replace('#', ' ')
-  if (pool.isMissing)
-    return (
-      <>
-        <Cell {...box} tone="context" state="missing" radius={8} />
-        <Label {...centerText(box)} ink="faint" maxWidth={box.width}>
-          {title}
-        </Label>
-      </>
-    )
+  const title = pool.title ?? formatInstance(pool.name)
+  if (pool.isMissing) return <Placeholder {...box} radius={8} text={title} />
   const { nowMs } = frame
   const current = visits.findLast(
     ({ event, startMs = Infinity, endMs = Infinity }) =>
@@ -270,27 +227,9 @@ function Pool({ data, frame, pool, box, visits }: RowProps) {
         pool.contents?.map((name) => {
           const [left, width] = [x, measureText(name) + 10]
           x += width + 4
-          return (
-            x < box.x + box.width && (
-              <g key={name}>
-                <Cell
-                  x={left}
-                  y={titleY + (isTall ? 14 : 6)}
-                  width={width}
-                  height={18}
-                  tone={getGroupTone(data, name)}
-                />
-                <Label
-                  x={left + width / 2}
-                  y={titleY + (isTall ? 27.5 : 19.5)}
-                  anchor="middle"
-                  ink="strong"
-                >
-                  {name}
-                </Label>
-              </g>
-            )
-          )
+          if (x >= box.x + box.width) return null
+          const cell = { x: left, y: titleY + (isTall ? 14 : 6), width, height: 18 }
+          return <TextCell key={name} {...cell} tone={getGroupTone(data, name)} text={name} />
         })}
       {isTall &&
         [pool.detail, note?.text].map(

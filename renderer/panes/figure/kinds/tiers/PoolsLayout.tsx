@@ -2,12 +2,16 @@
 import type { TierGroup, TiersData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type FigureKind, marginPx } from '../../frame.ts'
+import { ClientPill } from '../../parts/cells.tsx'
+import { thinRequests } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
-import { getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
-import { type Box, ClientPill, Highlight, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { MovingDots, TrackDot } from '../../parts/dots.tsx'
+import { type Box, getCurvePath, getCurvePoint } from '../../parts/geometry.ts'
+import { Ribbon } from '../../parts/lines.tsx'
+import { Highlight } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label } from '../../parts/text.tsx'
-import { TrackLine, thinRequests } from '../../parts/tracks.tsx'
+import { Track } from '../../parts/tracks.tsx'
 import { getLoad, listWaiting } from './collect-load.ts'
 import { getPercentileMs } from './GroupLatencies.tsx'
 import { type Band, getGroupTone, layOutTiers } from './lay-out-tiers.ts'
@@ -72,19 +76,13 @@ function Traffic({ data, frame, band }: DrawingProps<TiersData> & { band: Band }
   const step = Math.ceil((link.messages.length * 0.06 * hops) / maxTravelingDots)
   return (
     <>
-      <path
-        d={getCurvePath(from, to)}
-        stroke={tones[tone].line}
-        strokeOpacity={0.3}
-        strokeWidth={width}
-        strokeLinecap="butt"
+      <Ribbon d={getCurvePath(from, to)} tone={tone} width={width} />
+      <MovingDots
+        {...{ frame, hops, tone }}
+        items={link.messages.filter((_, i) => i % step === 0)}
+        route={(share, { isReversed }) => getCurvePoint(from, to, isReversed ? 1 - share : share)}
+        radius={4}
       />
-      {link.messages.map(({ event, isReversed }, i) => {
-        const share = i % step === 0 ? frame.approach(event, hops) : 0
-        if (share === 0 || share === 1) return null
-        const point = getCurvePoint(from, to, isReversed ? 1 - share : share)
-        return <RequestDot key={event} event={event} {...point} radius={4} tone={tone} />
-      })}
     </>
   )
 }
@@ -127,24 +125,22 @@ function Group(
       >
         {t('tiersFigure.failed', { count: failed })}
       </Label>
-      <TrackLabel
+      <Track
+        frame={frame}
         y={y}
         title={group.name}
         detail={median === '' ? '' : t('tiersFigure.median', { time: median })}
       />
-      <TrackLine frame={frame} y={y} />
       {thinRequests(ended, step, ({ isFailure }) => isFailure === true).map(
         ({ event, endEvent, isFailure }) =>
           run.getMs(endEvent) >= period.fromMs && (
-            <RequestDot
+            <TrackDot
               key={event}
-              event={event}
-              x={frame.getX(run.getMs(endEvent))}
+              {...{ frame, event, tone }}
+              at={endEvent}
               y={y + (isFailure ? -7 : 7)}
               radius={3.5}
-              tone={tone}
               state={isFailure ? 'failed' : 'normal'}
-              isFocus={frame.isFocus(endEvent!)}
             />
           ),
       )}

@@ -2,11 +2,13 @@
 import type { TiersData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { clamp, type DrawingProps, type Frame } from '../../frame.ts'
+import { Placeholder } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { fitDotGrid } from '../../parts/geometry.ts'
-import { type Box, getStripes, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
+import { type Box, fitDotGrid, padBox } from '../../parts/geometry.ts'
+import { InstanceBox, MachineOutline } from '../../parts/machines.tsx'
+import { BusyRing, RequestDot } from '../../parts/shapes.tsx'
 import { formatMs } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
+import { formatInstance, Label, measureText } from '../../parts/text.tsx'
 import { type Job, listWaiting, type Machine, sumBusyMs } from './collect-load.ts'
 import { getGroupTone, type PlacedPool } from './lay-out-tiers.ts'
 
@@ -27,7 +29,7 @@ export function TierPoolBox(props: PoolProps) {
   const { pool, box } = load
   const machines = load.machines.filter(({ event }) => event <= (frame.coverRow ?? event))
   const present = machines.filter((machine) => !isAbsent(machine, frame))
-  const title = pool.title ?? pool.name.replace('#', ' ')
+  const title = pool.title ?? formatInstance(pool.name)
   const waiting = listWaiting(load.jobs, frame)
   const isFailing = waiting.some((job) => hasFailed(job, frame))
   const isDown = machines.length === 1 && frame.getOutage(machines[0]!.name) === 'crash'
@@ -101,19 +103,15 @@ function Machines(props: PoolProps & { machines: readonly Machine[]; area: Box }
     const outage = frame.getOutage(machine.name)
     const isDown = outage === 'crash' || outage === 'pause'
     const isMissing = isAbsent(machine, frame)
-    const box = { x: cell.x + 1.5, y: cell.y + 1.5, width: cell.width - 3, height: cell.height - 3 }
+    const box = { ...padBox(cell, -1.5), radius: 5 }
     return (
       <g key={machine.name}>
-        {machines.length > 1 && (
-          <rect
-            {...box}
-            rx={5}
-            data-machine={machine.name}
-            fill={isDown ? getStripes('failure') : isMissing ? 'none' : 'var(--paper)'}
-            stroke={tones[isDown ? 'failure' : 'context'].line}
-            strokeDasharray={isMissing ? '4 3' : undefined}
-          />
-        )}
+        {machines.length > 1 &&
+          (frame.has(machine.event) ? (
+            <MachineOutline {...box} frame={frame} name={machine.name} fill="var(--paper)" />
+          ) : (
+            <Placeholder {...box} />
+          ))}
         {!isDown &&
           !isMissing &&
           divide(cell, machine.cores, true).map((place, core) => (
@@ -153,28 +151,13 @@ function Core(props: PoolProps & { place: Box; title: string; job: Job | undefin
   const hasAge = right - nameX > measureText(`${name} ${age}`, { isBold: true })
   return (
     <>
-      <circle cx={x} cy={y} r={r} stroke="var(--line)" strokeWidth={2.5} />
-      {job && (
-        <>
-          <circle
-            cx={x}
-            cy={y}
-            r={r}
-            stroke={tones[tone].line}
-            strokeWidth={2.5}
-            strokeDasharray={`${progress * 2 * Math.PI * r} ${2 * Math.PI * r}`}
-            transform={`rotate(-90 ${x} ${y})`}
-          />
-          <RequestDot
-            event={job.event}
-            x={x}
-            y={y}
-            radius={r * 0.52}
-            tone={tone}
-            isFocus={frame.isFocus(job.event)}
-          />
-        </>
-      )}
+      <BusyRing
+        {...{ x, y, tone }}
+        event={job?.event}
+        radius={r}
+        progress={job ? progress : null}
+        isFocus={job && frame.isFocus(job.event)}
+      />
       {isWide && measureText(name, { isBold: true }) <= right - nameX + 8 && (
         <>
           {hasTitle && (
@@ -269,14 +252,7 @@ function Queue(props: PoolProps & { waiting: readonly Job[]; isFailing: boolean 
           isFocus={frame.isFocus(job.event)}
         />
       ))}
-      <Label
-        x={box.x - 5}
-        y={top - 9}
-        anchor="end"
-        isBold
-        hasHalo
-        ink={isFailing ? 'failure' : 'strong'}
-      >
+      <Label x={box.x - 5} y={top - 9} anchor="end" isBold hasHalo isFailure={isFailing}>
         {hasRoom ? text : String(waiting.length)}
       </Label>
     </>

@@ -3,10 +3,11 @@ import { useMemo } from 'react'
 import type { WindowScoreboards, WindowsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, interpolate, marginPx } from '../../frame.ts'
-import { tones } from '../../parts/colors.ts'
+import { Stroke } from '../../parts/lines.tsx'
 import { Cell, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
+import { axisHeightPx, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { TrackLabel } from '../../parts/tracks.tsx'
 import { assignLevels } from './windows-state.ts'
 
 const pitchPx = 12
@@ -63,7 +64,7 @@ export function Arrivals({ data, frame, contest, top }: Props) {
       <TimeAxis frame={frame} top={top} />
       <TrackLabel y={castY} title={t('windowsFigure.eventTime')} />
       <TrackLabel y={arrivalY} title={t('windowsFigure.arrival')} />
-      <path d={`M${axisLeftPx} ${arrivalY}H${width - marginPx}`} stroke="var(--line2)" />
+      <Stroke d={`M${axisLeftPx} ${arrivalY}H${width - marginPx}`} />
       {dots.map(({ event, lane, atMs, from, to, isLate, isFailure, isRejected }) => {
         const share = frame.nowMs < Math.min(atMs, run.getMs(event)) ? 0 : frame.approach(event)
         if (share === 0) return null
@@ -72,11 +73,7 @@ export function Arrivals({ data, frame, contest, top }: Props) {
         const outcome = isFailure ? 'failed' : isRejected ? 'hollow' : 'normal'
         return (
           <g key={event} opacity={atMs < windowMs ? 1 : 0.35}>
-            <path
-              d={`M${from.x} ${from.y}L${x} ${y}`}
-              stroke={tones[tone].line}
-              opacity={isLate ? 0.8 : 0.5}
-            />
+            <Stroke d={`M${from.x} ${from.y}L${x} ${y}`} tone={tone} opacity={isLate ? 0.8 : 0.5} />
             <RequestDot event={event} {...from} tone={tone} />
             <RequestDot
               event={event}
@@ -92,7 +89,7 @@ export function Arrivals({ data, frame, contest, top }: Props) {
           x={Math.min(last.x + 14, width - measureText(lostText, { isBold: true }) - 4)}
           y={Math.max(last.y, arrivalY + 22) + 4}
           isBold
-          ink={lost === dropped ? 'failure' : 'strong'}
+          isFailure={lost === dropped}
           hasHalo
         >
           {lostText}
@@ -103,10 +100,10 @@ export function Arrivals({ data, frame, contest, top }: Props) {
         const marks = contest.marks.filter(
           ({ event, board }) => board === instance && frame.has(event),
         )
-        const positions = marks.map(({ event }) => frame.getX(run.getMs(event)))
+        const positions = marks.map(({ event }) => frame.getEventX(event))
         return (
           <g key={instance}>
-            <TrackLabel y={y} title={title} />
+            <TrackLabel y={y} title={title} machine={instance} />
             {marks.map(({ event, text }, n) => {
               const x = positions[n]!
               const hasRoom = (positions[n + 1] ?? width) - x > measureText(text) + 16

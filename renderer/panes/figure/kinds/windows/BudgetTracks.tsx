@@ -2,12 +2,13 @@
 import type { WindowsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, type DrawingProps, type Frame, marginPx, type Period } from '../../frame.ts'
+import { Area, getStepPath, ScaleLabel } from '../../parts/charts.tsx'
 import { tones } from '../../parts/colors.ts'
-import { listPastOutages } from '../../parts/past-outages.ts'
-import { Highlight, InstanceBox } from '../../parts/shapes.tsx'
-import { TrackLabel } from '../../parts/TimeAxis.tsx'
-import { Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { listPastOutages } from '../../parts/outages.ts'
+import { Highlight } from '../../parts/shapes.tsx'
+import { Label, measureText, Title } from '../../parts/text.tsx'
+import { TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { intersectPeriods } from './windows-state.ts'
 
 type TrackProps = DrawingProps<WindowsData> & { top: number; height: number }
@@ -86,12 +87,8 @@ export function Budget({ data, frame, top, height }: TrackProps) {
   const depth = Math.max(range, failures.length - budget)
   const getY = (value: number) => ceiling + ((floor - ceiling) * (range - value)) / (range + depth)
   const [zero, right] = [getY(0), frame.getX(frame.nowMs)]
-  const trace = (limit: (value: number, zero: number) => number) => {
-    const steps = failures.map(
-      ({ event }, i) => `H${frame.getX(frame.run.getMs(event))}V${getY(limit(budget - i - 1, 0))}`,
-    )
-    return `M${axisLeftPx} ${zero}V${getY(limit(budget, 0))}${steps.join('')}H${right}V${zero}z`
-  }
+  const trace = (limit: (value: number, zero: number) => number) =>
+    getStepPath(frame, getY(limit(budget, 0)), failures, (_, i) => getY(limit(budget - i - 1, 0)))
   const left = budget - failures.length
   const text =
     left < 0
@@ -105,23 +102,20 @@ export function Budget({ data, frame, top, height }: TrackProps) {
         title={t('windowsFigure.budget')}
         detail={t('windowsFigure.allowed', { count: budget })}
       />
-      <path d={trace(Math.max)} fill={tones.cost.fill} stroke={tones.cost.line} />
-      {left < 0 && <path d={trace(Math.min)} fill={tones.failure.fill} stroke="var(--fail)" />}
+      <Area d={trace(Math.max)} floor={zero} tone="cost" />
+      {left < 0 && <Area d={trace(Math.min)} floor={zero} tone="failure" />}
       <TrackLine frame={frame} y={zero} stroke="var(--line2)" />
-      <Label x={axisLeftPx - 8} y={zero + 4} anchor="end">
-        0
-      </Label>
-      <Label
+      <ScaleLabel y={zero} text="0" />
+      <Title
         x={right + (isInside ? -8 : 8)}
         y={getY(Math.max(0, left)) - 7}
         anchor={isInside ? 'end' : 'start'}
         size={17}
-        isBold
         hasHalo
-        ink={left < 0 ? 'failure' : 'strong'}
+        isFailure={left < 0}
       >
         {text}
-      </Label>
+      </Title>
       <Highlight frame={frame} part="budget" y={top - 4} height={height + 2} />
     </>
   )

@@ -3,9 +3,11 @@ import type { WindowsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { Cell, type Point, RequestDot } from '../../parts/shapes.tsx'
-import { formatMs, TrackLabel } from '../../parts/TimeAxis.tsx'
+import type { Point } from '../../parts/geometry.ts'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { formatMs } from '../../parts/TimeAxis.tsx'
 import { Label, measureText } from '../../parts/text.tsx'
+import { Track } from '../../parts/tracks.tsx'
 import {
   binEvents,
   findPeak,
@@ -19,10 +21,8 @@ const minPitchPx = 9
 
 type LaneProps = DrawingProps<WindowsData> & { lane: string; top: number; height: number }
 
-export function Mark({
-  kind,
-  ...dot
-}: Point & { kind: MarkKind; isFocus?: boolean; event?: number }) {
+export function Mark(props: Point & { kind: MarkKind; isFocus?: boolean; event?: number }) {
+  const { kind, ...dot } = props
   if (kind === 'failed') return <RequestDot {...dot} state="failed" radius={3.8} />
   if (kind === 'rejected') return <RequestDot {...dot} state="hollow" radius={4} />
   if (kind === 'normal') return <RequestDot {...dot} radius={3.5} />
@@ -47,13 +47,12 @@ export function EventLane(props: LaneProps) {
   return (
     <>
       {hasWindows && <Windows {...props} />}
-      <TrackLabel y={top + height / 2} title={lane} detail={detail} />
+      <Track frame={frame} floor={floor} y={top + height / 2} title={lane} detail={detail} />
       {unit > 1 && height >= 70 && (
         <Label x={marginPx} y={top + height / 2 + 32} ink="faint">
           {t('windowsFigure.unit', { count: unit })}
         </Label>
       )}
-      <path d={`M${axisLeftPx} ${floor}h${width}`} stroke="var(--line)" />
       {columns.flatMap((column, index) => {
         const shown = column.filter(({ event }) => frame.has(event))
         const focus = shown.find(({ event }) => frame.isFocus(event))

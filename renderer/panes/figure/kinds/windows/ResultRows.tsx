@@ -2,11 +2,12 @@
 import type { WindowResult, WindowResults, WindowsData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
 import { axisLeftPx, clamp, type DrawingProps, type Frame, marginPx } from '../../frame.ts'
+import { MessagePill, TextCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
-import { Cell, MessagePill, RequestDot } from '../../parts/shapes.tsx'
-import { axisHeightPx, formatMs, TimeAxis, TrackLabel } from '../../parts/TimeAxis.tsx'
-import { BigNumber, Label, measureText } from '../../parts/text.tsx'
-import { TrackLine } from '../../parts/tracks.tsx'
+import { Cell, RequestDot } from '../../parts/shapes.tsx'
+import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
+import { BigNumber, Label, measureText, Title } from '../../parts/text.tsx'
+import { RowLabel, TimeMark, TrackLabel, TrackLine } from '../../parts/tracks.tsx'
 import { findPeak } from './windows-state.ts'
 
 const laneTop = 52
@@ -27,31 +28,21 @@ export function ResultRows({ data, frame, results }: Props) {
   )
   return (
     <>
-      {headline && (
-        <BigNumber
-          x={marginPx}
-          y={32}
-          value={String(headline.value)}
-          label={headline.label}
-          isFailure={headline.isFailure ?? false}
-        />
-      )}
-      <Label x={frame.width - marginPx} y={28} anchor="end" size={14} isBold maxWidth={440}>
+      {headline && <BigNumber {...headline} />}
+      <Title x={frame.width - marginPx} y={28} anchor="end" maxWidth={440}>
         {results.rule}
-      </Label>
+      </Title>
       <TimeAxis frame={frame} top={laneTop + 26} />
       {boundaries.map((ms) => (
-        <g key={ms}>
-          <path
-            d={`M${frame.getX(ms)} ${laneTop + 26}V${bottom}`}
-            stroke="var(--ink2)"
-            strokeWidth={1.5}
-            strokeDasharray="5 4"
-          />
-          <Label x={frame.getX(ms) - 8} y={baseline + 18} anchor="end" hasHalo>
-            {t('windowsFigure.boundary')}
-          </Label>
-        </g>
+        <TimeMark
+          key={ms}
+          frame={frame}
+          x={frame.getX(ms)}
+          y={baseline + 18}
+          top={laneTop + 26}
+          text={t('windowsFigure.boundary')}
+          isBefore
+        />
       ))}
       <Pulses {...{ data, frame, results, baseline }} isFailure={headline?.isFailure ?? false} />
       {rows.some(({ window }) => window) && (
@@ -96,19 +87,17 @@ function Pulses(props: Props & { baseline: number; isFailure: boolean }) {
             stroke={isFailure ? tones.failure.line : 'var(--ink)'}
             strokeWidth={1.5}
           />
-          <Label
+          <Title
             x={Math.min((left + right) / 2, frame.width - 80)}
             y={laneTop + 12}
             anchor="middle"
-            size={14}
-            isBold
-            ink={isFailure ? 'failure' : 'strong'}
+            isFailure={isFailure}
           >
             {t('windowsFigure.peak', {
               count: peak.count,
               time: formatMs(peak.toMs - peak.fromMs),
             })}
-          </Label>
+          </Title>
         </>
       )}
     </>
@@ -123,7 +112,7 @@ function Row(props: { row: WindowResult; frame: Frame; y: number; pitch: number 
   const { window, times, text, message } = row
   const height = clamp(pitch - 8, 14, 34)
   const lastX = frame.getX(Math.max(0, ...times))
-  const resultX = Math.max(lastX, frame.getX(frame.run.getMs(row.event)))
+  const resultX = Math.max(lastX, frame.getEventX(row.event))
   const [left, right] = [frame.getX(window?.fromMs ?? 0), frame.getX(window?.toMs ?? 0)]
   const textWidth = measureText(text, { size: 14, isBold: true })
   const messageWidth = message ? measureText(message.text, { isMono: true }) + 20 : 0
@@ -133,25 +122,21 @@ function Row(props: { row: WindowResult; frame: Frame; y: number; pitch: number 
     frame.width - marginPx - textWidth - messageWidth - 12,
   )
   const messageX = x + textWidth + 10
+  const range =
+    window &&
+    `${window.fromMs < 0 ? '…' : formatSeconds(window.fromMs)}–${formatSeconds(window.toMs)} s`
   return (
     <>
-      <Label x={marginPx} y={y + 4.5} isBold maxWidth={66}>
-        {row.title}
-      </Label>
+      <RowLabel y={y} title={row.title} value={range ?? ''} />
       {window && (
-        <>
-          <Label x={axisLeftPx - 8} y={y + 4.5} anchor="end">
-            {`${window.fromMs < 0 ? '…' : formatSeconds(window.fromMs)}–${formatSeconds(window.toMs)} s`}
-          </Label>
-          <Cell
-            event={row.event}
-            x={left}
-            y={y - height / 2}
-            width={right - left}
-            height={height}
-            radius={4}
-          />
-        </>
+        <Cell
+          event={row.event}
+          x={left}
+          y={y - height / 2}
+          width={right - left}
+          height={height}
+          radius={4}
+        />
       )}
       {resultX - lastX > 20 && (
         <path d={`M${lastX} ${y}H${resultX}m0 -5v10`} stroke="var(--ink3)" strokeDasharray="2 3" />
@@ -159,24 +144,21 @@ function Row(props: { row: WindowResult; frame: Frame; y: number; pitch: number 
       {[...new Set(times)].map((ms) => (
         <RequestDot key={ms} x={frame.getX(ms)} y={y} radius={4.5} />
       ))}
-      <Label x={x} y={y + 5} size={14} isBold hasHalo={isBesideWindow || !window}>
+      <Title x={x} y={y + 5} hasHalo={isBesideWindow || !window}>
         {text}
-      </Label>
+      </Title>
       {message?.verdict === 'missing' ? (
-        <>
-          <Cell
-            x={messageX}
-            y={y - 11}
-            width={messageWidth}
-            height={22}
-            radius={11}
-            tone="failure"
-            state="missing"
-          />
-          <Label x={messageX + messageWidth / 2} y={y + 4.5} anchor="middle" ink="failure" isBold>
-            {message.text}
-          </Label>
-        </>
+        <TextCell
+          x={messageX}
+          y={y - 11}
+          width={messageWidth}
+          height={22}
+          radius={11}
+          tone="failure"
+          state="missing"
+          text={message.text}
+          isBold
+        />
       ) : (
         message && (
           <MessagePill

@@ -3,8 +3,11 @@ import type { WindowScoreboards, WindowsData } from '../../../../../app/sdk/orre
 import { t } from '../../../../base/i18n/translate.ts'
 import { type DrawingProps, type Frame, marginPx } from '../../frame.ts'
 import { tones } from '../../parts/colors.ts'
-import { type Box, InstanceBox, RequestDot } from '../../parts/shapes.tsx'
-import { Label } from '../../parts/text.tsx'
+import type { Box } from '../../parts/geometry.ts'
+import { Stroke } from '../../parts/lines.tsx'
+import { InstanceBox } from '../../parts/machines.tsx'
+import { RequestDot } from '../../parts/shapes.tsx'
+import { Label, Title } from '../../parts/text.tsx'
 import { Arrivals } from './Arrivals.tsx'
 
 const gapPx = 24
@@ -71,9 +74,9 @@ function Board({ data, frame, contest, index, ...box }: Props & Box & { index: n
         const middle = y + 34 + (i + 0.5) * rowPx
         return (
           <g key={lane}>
-            <Label x={x + 14} y={middle + 5} size={14} isBold ink={tone} maxWidth={66}>
+            <Title x={x + 14} y={middle + 5} ink={tone} maxWidth={66}>
               {lane}
-            </Label>
+            </Title>
             {dots.map((n) => {
               const [cx, r] = [x + 82 + (n + 0.5) * pitch, pitch * 0.4]
               return n < value ? (
@@ -89,30 +92,29 @@ function Board({ data, frame, contest, index, ...box }: Props & Box & { index: n
                 />
               )
             })}
-            <Label x={x + width - 14} y={middle + 10} size={28} anchor="end" isBold ink={tone}>
+            <Title x={x + width - 14} y={middle + 10} size={28} anchor="end" ink={tone}>
               {String(value)}
-            </Label>
+            </Title>
           </g>
         )
       })}
-      <path d={`M${x} ${y + height - 34}h${width}`} stroke="var(--line2)" />
-      <Label
+      <Stroke d={`M${x} ${y + height - 34}h${width}`} />
+      <Title
         x={x + 14}
         y={y + height - 11}
         size={16}
-        isBold
         ink={first === second ? 'normal' : leader === 0 ? 'subject' : 'other'}
         maxWidth={width - 120}
       >
         {first === second ? tie : t('windowsFigure.leads', { window, lane: lanes[leader] ?? '' })}
-      </Label>
+      </Title>
       {(missing > 0 || excess > 0) && (
         <Label
           x={x + width - 14}
           y={y + height - 12}
           anchor="end"
           isBold={isHarm}
-          ink={isHarm ? 'failure' : 'normal'}
+          isFailure={isHarm}
         >
           {t(missing > 0 ? 'windowsFigure.missing' : 'windowsFigure.excess', {
             count: Math.max(missing, excess),

@@ -11,6 +11,7 @@ import {
 import { Legend } from '../../parts/Legend.tsx'
 import { axisHeightPx, formatMs, TimeAxis } from '../../parts/TimeAxis.tsx'
 import { BigNumber, Label } from '../../parts/text.tsx'
+import { TimeMark } from '../../parts/tracks.tsx'
 import { Budget, Outages } from './BudgetTracks.tsx'
 import { EventLane, Mark } from './EventLane.tsx'
 import { ResultRows } from './ResultRows.tsx'
@@ -83,17 +84,14 @@ function WindowsDrawing({ data, frame: played }: DrawingProps<WindowsData>) {
       ))}
       {budgetPx > 0 && <Budget {...{ data, frame }} top={bottom - budgetPx} height={budgetPx} />}
       {watermarkMs !== undefined && (
-        <>
-          <path
-            d={`M${frame.getX(watermarkMs)} ${headerPx}V${bottom}`}
-            stroke="var(--cost)"
-            strokeWidth={2}
-            strokeDasharray="5 4"
-          />
-          <Label x={frame.getX(watermarkMs) - 8} y={headerPx - 3} anchor="end" isBold>
-            {t('windowsFigure.watermark')}
-          </Label>
-        </>
+        <TimeMark
+          frame={frame}
+          x={frame.getX(watermarkMs)}
+          y={headerPx - 3}
+          text={t('windowsFigure.watermark')}
+          tone="cost"
+          isBefore
+        />
       )}
       <TimeAxis frame={frame} top={headerPx + (instances > 0 ? 22 : 0)} />
     </>
@@ -131,8 +129,6 @@ function Header({ data, frame, hiddenLanes }: DrawingProps<WindowsData> & { hidd
         </Label>
       ) : (
         <BigNumber
-          x={marginPx}
-          y={32}
           value={t('windowsFigure.availability', { percent })}
           label={t('windowsFigure.available')}
           isFailure={counts.failed > budget}
