@@ -15,7 +15,9 @@ export function findFailureContext(
 ): Omit<FailureContext, 'measured'> {
   const { event } = story
   const line = story.rows
-    .filter((row) => row.activity > 0 && row.event <= event)
+    .filter((row) => row.activity > 0 && row.event <= event && !row.isComparison)
+    // An assignment to `state` usually only reports a value to a figure.
+    .filter(({ kind, detail }) => kind !== 'local' || !detail.startsWith('= '))
     .filter(({ location }) => location !== null && ownFiles.includes(location.file))
     .sort((a, b) => rankRow(a) - rankRow(b))
     .at(-1)

@@ -1,8 +1,14 @@
 /** The rules that find where a request got its answer, and what it waited for. */
 import type { Machine } from '../challenge/challenge-types.ts'
 import { findFullCache } from '../challenge/explain-failure.ts'
-import { findBest, getDurationMs, groupBy, type Step } from '../story/collect-steps.ts'
-import { getSignature, overlaps } from '../story/rank-steps.ts'
+import {
+  findBest,
+  getDurationMs,
+  getSignature,
+  groupBy,
+  overlaps,
+  type Step,
+} from '../story/collect-steps.ts'
 import { formatDuration } from '../trace/text/format-value.ts'
 import type { BoardPlace } from '../whiteboard/board-types.ts'
 import { flattenRoutes } from '../whiteboard/resolve-board.ts'

@@ -1,6 +1,5 @@
 /** The rules that find conflicting, repeated, and lost writes in a trace. */
-import { findBest, groupBy, type Step } from '../story/collect-steps.ts'
-import { overlaps } from '../story/rank-steps.ts'
+import { findBest, groupBy, overlaps, type Step } from '../story/collect-steps.ts'
 import type { BoardPlace } from '../whiteboard/board-types.ts'
 import {
   type Evidence,

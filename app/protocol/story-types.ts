@@ -64,6 +64,8 @@ export interface StoryRow {
   /** The table rows that this step commits. */
   readonly commits: readonly string[]
   readonly isError: boolean
+  /** True for a step of another request that did not contribute to the failure. */
+  readonly isComparison?: boolean
   readonly notes: readonly StoryNote[]
   /** The event at which the fault of this row ends, or the last event of the run. */
   readonly untilEvent?: number
@@ -71,14 +73,31 @@ export interface StoryRow {
 }
 
 export interface StoryCurve {
-  readonly measure: 'latency' | 'failures' | 'successes' | 'repeats' | 'throughput' | 'count'
-  /** The calls or statements that are measured. */
+  readonly measure:
+    | 'latency'
+    | 'failures'
+    | 'successes'
+    | 'repeats'
+    | 'throughput'
+    | 'count'
+    | 'backlog'
+    | 'rate'
+    | 'rows'
+    | 'deletions'
+    | 'instances'
+    | 'delay'
+  /** The calls, statements, table, or services that are measured. */
   readonly of: string
   /** From 0 to 100 for a latency, and otherwise 0. */
   readonly percentile: number
   readonly unit: string
   /** Null if the check states its limit in another unit. */
   readonly limit: number | null
+  /**
+   * The kind of limit of a counted quantity. If it is `observed`, the message states no limit, and
+   * `limit` is the value above which the check failed in this run.
+   */
+  readonly bound?: 'maximum' | 'minimum' | 'observed'
   readonly points: readonly { readonly atMs: number; readonly value: number }[]
 }
 

@@ -1,17 +1,18 @@
 /** Chooses the few steps that a history shows. */
-import { getDurationMs, type Step } from './collect-steps.ts'
+import { overlaps, type Step } from './collect-steps.ts'
+import { maxCounted } from './find-counted.ts'
+import { findCounterparts } from './find-counterparts.ts'
 import type { Focus } from './find-focus.ts'
-import { overlaps, rankSteps } from './rank-steps.ts'
+import { isBystander, isEcho, rankSteps } from './rank-steps.ts'
 import { hasResponseRow } from './step-rows.ts'
 
 /** These limits do not apply to what the message names, to faults, or to the harm. */
 const maxRows = 11
 const maxRowsUnderCurve = 7
 const maxMachines = 6
+const maxBatchRows = 100
 /** A failure with fewer steps and no commits also shows what its machines did before. */
 const minSteps = 4
-/** Of a longer series, a history shows only the first two steps and the last one. */
-const maxCounted = 8
 
 /** A step is shown with the request that led to it and with the end of its transaction. */
 function addContext({ index }: Focus, step: Step): Step[] {
@@ -52,21 +53,46 @@ function chooseSeries({ index, anchor, counted, files }: Focus): Step[] {
   return [...new Set([anchor, ...series, ...before.slice(0, 1), ...causes.slice(-3)])]
 }
 
+/** Returns whether a step only happens to be near the failure. */
+function isIncidental(focus: Focus, step: Step, chosen: readonly Step[]): boolean {
+  const { index, anchor, keys, terms, isNamed, harmEvent, curve } = focus
+  const steps = index.byActivity.get(step.activity)!
+  const [root, central] = [steps[0]!, index.byActivity.get(anchor.activity)![0]!]
+  const isOfSubject = (it: Step) => keys[0]?.steps.has(it) === true
+  const hasKey = (it: Step) => isOfSubject(it) || terms.keys.some((key) => key.steps.has(it))
+  if (step.activity === anchor.activity) return false
+  if (step.event > harmEvent && !(isNamed && isOfSubject(step))) return true
+  // The curve stands for the other requests.
+  if (curve?.bound && index.isClient(root.from) && root.name === central.name)
+    return !overlaps(root, central) || steps.every(({ commits }) => commits.length === 0)
+  // A bulk load contains every key.
+  if (!isNamed && steps.some(({ commits }) => commits.length > maxBatchRows)) return true
+  if (!isNamed || step.isError || step.faults.length > 0) return false
+  // A read of another key can return the subject as part of a file or a page.
+  const isPassive = steps.every((it) => it.kind !== 'statement' && !keys[0]?.pattern.test(it.input))
+  const isTelling = chosen.some(
+    (it) => it.activity === step.activity && (hasKey(it) || it.kind === 'platform'),
+  )
+  if (index.isClient(root.from) && !hasKey(root) && (isPassive || !isTelling)) return true
+  // Work that handles the subject also makes calls for other keys.
+  const isPlain = step.kind === 'call' && step !== root && step.output === 'ok'
+  const isApart = !steps.some((it) => it.from === step.to && isOfSubject(it))
+  return isPlain && isApart && !hasKey(step) && steps.some(isOfSubject)
+}
+
 /** Returns whether a step repeats what other rows show, or concerns something else. */
 function isDispensable(focus: Focus, step: Step, chosen: readonly Step[]): boolean {
   const { trace, index, anchor, terms, keys, files, curve, isNamed, harmEvent } = focus
   const { kind, from, to, name, input, output, activity } = step
   const isOwn = files.rateOwnership(step) === 1
+  if (isBystander(focus, step) || isIncidental(focus, step, chosen)) return true
   if (step.commits.length > 0) return false
   // The commit shows the row, but only the statement shows how the learner's update computed it.
   if (step.transaction?.end?.commits.length && !step.isError && !/\b0 rows/.test(output))
     return /^insert/i.test(input) || (!isOwn && /^(update|delete)/i.test(input))
   const isOfSubject = isNamed && keys[0]?.steps.has(step)
-  if (step.event > harmEvent) return !isOfSubject && !isOwn
-  if (kind === 'delivery') {
-    const isEcho = index.findStep(trace.parent(step.event))?.from === to
-    return isEcho && output === 'ack' && getDurationMs(trace, step) === 0 && step.notes.length === 0
-  }
+  if (step.event > harmEvent) return !isOfSubject && (!isOwn || kind !== 'call')
+  if (kind === 'delivery') return isEcho(focus, step)
   if (kind !== 'call' || activity === anchor.activity) return false
   const [root, central] = [activity, anchor.activity].map((it) => index.byActivity.get(it)![0]!)
   const own = chosen.filter((other) => other.activity === activity)
@@ -83,6 +109,20 @@ function isDispensable(focus: Focus, step: Step, chosen: readonly Step[]): boole
   return inner.length === 0 && chosen.some((other) => other.event < step.event && isSame(other))
 }
 
+/** If a message refers to another request of the same kind, others like it only distract. */
+function omitFurtherExamples(focus: Focus, steps: Step[], required: readonly Step[]): Step[] {
+  const { index, anchor, keys } = focus
+  const isPeer = ({ activity }: Step) => {
+    const [root, central] = [activity, anchor.activity].map((it) => index.byActivity.get(it)![0]!)
+    const isAlike = index.isClient(root!.from) && root!.name === central!.name
+    return isAlike && root !== central && !keys[0]?.steps.has(root!)
+  }
+  if (!findCounterparts(focus).some(isPeer)) return steps
+  return steps.filter(
+    (step) => !isPeer(step) || required.some((it) => it.activity === step.activity),
+  )
+}
+
 /** Returns the steps in the order of their importance. */
 export function chooseSteps(focus: Focus, isBrief: boolean): Step[] {
   const { counted, anchor, terms } = focus
@@ -97,6 +137,7 @@ export function chooseSteps(focus: Focus, isBrief: boolean): Step[] {
   const isUneventful = focus.message !== '' && optional.every(({ commits }) => commits.length === 0)
   for (const step of [...optional.slice(0, 40), ...(isUneventful ? remote.slice(0, 10) : [])]) {
     if (remote.includes(step) && chosen.length >= minSteps) break
+    if (isBrief && isBystander(focus, step)) continue
     if (chosen.some((other) => isRedundant(focus, step, other))) continue
     const next = [...new Set([...chosen, ...addContext(focus, step)])]
     // A response is quicker to read than a step.
@@ -108,5 +149,8 @@ export function chooseSteps(focus: Focus, isBrief: boolean): Step[] {
     if (isNarrow && rows <= (focus.curve ? maxRowsUnderCurve : maxRows) + extra) chosen = next
   }
   if (!isBrief) return chosen
-  return chosen.filter((step) => required.includes(step) || !isDispensable(focus, step, chosen))
+  const brief = chosen.filter(
+    (step) => required.includes(step) || !isDispensable(focus, step, chosen),
+  )
+  return focus.isNamed ? brief : omitFurtherExamples(focus, brief, required)
 }

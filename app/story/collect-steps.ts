@@ -78,6 +78,19 @@ export const getLastEvent = ({ kind, event, endEvent }: Step): number =>
 export const getDurationMs = (trace: TraceReader, { event, endEvent }: Step): number =>
   (trace.time(endEvent || trace.count) - trace.time(event)) / 1_000
 
+/** Steps with the same signature do the same thing with different data. */
+export function getSignature(trace: TraceReader, step: Step): string {
+  const name = step.kind === 'state' ? step.name.split('.')[0] : step.name
+  const route = `${trace.lane(step.from).service} ${trace.lane(step.to).service}`
+  return `${step.kind} ${route} ${name} ${step.isError} ${step.commits.length > 0}`
+}
+
+export const overlaps = (a: Step, b: Step): boolean =>
+  a.event < getLastEvent(b) && b.event < getLastEvent(a)
+
+export const hasFailed = ({ isError, endEvent, output }: Step): boolean =>
+  isError || endEvent === 0 || /^[45]\d\d ·/.test(output)
+
 export function groupBy<Item, Key>(items: Iterable<Item>, getKey: (item: Item) => Key) {
   const groups = new Map<Key, Item[]>()
   for (const item of items) {

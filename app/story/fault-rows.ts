@@ -5,6 +5,7 @@ import { EventKind } from '../trace/format.ts'
 import { OutageIndex } from '../trace/indexes/outages.ts'
 import type { TraceReader } from '../trace/reader.ts'
 import { formatTime } from '../trace/text/format-value.ts'
+import { readFrame } from '../trace/websocket-frames.ts'
 import { findBest, getLastEvent, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
@@ -45,6 +46,16 @@ function involves(trace: TraceReader, { kind, lane, from }: MachineFault, step: 
   return step.from === lane || step.to === lane || usesDatabase(name)
 }
 
+/** Returns whether a step used a WebSocket that is still open at an event. */
+function isConnectedAt({ trace, index }: Focus, step: Step, event: number): boolean {
+  const connection = readFrame(trace, step.event)?.connection
+  if (connection === undefined || step.event > event) return false
+  return !index.steps.some((other) => {
+    const frame = other.event < event ? readFrame(trace, other.event) : null
+    return frame?.connection === connection && frame.type === 'close'
+  })
+}
+
 function touches(
   focus: Focus,
   fault: MachineFault,
@@ -72,14 +83,19 @@ function touches(
   if (cause !== undefined && steps.includes(cause)) return true
   if (from > harmEvent) return false
   const isBlamed = /crash|restart|outage|down\b|unavailable|responding|pause/.test(message)
-  if (terms.lanes.includes(lane) && (isBlamed || to > harmEvent)) return true
+  const isLatest = !all.some(
+    (other) => other.lane === lane && from < other.from && other.from <= harmEvent,
+  )
+  if (terms.lanes.includes(lane) && ((isBlamed && isLatest) || to > harmEvent)) return true
+  // The example of a curve is over when its request ends.
+  if (focus.curve && steps.every((step) => getLastEvent(step) < from)) return false
   // A crash erases what an instance remembers of the subject between two steps.
   const losesData = trace.lane(lane).kind !== 'database' || /disk/.test(formatReason(trace, from))
   if (kind !== 'crash' || !losesData || !involved.some(({ event }) => event < from)) return false
-  if (isBlamed) return true
+  if (isBlamed || involved.some((step) => isConnectedAt(focus, step, from))) return true
   // A replica can lose a committed row, because it stays down or discards the row on its return.
   const writes = involved.filter((step) => step.commits.length > 0 && keys[0]?.steps.has(step))
-  const isMissed = /\b(lost|missing|at the end)\b/.test(message)
+  const isMissed = /\b(lost|loss|missing|at the end)\b/.test(message)
   const discards = ({ event, commits }: Step) => event > from && commits.some((it) => it[0] === '−')
   const isGone = to > harmEvent || /disk/.test(formatReason(trace, from)) || writes.some(discards)
   if (isMissed && isGone && writes.some(({ event }) => event < from)) return true
@@ -130,7 +146,7 @@ export function listFaultRows(focus: Focus, steps: readonly Step[]): StoryRow[] 
       ) &&
       trace.lane(lane).kind === 'service',
   )
-  if (restarted === undefined || touching.length > 0) return rows
+  if (restarted === undefined || focus.curve || touching.length > 0) return rows
   const notes: StoryNote[] = [{ kind: 'restart', value: trace.lane(restarted.lane).name }]
   return [createRow(focus, 'local', restarted.to, [restarted.lane], { notes })]
 }

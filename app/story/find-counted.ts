@@ -1,8 +1,12 @@
 /** Finds the steps that a message counts, as in "admitted 6 requests within 13 ms". */
-import type { TraceReader } from '../trace/reader.ts'
-import { groupBy, type Step, type StepIndex } from './collect-steps.ts'
+
+import { groupBy, overlaps, type Step } from './collect-steps.ts'
+import type { Evidence } from './find-focus.ts'
 import { getObservation, listStems } from './find-terms.ts'
 import { parseQuantity } from './measure-curve.ts'
+
+/** Of a longer series, a history shows only the first two steps and the last one. */
+export const maxCounted = 8
 
 interface CountClaim {
   readonly count: number
@@ -12,7 +16,7 @@ interface CountClaim {
 
 /** A limit, a rate, and the whole in "2 of 5 nodes" are no counts of steps. */
 const countPattern =
-  /(?<![\w.,#$:/-]|(?:of|the|most|least) )(\d+) (?:[a-z]+(?:ed|ent) )?([a-z]{3,}s)\b(?! per)/
+  /(?<![\w.,#$:/-]|(?:of|the|most|least) )(\d+) (?:[a-z]+(?:ed|ent|ing) )?([a-z]{3,}s)\b(?! per)/
 
 export function parseCount(message: string): CountClaim | null {
   const observed = getObservation(message)
@@ -33,27 +37,25 @@ function listInserts(steps: readonly Step[], noun: string): Step[] {
 }
 
 /** A check does not say which steps it has counted, so only a set of exactly that size is used. */
-export function findCounted(
-  trace: TraceReader,
-  index: StepIndex,
-  anchor: Step,
-  message: string,
-): readonly Step[] {
+export function findCounted(evidence: Evidence, anchor: Step): readonly Step[] {
+  const { trace, index, terms, message } = evidence
   const claim = parseCount(message)
   if (claim === null) return []
   const { count, noun, withinMs = Infinity } = claim
   // The message has rounded the period.
   const fromUs = trace.time(anchor.event) - (withinMs + 0.5) * 1_000
-  const recent = index.steps.filter(
-    ({ event }) => event <= anchor.event && trace.time(event) >= fromUs,
-  )
+  const isRecent = ({ event }: Step) => event <= anchor.event && trace.time(event) >= fromUs
   const getSender = ({ from }: Step) => trace.lane(from).service
-  const alike = recent.filter(
+  const all = index.steps.filter(
     (step) =>
       step.kind === anchor.kind &&
       step.name === anchor.name &&
       getSender(step) === getSender(anchor),
   )
+  const alike = all.filter(isRecent)
+  // A witness can be the first step that is one too many, while its message counts all of them.
+  const canContinue = withinMs === Infinity && count <= maxCounted
+  const ofRun = canContinue ? all : []
   const byActivity = groupBy(alike, ({ activity }) => activity)
   const attempts = byActivity.get(anchor.activity)!
   const listFields = ({ input }: Step) => input.split(/, | · /, 8)
@@ -65,11 +67,21 @@ export function findCounted(
     attempts,
     ...listFields(anchor).map((field) => alike.filter((step) => listFields(step).includes(field))),
     alike.filter(({ to }) => to === anchor.to),
+    ofRun.filter(({ activity }) => activity === anchor.activity),
+    ofRun.filter(
+      (it) => it.from === anchor.from && it.input === anchor.input && overlaps(it, anchor),
+    ),
+    ofRun.filter(({ to }) => to === anchor.to),
     alike,
     alike.filter(({ endEvent }) => endEvent === 0 || endEvent >= anchor.event),
     // These are the same attempt of every request, such as all first retries.
     alike.filter((step) => byActivity.get(step.activity)![attempts.length - 1] === step),
   ]
-  const candidates = [...(countsAnchor ? ofAnchor : []), listInserts(recent, noun)]
+  const ofSubject = index.steps.filter((step) => terms.keys.every(({ steps }) => steps.has(step)))
+  const candidates = [
+    canContinue && terms.keys.length > 0 ? listInserts(ofSubject, noun) : [],
+    ...(countsAnchor ? ofAnchor : []),
+    listInserts(index.steps.filter(isRecent), noun),
+  ]
   return candidates.find(({ length }) => length === count) ?? []
 }

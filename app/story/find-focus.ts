@@ -13,10 +13,12 @@ import {
 import { findCounted } from './find-counted.ts'
 import { createTerm, findOwnKeys, findTerms, type MessageTerms, type Term } from './find-terms.ts'
 import { measureCurve, parseClaim, parseQuantity } from './measure-curve.ts'
+import { measureDelay } from './measure-delay.ts'
+import { measureTally } from './measure-tally.ts'
 import { SourceFiles } from './source-files.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
 
-interface Evidence {
+export interface Evidence {
   readonly trace: TraceReader
   readonly index: StepIndex
   readonly message: string
@@ -35,6 +37,8 @@ export interface Focus extends Evidence {
   readonly curve: StoryCurve | null
   /** The steps that the message counts, if they are known and no curve shows them. */
   readonly counted: readonly Step[]
+  /** The request that ends with the run's last event, if the witness can refer to it. */
+  readonly lastRequest: Step | undefined
 }
 
 /** Chooses the step that agrees best with the message of a witness that has no useful event. */
@@ -69,6 +73,13 @@ function findHarmEvent({ trace, index, message }: Evidence, anchor: Step, event:
   return isLater ? Math.min(trace.count, trace.rowAt((stated.value - 0.5) * 1_000) + 1) : ended
 }
 
+/** A witness without an event also gets the last one, so this request is only a candidate. */
+function findLastRequest({ trace, index }: Evidence): Step | undefined {
+  const step = index.findStep(trace.count)
+  const isEnd = step && [step.event, step.replyEvent, step.endEvent].includes(trace.count)
+  return isEnd && index.isClient(step.from) ? step : undefined
+}
+
 /** Returns null if the run has no steps. */
 export function findFocus(run: StoryRun, witness: StoryWitness, message: string): Focus | null {
   const { trace } = run
@@ -77,15 +88,31 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
   const { steps } = index
   const terms = findTerms(trace, steps, message, witness.check ?? '')
   const evidence = { trace, index, message, terms, files: new SourceFiles(run, steps) }
-  const measured = measureCurve(trace, index, terms, parseClaim(message, witness.measurement))
   const hasMoment = event < trace.count || message === ''
   const witnessed = hasMoment ? index.findStep(event) : undefined
+  const claim = parseClaim(message, witness.measurement)
+  const measured = measureCurve(trace, index, terms, claim, witnessed)
   // A quoted value that is missing identifies one write, whereas its key can have many.
   const missing = String(witness.missing?.value)
   const subject = witness.subject || (message.includes(`"${missing}"`) ? missing : '')
   const declared = subject ? [createTerm(steps, subject)] : []
   const named = [...declared, ...terms.keys].filter((term) => term.steps.size > 0)
-  const anchor = witnessed ?? measured?.example ?? guessAnchor(evidence, named[0]?.steps ?? steps)
+  const counted = measured || !witnessed ? [] : findCounted(evidence, witnessed)
+  // A challenge has a curve only for its objectives.
+  const isUnmeasured = measured === null && counted.length === 0 && run.client === undefined
+  const shown = isUnmeasured
+    ? (measureTally(evidence, witnessed) ?? (witnessed ? null : measureDelay(evidence)))
+    : measured
+  const last = witness.event < trace.count || shown ? undefined : findLastRequest(evidence)
+  // A limit usually applies to the whole run.
+  const isTotal = witness.isFinal || /\bexpected at (most|least)\b/i.test(message)
+  const isAboutLast =
+    last !== undefined &&
+    (named[0]?.steps.has(last) ?? (!isTotal && (last.isError || /^an? /i.test(message))))
+  const anchor =
+    witnessed ??
+    shown?.example ??
+    (isAboutLast ? last : guessAnchor(evidence, named[0]?.steps ?? steps))
   if (anchor === undefined) return null
   const root = index.byActivity.get(anchor.activity)![0]!
   const own = [...new Set([root, anchor])].flatMap((step) => findOwnKeys(steps, step))
@@ -93,7 +120,9 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
     !hasMoment ||
     witness.isFinal ||
     message === '' ||
-    /\bat the end( of the run|(?! of))\b/i.test(message)
+    /\b(at the end( of the run|(?! of))|expected no loss)\b/i.test(message)
+  // The harm of a duplicate is its commit, which can follow the witness.
+  const lastCommit = counted.findLast(({ commits }) => commits.length > 0)?.endEvent ?? 0
   return {
     ...evidence,
     anchor,
@@ -101,8 +130,11 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
       ({ label }, at, all) => all.findIndex((other) => other.label === label) === at,
     ),
     isNamed: (named.length > 0 && measured === null) || message === '',
-    harmEvent: isWholeRun ? trace.count : findHarmEvent(evidence, anchor, event),
-    curve: measured?.curve ?? null,
-    counted: measured || !witnessed ? [] : findCounted(trace, index, anchor, message),
+    harmEvent: isWholeRun
+      ? trace.count
+      : Math.max(lastCommit, findHarmEvent(evidence, anchor, event)),
+    curve: shown?.curve ?? null,
+    counted,
+    lastRequest: isTotal ? undefined : last,
   }
 }

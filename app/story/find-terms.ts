@@ -26,7 +26,9 @@ const quote = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$
 export function createNamePattern(label: string): RegExp {
   const [, noun, number] = /^([a-z]+) (\d+)$/i.exec(label) ?? []
   if (noun === undefined) return new RegExp(`(?<![a-z\\d])${quote(label)}(?![a-z\\d]|\\.\\d)`, 'i')
-  const field = number!.length > 3 ? '\\b' : `(?:${noun}\\w*|\\bid|\\bkey)[\\s:='"/.#[-]{1,4}`
+  // The items of a log are identified by their position.
+  const name = /^(line|entry|record)$/i.test(noun) ? `(?:${noun}|position|index|offset)` : noun
+  const field = number!.length > 3 ? '\\b' : `(?:${name}\\w*|\\bid|\\bkey)[\\s:='"/.#[-]{1,4}`
   return new RegExp(`${field}${number}(?![\\w-]|\\.\\d)`, 'i')
 }
 
@@ -73,6 +75,10 @@ export function listStems(text: string): string[] {
 /** Returns the part of a message that says what happened, without what was expected. */
 export const getObservation = (message: string): string => message.split(/\bexpected\b/i)[0]!
 
+/** Returns whether a message quotes a value as something that its check has observed. */
+export const isQuoted = (message: string, value: string): boolean =>
+  getObservation(message).includes(` "${value}"`)
+
 export function findTerms(
   trace: TraceReader,
   steps: readonly Step[],
@@ -99,7 +105,11 @@ export function findTerms(
   const strings = new Set(
     steps
       .filter(({ kind }) => kind !== 'state')
-      .flatMap(({ input }) => input.match(/'[a-z-]{2,24}'/gi) ?? []),
+      .flatMap(({ input, output }) => [
+        ...(input.match(/'[a-z-]{2,24}'/gi) ?? []),
+        // A result can be a list of pairs, each with its key.
+        ...(output.match(/(?<=\[)'[a-z-]{2,24}'(?=, \d)/gi) ?? []),
+      ]),
   )
   const plain = words
     .filter((word) => strings.has(`'${word}'`))

@@ -46,6 +46,12 @@ const measureTitles: Readonly<Record<StoryCurve['measure'], string>> = {
   repeats: 'Repeated calls',
   throughput: 'Successful requests per second',
   count: 'Running total',
+  backlog: 'Unfinished requests',
+  rate: 'Calls per second',
+  rows: 'Rows added',
+  deletions: 'Rows deleted',
+  instances: 'Instances in service',
+  delay: 'Time per request',
 }
 
 export function formatCurveValue(value: number, unit: string): string {
@@ -62,7 +68,9 @@ export function getActivityLetter({ rows }: Story, activity: number): string {
 
 const curveLines = 6
 
-function formatCurve({ measure, percentile, of, unit, limit, points }: StoryCurve): string[] {
+function formatCurve(curve: StoryCurve): string[] {
+  const { measure, percentile, of, unit, limit, bound, points } = curve
+  const limitName = bound === 'observed' ? 'fails above' : 'limit'
   const top = Math.max(limit ?? 0, ...points.map(({ value }) => value)) || 1
   const getLevel = (value: number) => Math.round((value / top) * (curveLines - 1))
   const columns = Math.max(1, Math.floor(48 / points.length))
@@ -72,7 +80,7 @@ function formatCurve({ measure, percentile, of, unit, limit, points }: StoryCurv
       (getLevel(value) === level ? '•' : isLimit ? '╌' : ' ').repeat(columns),
     )
     const scale = level === curveLines - 1 ? formatCurveValue(top, unit) : level === 0 ? '0' : ''
-    const label = isLimit ? ` limit ${formatCurveValue(limit, unit)}` : ''
+    const label = isLimit ? ` ${limitName} ${formatCurveValue(limit, unit)}` : ''
     return `${scale.padStart(10)} │${marks.join('')}${label}`.trimEnd()
   })
   const [from, to] = [points[0]!, points.at(-1)!].map(({ atMs }) => formatTime(atMs * 1_000))

@@ -1,4 +1,4 @@
-/** Measures the curve behind a failure of a percentile, a rate, or a large count. */
+/** Measures the curve behind a failure of a percentile, a rate, or many failed requests. */
 import type { CheckResult } from '../protocol/run-types.ts'
 import type { StoryCurve } from '../protocol/story-types.ts'
 import type { TraceReader } from '../trace/reader.ts'
@@ -7,6 +7,7 @@ import {
   getDurationMs,
   getLastEvent,
   groupBy,
+  hasFailed,
   type Step,
   type StepIndex,
 } from './collect-steps.ts'
@@ -23,7 +24,13 @@ interface Claim {
   readonly percentile: number
   readonly value: number
   readonly limit: number | null
-  readonly isAboutFailures: boolean
+}
+
+export interface Measured {
+  /** Null if there are too few values to draw. */
+  readonly curve: StoryCurve | null
+  /** One of the measured steps, whose history is shown below the curve. */
+  readonly example: Step
 }
 
 interface Population {
@@ -40,7 +47,7 @@ export function parseQuantity(text: string): Quantity | undefined {
 }
 
 /** A smaller count is easier to see in a history. */
-const minCount = 10
+export const minCount = 10
 
 export function parseClaim(
   message: string,
@@ -54,7 +61,7 @@ export function parseClaim(
   const isAboutFailures = /\b(failed|errors?)\b/.test(observed)
   const create = (measure: Claim['measure'], unit: string): Claim => {
     const limit = bound?.unit === unit ? bound.value : null
-    return { measure, percentile: 0, value: measured?.value ?? 0, limit, isAboutFailures }
+    return { measure, percentile: 0, value: measured?.value ?? 0, limit }
   }
   if (measurement?.unit.startsWith('%') && isAboutFailures)
     return { ...create('failures', '%'), value: measurement.value ?? 100, limit: measurement.limit }
@@ -73,8 +80,8 @@ export function parseClaim(
   }
   if (measured?.unit !== '' || measured.value < minCount) return null
   if (/\bwithin\b|per second|in flight/.test(observed)) return null
-  const isCounted = isAboutFailures || /\b(calls|transactions|times)\b/.test(observed)
-  return isCounted ? create('count', '') : null
+  // The number in "a request from network 11 failed" is no count.
+  return isAboutFailures && !/^an? /i.test(observed) ? create('count', '') : null
 }
 
 function mergeRetries(trace: TraceReader, attempts: readonly Step[]): Step[] {
@@ -93,7 +100,7 @@ function listPopulations(
   trace: TraceReader,
   index: StepIndex,
   terms: MessageTerms,
-  { measure, isAboutFailures }: Claim,
+  { measure }: Claim,
 ): Population[] {
   const split = (steps: readonly Step[], getName: (step: Step) => string): Population[] =>
     [...groupBy(steps, getName)].map(([name, members]) => ({ name, steps: members }))
@@ -113,7 +120,7 @@ function listPopulations(
       return { name: label, steps: requests.filter((step) => steps.has(step)) }
     }),
   ]
-  if (measure === 'repeats' || (measure === 'count' && !isAboutFailures)) {
+  if (measure === 'repeats') {
     const inner = index.steps.filter(
       ({ kind, from }) => /call|publish|statement/.test(kind) && !index.isClient(from),
     )
@@ -126,10 +133,7 @@ function listPopulations(
   return ofClients
 }
 
-const hasFailed = ({ isError, endEvent, output }: Step): boolean =>
-  isError || endEvent === 0 || /^[45]\d\d ·/.test(output)
-
-function findRepeats(steps: readonly Step[]): Set<Step> {
+export function findRepeats(steps: readonly Step[]): Set<Step> {
   // Each attempt can have its own ID and deadline.
   const groups = groupBy(steps, ({ activity, from, name, input }) =>
     [activity, from, name, input.replace(/\w+Ms: [\d.]+|[\da-f-]{36}/g, '')].join(),
@@ -148,9 +152,10 @@ export function measureCurve(
   index: StepIndex,
   terms: MessageTerms,
   claim: Claim | null,
-): { curve: StoryCurve; example: Step } | null {
+  witnessed: Step | undefined,
+): Measured | null {
   if (claim === null) return null
-  const { measure, percentile, limit, isAboutFailures } = claim
+  const { measure, percentile, limit } = claim
   const repeats = findRepeats(measure === 'repeats' ? index.steps : [])
   // A repeated call counts in the interval of its request.
   const getStart = (step: Step) => (measure === 'repeats' ? step.activity : step.event)
@@ -164,7 +169,7 @@ export function measureCurve(
     if (measure === 'latency') return getDurationMs(trace, findRanked(steps))
     const bad = steps.filter(measure === 'repeats' ? (step) => repeats.has(step) : hasFailed).length
     const good = steps.length - bad
-    if (measure === 'count') return isAboutFailures ? bad : steps.length
+    if (measure === 'count') return bad
     if (measure === 'throughput') return (1_000 * good) / spanMs
     if (measure === 'repeats') return (100 * bad) / Math.max(1, good)
     return (100 * (measure === 'failures' ? bad : good)) / steps.length
@@ -176,11 +181,17 @@ export function measureCurve(
   }
   const candidates = listPopulations(trace, index, terms, claim)
     .filter(({ steps }) => steps.length >= 4)
-    .filter((item) => measure !== 'count' || getError(item) <= (isAboutFailures ? 0.25 : 0))
+    .filter((item) => measure !== 'count' || getError(item) <= 0.25)
+  const rateMembers = ({ steps }: Population) => {
+    // A check rarely measures different methods together.
+    if (steps.some(({ name }) => name !== steps[0]!.name)) return -0.07
+    return steps.some(({ activity }) => activity === witnessed?.activity) ? 0.15 : 0
+  }
   const best = findBest(
     candidates,
     (item) =>
       0.05 * Math.min(1, terms.countWords(item.name)) +
+      rateMembers(item) +
       0.01 * Math.log(item.steps.length) -
       (limit === null ? 0 : getError(item)),
   )
@@ -202,7 +213,7 @@ export function measureCurve(
   const typical = notable[notable.length >> 1] ?? steps[steps.length >> 1]!
   const unit = units[measure as keyof typeof units] ?? '%'
   const of = best.name.replace(/\s+/g, ' ').trim().slice(0, 70)
-  const shown = measure === 'count' && isAboutFailures ? 'failures' : measure
+  const shown = measure === 'count' ? 'failures' : measure
   return {
     curve: { measure: shown, of, percentile, unit, limit, points },
     example: index.findStep((measure === 'latency' ? findRanked(steps) : typical).event)!,

@@ -3,22 +3,21 @@
  * own importance. Repetition lowers both, so that a history shows each different thing once.
  */
 import { findCausalChain } from '../trace/causal-chain.ts'
-import type { TraceReader } from '../trace/reader.ts'
 import { readFrame } from '../trace/websocket-frames.ts'
-import { findBest, getDurationMs, getLastEvent, groupBy, type Step } from './collect-steps.ts'
+import {
+  findBest,
+  getDurationMs,
+  getLastEvent,
+  getSignature,
+  groupBy,
+  overlaps,
+  type Step,
+} from './collect-steps.ts'
+import { findCounterparts } from './find-counterparts.ts'
 import type { Focus } from './find-focus.ts'
+import { isQuoted } from './find-terms.ts'
 
 const minScore = 0.26
-
-/** Steps with the same signature do the same thing with different data. */
-export function getSignature(trace: TraceReader, step: Step): string {
-  const name = step.kind === 'state' ? step.name.split('.')[0] : step.name
-  const route = `${trace.lane(step.from).service} ${trace.lane(step.to).service}`
-  return `${step.kind} ${route} ${name} ${step.isError} ${step.commits.length > 0}`
-}
-
-export const overlaps = (a: Step, b: Step): boolean =>
-  a.event < getLastEvent(b) && b.event < getLastEvent(a)
 
 /** Rates how closely a request or a round of background work is related to the subject. */
 function createRelationRating(focus: Focus): (steps: readonly Step[]) => number {
@@ -107,6 +106,14 @@ const isStartup = ({ trace, index, anchor }: Focus, { activity }: Step): boolean
   trace.time(activity) === 0 &&
   !index.isClient(trace.instance(activity))
 
+/** Returns whether a machine receives its own message without acting on it, as from its own log. */
+export function isEcho({ trace, index }: Focus, step: Step): boolean {
+  if (step.kind !== 'delivery' || step.output !== 'ack' || step.notes.length > 0) return false
+  return (
+    index.findStep(trace.parent(step.event))?.from === step.to && getDurationMs(trace, step) < 1
+  )
+}
+
 function rateImportance(focus: Focus, step: Step): number {
   const { trace, terms, keys, index } = focus
   const { kind, input } = step
@@ -124,7 +131,7 @@ function rateImportance(focus: Focus, step: Step): number {
   const holds = ({ steps }: { steps: ReadonlySet<Step> }) => steps.has(step)
   const ownership = focus.files.rateOwnership(step)
   if (step.notes[0]?.kind === 'timer' && !(ownership === 1 && isAboutTime)) return 0
-  const isRoutine = kind === 'statement' || (kind === 'call' && ownership < 1)
+  const isRoutine = /statement|publish|delivery/.test(kind) || (kind === 'call' && ownership < 1)
   if (isRoutine && !step.isError && isStartup(focus, step)) return 0
   if (kind === 'state' && ownership === 0 && !keys.some(holds)) return 0
   const bonuses: readonly (readonly [boolean, number])[] = [
@@ -171,28 +178,14 @@ function listFinalWrites({ keys: [subject], terms, harmEvent }: Focus): Step[] {
   return [...new Set(writes.map(({ step }) => step))]
 }
 
-/** Lists the steps of other requests without which the central step cannot be understood. */
-function listCounterparts({ trace, index, anchor, keys, counted, files, message }: Focus): Step[] {
-  const getPublish = ({ event }: Step) => index.findStep(trace.parent(event))
-  if (anchor.kind === 'delivery' && /\b(overtook|out of order|older)\b/.test(message)) {
-    const overtaken = [...(keys[0]?.steps ?? [])].find(
-      (step) =>
-        getSignature(trace, step) === getSignature(trace, anchor) &&
-        step.event > anchor.event &&
-        (getPublish(step)?.event ?? Infinity) < (getPublish(anchor)?.event ?? 0),
-    )
-    if (overtaken) return [getPublish(overtaken)!, overtaken]
-  }
-  if (counted.length > 0) return counted.includes(anchor) ? counted.slice(0, 1) : counted.slice(-1)
-  if (message === '' || index.byActivity.get(anchor.activity)!.length > 1) return []
-  // A response from memory depends on what the machine has last polled.
-  const isPoll = (step: Step) =>
-    step.kind === 'call' &&
-    step.from === anchor.to &&
-    trace.request(step.event) === 0 &&
-    getLastEvent(step) < anchor.event &&
-    files.rateOwnership(step) === 1
-  return index.steps.filter(isPoll).slice(-1)
+/** Returns whether a step belongs to another user's request that has no key of the message. */
+export function isBystander({ index, anchor, keys, terms, isNamed }: Focus, step: Step): boolean {
+  const steps = index.byActivity.get(step.activity)!
+  if (!isNamed || step.activity === anchor.activity || !index.isClient(steps[0]!.from)) return false
+  // An operator's request can start or stop the machines that the subject uses.
+  if (steps.some(({ kind }) => kind === 'platform')) return false
+  const named = [...keys.slice(0, 1), ...terms.keys]
+  return !named.some((key) => steps.some((it) => key.steps.has(it)))
 }
 
 /** `required` has the steps that every history shows, and `remote` those that only fill a gap. */
@@ -248,8 +241,9 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
     (scores.get(step) ?? 0) - Math.abs(step.event - anchor.event) / trace.count / 100
   for (const step of listFinalWrites(focus).slice(0, 3))
     scores.set(step, (scores.get(step) ?? 0) + 1)
-  const required = [anchor, ...listCounterparts(focus)]
-  for (const { steps } of [...keys.slice(0, 1), ...terms.keys])
+  const required = [anchor, ...findCounterparts(focus)]
+  const quoted = terms.values.filter(({ label }) => isQuoted(focus.message, label))
+  for (const { steps } of [...keys.slice(0, 1), ...terms.keys, ...quoted])
     if (steps.size > 0 && !required.some((step) => steps.has(step)))
       required.push(findBest(steps, rate)!)
   const own = index.steps.filter(
@@ -257,10 +251,17 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
       focus.files.rateOwnership(step) === 1 &&
       step.kind !== 'state' &&
       step.event <= harmEvent &&
+      !isBystander(focus, step) &&
+      !isEcho(focus, step) &&
       (scores.get(step) ?? 0) > 0.15,
   )
   if (own.length > 0 && !required.some((step) => own.includes(step)))
-    required.push(findBest(own, (step) => rate(step) + (terms.lanes.includes(step.to) ? 0.5 : 0))!)
+    required.push(
+      findBest(
+        own,
+        (step) => rate(step) + (!focus.isNamed && terms.lanes.includes(step.to) ? 0.5 : 0),
+      )!,
+    )
   const faulted = index.byActivity
     .get(anchor.activity)!
     .find((step) => step.faults.length > 0 && rate(step) > minScore)
@@ -270,7 +271,10 @@ export function rankSteps(focus: Focus): Record<'required' | 'optional' | 'remot
   if (focus.isNamed && harmEvent === trace.count && lastWrite?.commits.some(isDeletion))
     required.push(lastWrite)
   // The cost of a query depends on the indexes that were created at startup.
-  const indexing = index.steps.findLast(({ input }) => /\bcreate (unique )?index\b/i.test(input))
+  const indexing = findBest(
+    index.steps.filter(({ input }) => /\bcreate (unique )?index\b/i.test(input)).reverse(),
+    ({ input }) => terms.countWords(input),
+  )
   if (indexing && /\d pages\b/.test(focus.message)) required.push(indexing)
   const ranked = [...scores.keys()]
     .filter((step) => scores.get(step)! > 0)

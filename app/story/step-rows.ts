@@ -5,11 +5,11 @@ import { EventKind } from '../trace/format.ts'
 import { getRejectionCode } from '../trace/message-endpoints.ts'
 import { formatDuration, formatTime, pluralize } from '../trace/text/format-value.ts'
 import { readFrame } from '../trace/websocket-frames.ts'
-import { getDurationMs, groupBy, type Step } from './collect-steps.ts'
+import { splitFields } from './abridge-data.ts'
+import { getDurationMs, getSignature, groupBy, overlaps, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import type { Focus } from './find-focus.ts'
-import { getSignature, overlaps } from './rank-steps.ts'
-import { formatResponse, shorten } from './step-text.ts'
+import { formatResponse, shorten, shortenData } from './step-text.ts'
 
 /** A shorter step gets no note about its duration. */
 const notableMs = 20
@@ -195,20 +195,43 @@ function listCommits({ commits }: Step, wanted: readonly RegExp[]): string[] {
     count,
   )
   const rest = commits.length - shown.length
-  const texts = shown.map((text) => shorten(text, 84, wanted))
+  const texts = shown.map((text) => shortenData(text, 84, wanted))
   return rest > 0 ? [...texts, `… ${pluralize(rest, 'row')}`] : texts
 }
 
 /** A payload that the request has already shown is reduced to its first field. */
-function abridgeInput({ kind, input, event, activity }: Step, chosen: readonly Step[]): string {
+function abridgeInput(step: Step, chosen: readonly Step[]): string {
+  const { kind, name, input, event, activity } = step
   const sort = (text: string) => text.split(', ').sort().join()
   const isRepeated = chosen.some(
     (other) =>
       other.activity === activity && other.event < event && sort(other.input) === sort(input),
   )
-  return isRepeated && kind !== 'statement' && input.length > 36
-    ? input.replace(/(,| ·) .*/, '$1 …')
+  const [first, second] = splitFields(input)
+  // The first field does not tell the calls of a fan-out apart.
+  const isAmbiguous = chosen.some(
+    (other) =>
+      other.activity === activity &&
+      other.name === name &&
+      kind === 'call' &&
+      other.input !== input &&
+      other.input.startsWith(`${first}, `),
+  )
+  return isRepeated && !isAmbiguous && kind !== 'statement' && input.length > 36 && second
+    ? `${first}${second.startsWith(',') ? ',' : ' ·'} …`
     : input
+}
+
+/** A long result that is shown beside its request does not repeat the request's fields. */
+function omitEcho({ kind, name, input, output, isError }: Step): string {
+  if (kind !== 'call' || isError || output.length <= 56) return output
+  // An object store confirms a write with the metadata of the object.
+  if (name === 'PutObject') return 'ok'
+  const trim = (field: string) => field.replace(/^, /, '')
+  const sent = [`key: ${input}`, ...splitFields(input).map(trim)]
+  const fields = splitFields(output)
+  const rest = fields.filter((field) => !sent.includes(trim(field)))
+  return rest.length > 0 && rest.length < fields.length ? `…, ${trim(rest.join(''))}` : output
 }
 
 export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]): StoryRow[] {
@@ -235,10 +258,18 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
       ? 0
       : focus.counted.indexOf(step) + 1
   const isBare = isInSeries(focus, step)
+  const abridge = (text: string, room: number, isProse: boolean) =>
+    isProse
+      ? shorten(text, room, wanted)
+      : shortenData(text, room, wanted, (field) => terms.countWords(field) > 0)
   const output =
     isBare || isImplied(step.output)
       ? ''
-      : shorten(step.output, step === focus.anchor ? 120 : length, wanted)
+      : abridge(
+          isSplit ? step.output : omitEcho(step),
+          step === focus.anchor ? 120 : length,
+          isError,
+        )
   const handler = focus.files.search(step)
   const outcome = isBare ? [] : describeOutcome(focus, step)
   const outbound = step.faults.filter((fault) => !isOnReturn(fault))
@@ -249,7 +280,11 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
     detail:
       (!isOwn || step.input === 'commit') && isImplied(step.input)
         ? ''
-        : shorten(abridgeInput(step, chosen), isStatement && isOwn ? 240 : length, wanted),
+        : abridge(
+            abridgeInput(step, chosen),
+            isStatement && isOwn ? 240 : length,
+            /statement|log|error/.test(kind),
+          ),
     result: isSplit ? '' : output,
     commits,
     isError: isError && !isSplit && !isBare,
@@ -270,7 +305,8 @@ export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]):
   // The callee can have succeeded although the caller sees an error.
   const isLost = isError && replyEvent > 0 && trace.kind(replyEvent) === EventKind.reply
   const faults = describeFaults(focus, step.faults.filter(isOnReturn))
-  const sent = isLost && faults.length > 0 ? shorten(formatResponse(trace, replyEvent), 40, []) : ''
+  const sent =
+    isLost && faults.length > 0 ? shortenData(formatResponse(trace, replyEvent), 40, []) : ''
   // A timeout is no message from the callee.
   const isLocal =
     faults.length === 0 &&

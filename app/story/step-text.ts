@@ -6,6 +6,7 @@ import type { TraceReader } from '../trace/reader.ts'
 import { readDisplayPayload } from '../trace/text/display-payload.ts'
 import { formatValue } from '../trace/text/format-value.ts'
 import { readFrame } from '../trace/websocket-frames.ts'
+import { abridgeData } from './abridge-data.ts'
 
 /** A key is found only within this many characters of a payload. */
 export const maxSearchedLength = 4_000
@@ -86,10 +87,9 @@ export function formatChange(change: TableRowChange, shape: TableDefinition | un
 
 const randomId = /[\w-]*[\da-f]{12}[\w-]*/g
 
-/** Shortens a text to about `length` characters. It keeps the start and what `wanted` matches. */
-export function shorten(whole: string, length: number, wanted: readonly RegExp[]): string {
+function simplify(whole: string, wanted: readonly RegExp[]): string {
   // Control characters must not reach a terminal.
-  const text = whole
+  return whole
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .replace(/(\.\d{3})\d{4,}\b/g, '$1')
     .replace(/\d{4}-01-01 (00:[\d:]+(?:\.\d{1,3})?)\d*(\+00)?/g, '$1')
@@ -102,6 +102,9 @@ export function shorten(whole: string, length: number, wanted: readonly RegExp[]
         ? id
         : id.replace(/([\da-f]{4})[\da-f-]{5,}([\da-f]{3})/, '$1…$2'),
     )
+}
+
+function cut(text: string, length: number, wanted: readonly RegExp[]): string {
   if (text.length <= length) return text
   const matches = wanted.flatMap((pattern) => {
     const match = pattern.exec(text)
@@ -118,4 +121,21 @@ export function shorten(whole: string, length: number, wanted: readonly RegExp[]
     end = until
   }
   return end < text.length ? `${result}…` : result
+}
+
+/** Shortens a text to about `length` characters. It keeps the start and what `wanted` matches. */
+export function shorten(text: string, length: number, wanted: readonly RegExp[]): string {
+  return cut(simplify(text, wanted), length, wanted)
+}
+
+/** Shortens a payload or a table row. It prefers the fields for which `isMentioned` is true. */
+export function shortenData(
+  text: string,
+  length: number,
+  wanted: readonly RegExp[],
+  isMentioned?: (field: string) => boolean,
+): string {
+  return abridgeData(simplify(text, wanted), length, { wanted, isMentioned }, (part, room) =>
+    cut(part, Math.floor(room), wanted),
+  )
 }

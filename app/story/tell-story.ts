@@ -4,7 +4,7 @@ import type { Story, StoryNote, StoryRow } from '../protocol/story-types.ts'
 import { TraceReader } from '../trace/reader.ts'
 import { toStandardWording } from '../trace/text/standard-wording.ts'
 import { chooseSteps } from './choose-steps.ts'
-import { getLastEvent, type Step } from './collect-steps.ts'
+import { findBest, getLastEvent, overlaps, type Step } from './collect-steps.ts'
 import { createRow } from './create-row.ts'
 import { listFaultRows } from './fault-rows.ts'
 import { type Focus, findFocus } from './find-focus.ts'
@@ -70,7 +70,12 @@ function createHarmRow(focus: Focus, witness: StoryWitness, faults: readonly Sto
 function listRows(focus: Focus, witness: StoryWitness, steps: readonly Step[]): StoryRow[] {
   const faults = listFaultRows(focus, [
     ...steps,
-    ...focus.index.byActivity.get(focus.anchor.activity)!.filter(({ isError }) => isError),
+    ...focus.index.byActivity
+      .get(focus.anchor.activity)!
+      .filter(
+        ({ kind, event, endEvent, isError }) =>
+          isError || (kind === 'work' && endEvent === 0 && event < focus.anchor.event),
+      ),
   ])
   return [
     ...steps.flatMap((step) => listStepRows(focus, step, steps)),
@@ -84,6 +89,40 @@ function omitLateResponses(rows: readonly StoryRow[], anchor: Step): StoryRow[] 
   return rows.filter(
     ({ kind, event, isError }, at) =>
       at < harmAt || kind !== 'response' || isError || event === anchor.endEvent,
+  )
+}
+
+/** A longer history shows a bare confirmation beside its request instead of in its own row. */
+const maxRows = 12
+
+function foldConfirmations(focus: Focus, rows: readonly StoryRow[]): StoryRow[] {
+  const folded = [...rows]
+  for (const row of rows) {
+    if (folded.length <= maxRows) break
+    const isBare = /^(ack|ok|\{\}|204|accepted: \S+)$/.test(row.detail) && !row.isError
+    const step = row.kind === 'response' && isBare && focus.index.findStep(row.event)
+    if (!step || step === focus.anchor || row.notes.length > 0) continue
+    const at = folded.findIndex(({ event, kind }) => event === step.event && kind !== 'harm')
+    if (at < 0) continue
+    folded[at] = { ...folded[at]!, result: row.detail }
+    folded.splice(folded.indexOf(row), 1)
+  }
+  return folded
+}
+
+/** Returns whether another request is shown only for comparison with the one that failed. */
+function isComparison({ index, anchor, terms, keys, counted }: Focus, activity: number): boolean {
+  const steps = index.byActivity.get(activity)
+  if (!steps || activity === anchor.activity || !index.isClient(steps[0]!.from)) return false
+  const rarest = findBest(terms.keys, (key) => -key.steps.size) ?? keys[0]
+  const central = index.byActivity.get(anchor.activity)!
+  const rowKeys = new Set(central.flatMap((step) => step.rowKeys))
+  return !steps.some(
+    (step) =>
+      rarest?.steps.has(step) ||
+      counted.includes(step) ||
+      step.kind === 'platform' ||
+      (overlaps(steps[0]!, central[0]!) && step.rowKeys.some((key) => rowKeys.has(key))),
   )
 }
 
@@ -121,7 +160,7 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
   const isBrief = run.client === undefined && message !== ''
   const steps = chooseSteps(focus, isBrief)
   const all = listRows(focus, witness, steps)
-  const rows = isBrief ? omitLateResponses(all, anchor) : all
+  const rows = isBrief ? foldConfirmations(focus, omitLateResponses(all, anchor)) : all
   const machines = listMachines(focus, rows)
   const activities = [...new Set([0, ...rows.map(({ activity }) => activity)])]
   const ofSubject = focus.isNamed ? steps.filter((step) => keys[0]?.steps.has(step)) : []
@@ -148,7 +187,11 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
     faults: faults.map(({ event }) => event),
     machines,
     rows: joinHops(count < run.trace.count ? rows.map(omitAbsences) : rows, machines).map(
-      (row) => ({ ...row, activity: activities.indexOf(row.activity) }),
+      (row) => ({
+        ...row,
+        activity: activities.indexOf(row.activity),
+        ...(isBrief && isComparison(focus, row.activity) && { isComparison: true }),
+      }),
     ),
     omittedCount: omitted.filter(({ from, to, commits }) => from !== to || commits.length > 0)
       .length,

@@ -44,6 +44,12 @@ test.each([
   ['partitioned-log', 'order-by-branch', /movements\[1\].*fails here.*broker → ledger#3/s],
   ['chaos-engineering', 'abort-on-harm', /^Successful requests.*limit 90%/s],
   ['ambassador', 'try-again-sooner', /^P95 latency: read.*limit 80 ms/s],
+  ['backpressure', 'size-the-queue', /^Unfinished requests: getProduct.*fails above 20/s],
+  ['message-queue', 'honest-no', /^Unfinished requests: orders.*fails above 10/s],
+  ['message-queue', 'charge-once', /Count: 1\/2.*delivery 2.*Count: 2\/2.*fails here/s],
+  ['transactional-outbox', 'tidy-outbox', /^Rows added: outbox\s+18 .*limit 0/s],
+  ['content-delivery-network', 'not-all-at-once', /^Calls per second.* 40 │.*limit 20/s],
+  ['lsm-tree', 'read-the-latest', /^(?!.*(etag|get key: 'fig')).*delete key: 'jam'/s],
 ])('the story of %s/%s shows the cause', async (lab, exercise, expected) => {
   const story = await gradeStartingCode(lab, exercise)
   expect(format(story)).toMatch(expected)
@@ -51,6 +57,33 @@ test.each([
   expect(listStoryGaps(story)).toEqual([])
   const rows = story.rows.map((row) => ({ ...row, detail: '', result: '', commits: [], notes: [] }))
   expect(listStoryGaps({ ...story, rows, curve: null })).not.toEqual([])
+})
+
+test.each([
+  ['circuit-breaker', 'ask-less-often', /2\.433 s.*charge.*2\.788 s.*charge/s],
+  ['replication', 'spare-the-leader', /(store#1: read[^\n]*Count: \d\/5.*){5}/s],
+  ['rolling-deployment', 'start-first', /^Instances in service: shop.*limit 5/s],
+  ['transactional-outbox', 'nudge-the-relay', /^Time per request.*order\.created.*limit 30 ms/s],
+])('the story of %s/%s shows what its message measures', async (lab, exercise, expected) => {
+  expect(format(await gradeStartingCode(lab, exercise))).toMatch(expected)
+})
+
+test('a crash that ends a connection is shown, and an earlier success is not blamed', async () => {
+  const spec = { lab: readLabFiles(labsFolder, 'server-push'), exercise: 'catch-up', code: {} }
+  const { context } = (await supervisor.grade({ ...spec, explain: true }).done).verdict
+  expect(format(context!.story)).toMatch(/WS message.*gateway#1 crashes.*'m3'/s)
+  expect(context).toMatchObject({ faults: [{ kind: 'crash' }], location: null })
+})
+
+test('the request that ends with the last event is part of the history', async () => {
+  const lab = readLabFiles(labsFolder, 'transactional-outbox')
+  const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
+  const { rows } = tellStory(done, { event: 0, subject: 'o-503' })
+  const { event } = rows.find(({ kind }) => kind === 'response')!
+  for (const because of ['A response is wrong', 'The response lacks o-501'])
+    expect(format(tellStory({ ...done, lastEvent: event }, { event, because }))).toContain(
+      "accepted: 'o-503'",
+    )
 })
 
 test('a long series shows its start and its end', async () => {

@@ -8,16 +8,19 @@ const [leftPx, topPx, bottomPx] = [84, 12, 112]
 /** Draws a measurement over time. The side of the limit that violates the check is shaded. */
 export function Curve(props: { curve: StoryCurve; rows: readonly StoryRow[]; widthPx: number }) {
   const { curve, rows, widthPx } = props
-  const { measure, percentile, of, unit, limit, points } = curve
+  const { measure, percentile, of, unit, limit, bound, points } = curve
   const rightPx = widthPx - 112
   const [fromMs, toMs] = [points[0]!.atMs, points.at(-1)!.atMs]
   const top = Math.max(limit ?? 0, ...points.map(({ value }) => value)) || 1
   const getX = (ms: number) => leftPx + ((ms - fromMs) / (toMs - fromMs || 1)) * (rightPx - leftPx)
   const getY = (value: number) => bottomPx - (value / top) * (bottomPx - topPx)
-  const isMinimum = measure === 'successes' || measure === 'throughput'
+  const isMinimum = bound
+    ? bound === 'minimum'
+    : measure === 'successes' || measure === 'throughput'
   const violates = (value: number) => limit !== null && (isMinimum ? value < limit : value > limit)
   const title = t('story.curve', { measure, percentile, of })
-  const limitText = limit === null ? '' : t('story.limit', { limit: formatCurveValue(limit, unit) })
+  const limitKey = bound === 'observed' ? 'story.failsAbove' : 'story.limit'
+  const limitText = limit === null ? '' : t(limitKey, { limit: formatCurveValue(limit, unit) })
   const limitLine = `M${leftPx} ${getY(limit ?? 0)}H${rightPx}`
   const faults = rows.filter(({ kind, atMs }) => kind === 'fault' && fromMs <= atMs && atMs <= toMs)
   return (
@@ -40,7 +43,7 @@ export function Curve(props: { curve: StoryCurve; rows: readonly StoryRow[]; wid
           </>
         )}
         <path d={`M${leftPx} 4V${bottomPx}H${rightPx}`} fill="none" stroke="var(--line2)" />
-        {[0, top / 2, top].map((value) => (
+        {[...new Set([0, unit === '' ? Math.round(top / 2) : top / 2, top])].map((value) => (
           <text key={value} x={leftPx - 8} y={getY(value) + 4} textAnchor="end">
             {formatCurveValue(value, unit)}
           </text>

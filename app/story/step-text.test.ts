@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { shortenData } from './step-text.ts'
+
+const orders = ['ann', 'bob', 'nia', 'eve'].map((name, id) => `{ id: ${id}, customer: '${name}' }`)
+
+test('a list keeps the item that the message names', () => {
+  expect(shortenData(`epoch: 4, orders: [${orders.join(', ')}]`, 56, [/nia/])).toBe(
+    "epoch: 4, orders: […, { id: 2, customer: 'nia' }, …]",
+  )
+})
+
+test('a list without a named item keeps its start', () => {
+  expect(shortenData(`[${orders.join(', ')}]`, 40, [])).toBe("[{ id: 0, customer: 'ann' }, …]")
+})
+
+test('a field that the message mentions takes precedence', () => {
+  const text = "id: 1, title: 'Boots, red [new', etag: 'a', color: 'red', ttlMs: 3000"
+  expect(shortenData(text, 46, [], (field) => field === 'ttlMs')).toBe(
+    "id: 1, title: 'Boots, red [new', …, ttlMs: 3000",
+  )
+})
+
+test('text with unbalanced brackets is shortened too', () => {
+  for (const text of ['[{ a: 1, b: ('.repeat(300), "]] it's, a {test ".repeat(200)])
+    expect(shortenData(text, 56, []).length).toBeLessThan(160)
+})
