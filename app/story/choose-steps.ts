@@ -83,7 +83,7 @@ function isIncidental(focus: Focus, step: Step, chosen: readonly Step[]): boolea
 /** Returns whether a step repeats what other rows show, or concerns something else. */
 function isDispensable(focus: Focus, step: Step, chosen: readonly Step[]): boolean {
   const { trace, index, anchor, terms, keys, files, curve, isNamed, harmEvent } = focus
-  const { kind, from, to, name, input, output, activity } = step
+  const { kind, from, name, input, output, activity } = step
   const isOwn = files.rateOwnership(step) === 1
   if (isBystander(focus, step) || isIncidental(focus, step, chosen)) return true
   if (step.commits.length > 0) return false
