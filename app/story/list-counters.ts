@@ -37,6 +37,20 @@ function listRoutes({ trace, index, terms }: Evidence): [string, Step[]][] {
   ]
 }
 
+/** A statement starts a transaction if it is `begin`, or if its instance has none open. */
+function listTransactionStarts(statements: readonly Step[]): Step[] {
+  const open = new Set<number>()
+  const ended = statements.filter(({ endEvent }) => endEvent > 0)
+  return ended
+    .sort((a, b) => a.endEvent - b.endEvent)
+    .filter(({ from, input }) => {
+      const [begins, ends] = [/^begin\b/i.test(input), /^(commit|rollback)\b/i.test(input)]
+      if (begins) open.add(from)
+      if (ends) open.delete(from)
+      return begins || (!ends && !open.has(from))
+    })
+}
+
 function listCallTotals(evidence: Evidence): Counter[] {
   const { trace, index, terms } = evidence
   const count = (measure: Counter['measure'], of: string, steps: readonly Step[]): Counter => {
@@ -59,8 +73,7 @@ function listCallTotals(evidence: Evidence): Counter[] {
   })
   const statements = index.steps.filter(({ kind }) => kind === 'statement')
   const getService = ({ from }: Step) => trace.lane(from).service
-  // A statement outside a transaction is a transaction of its own.
-  const transactions = statements.filter((it) => !it.transaction || it.transaction.end === it)
+  const transactions = listTransactionStarts(statements)
   const isRequested = ({ activity, from }: Step) => {
     const root = index.byActivity.get(activity)![0]!
     return index.isClient(root.from) && root.to === from

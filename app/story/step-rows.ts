@@ -231,7 +231,7 @@ function omitEcho({ kind, name, input, output, isError }: Step): string {
   const sent = [`key: ${input}`, ...splitFields(input).map(trim)]
   const fields = splitFields(output)
   const rest = fields.filter((field) => !sent.includes(trim(field)))
-  return rest.length > 0 && rest.length < fields.length ? `…, ${trim(rest.join(''))}` : output
+  return rest.length > 0 && rest.length < fields.length ? `${trim(rest.join(''))}, …` : output
 }
 
 export function listStepRows(focus: Focus, step: Step, chosen: readonly Step[]): StoryRow[] {

@@ -2,7 +2,9 @@
 import { usersService } from '../../../../app/challenge/count-calls.ts'
 import { toDesignFile } from '../../../../app/challenge/design-workspace.ts'
 import type { DesignFailure } from '../../../../app/judging/failure-types.ts'
-import { type StoryRow, storyFaultKinds } from '../../../../app/protocol/story-types.ts'
+import { type Story, type StoryRow, storyFaultKinds } from '../../../../app/protocol/story-types.ts'
+import { splitFields } from '../../../../app/story/abridge-data.ts'
+import { createNamePattern, listStems } from '../../../../app/story/find-terms.ts'
 import { getActivityLetter } from '../../../../app/story/format-story.ts'
 import {
   databaseTargetPrefix,
@@ -78,7 +80,7 @@ export function condenseStory(design: Design, failure: DesignFailure): Condensed
         : []
       // A helper that several steps share does not identify one of them.
       const [step, other] = new Set(places.flatMap((place) => findRouteId(place) ?? []))
-      const shown = simplifyRow(design, row)
+      const shown = omitLongFields(story, simplifyRow(design, row))
       const path = shown.path.map(toColumn)
       return {
         ...shown,
@@ -132,6 +134,30 @@ function simplifyRow(design: Design, row: StoryRow): StoryRow {
   }
   const key = isBoard && /^(GET|SET|DEL)$/.test(row.label) && /'(.*?)'/.exec(row.detail)?.[1]
   return key ? { ...row, detail: key, result: row.isError ? row.result : '' } : row
+}
+
+/** Omits long values, such as a URL, that neither the message nor another request refers to. */
+function omitLongFields({ message, names, values, rows }: Story, row: StoryRow): StoryRow {
+  const marks = [...names, ...values].map(createNamePattern)
+  const stems = listStems(message)
+  const requests = new Set(rows.flatMap((it) => (it.path[0] === usersService ? it.detail : [])))
+  const isIncidental = (field: string) => {
+    const [, name] = /^, (\w+): '[^']{20,}'?$/.exec(field) ?? []
+    if (name === undefined || marks.some((mark) => mark.test(field))) return false
+    const isShared = [...requests].filter((detail) => detail.includes(field)).length > 1
+    return !isShared && !listStems(name).some((stem) => stems.includes(stem))
+  }
+  const omit = (text: string) =>
+    splitFields(text)
+      .map((field) => (isIncidental(field) ? ', …' : field))
+      .join('')
+      .replace(/(, …)+/g, ', …')
+  return {
+    ...row,
+    detail: omit(row.detail),
+    result: omit(row.result),
+    commits: row.commits.map(omit),
+  }
 }
 
 function listRemarks({ story, findings }: DesignFailure, row: StoryRow, step = 'none'): Remark[] {
