@@ -60,7 +60,11 @@ function isIncidental(focus: Focus, step: Step, chosen: readonly Step[]): boolea
   const [root, central] = [steps[0]!, index.byActivity.get(anchor.activity)![0]!]
   const isOfSubject = (it: Step) => keys[0]?.steps.has(it) === true
   const hasKey = (it: Step) => isOfSubject(it) || terms.keys.some((key) => key.steps.has(it))
-  if (step.activity === anchor.activity) return false
+  // Work that handles the subject also makes calls for other keys.
+  const isPlain = step.kind === 'call' && step !== root && step.output === 'ok'
+  const isApart = !steps.some((it) => it.from === step.to && isOfSubject(it))
+  const isForOthers = isNamed && isPlain && isApart && !hasKey(step) && steps.some(isOfSubject)
+  if (step.activity === anchor.activity) return isForOthers && !index.isClient(root.from)
   if (step.event > harmEvent && !(isNamed && isOfSubject(step))) return true
   // The curve stands for the other requests.
   if (curve?.bound && index.isClient(root.from) && root.name === central.name)
@@ -74,10 +78,7 @@ function isIncidental(focus: Focus, step: Step, chosen: readonly Step[]): boolea
     (it) => it.activity === step.activity && (hasKey(it) || it.kind === 'platform'),
   )
   if (index.isClient(root.from) && !hasKey(root) && (isPassive || !isTelling)) return true
-  // Work that handles the subject also makes calls for other keys.
-  const isPlain = step.kind === 'call' && step !== root && step.output === 'ok'
-  const isApart = !steps.some((it) => it.from === step.to && isOfSubject(it))
-  return isPlain && isApart && !hasKey(step) && steps.some(isOfSubject)
+  return isForOthers
 }
 
 /** Returns whether a step repeats what other rows show, or concerns something else. */

@@ -1,7 +1,7 @@
 /** Finds the steps that a message counts, as in "admitted 6 requests within 13 ms". */
 
 import { groupBy, overlaps, type Step } from './collect-steps.ts'
-import type { Evidence } from './find-focus.ts'
+import type { Evidence } from './evidence.ts'
 import { getObservation, listStems } from './find-terms.ts'
 import { parseQuantity } from './measure-curve.ts'
 

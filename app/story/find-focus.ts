@@ -1,30 +1,15 @@
 /** Decides what a story is about: its subject, its central step, and the moment of the harm. */
 
 import type { StoryCurve } from '../protocol/story-types.ts'
-import type { TraceReader } from '../trace/reader.ts'
-import {
-  collectSteps,
-  findBest,
-  getDurationMs,
-  getLastEvent,
-  type Step,
-  type StepIndex,
-} from './collect-steps.ts'
+import { collectSteps, findBest, getDurationMs, getLastEvent, type Step } from './collect-steps.ts'
+import type { Evidence } from './evidence.ts'
 import { findCounted } from './find-counted.ts'
-import { createTerm, findOwnKeys, findTerms, type MessageTerms, type Term } from './find-terms.ts'
+import { createTerm, findOwnKeys, findTerms, type Term } from './find-terms.ts'
 import { measureCurve, parseClaim, parseQuantity } from './measure-curve.ts'
 import { measureDelay } from './measure-delay.ts'
 import { measureTally } from './measure-tally.ts'
 import { SourceFiles } from './source-files.ts'
 import type { StoryRun, StoryWitness } from './story-input.ts'
-
-export interface Evidence {
-  readonly trace: TraceReader
-  readonly index: StepIndex
-  readonly message: string
-  readonly terms: MessageTerms
-  readonly files: SourceFiles
-}
 
 export interface Focus extends Evidence {
   readonly anchor: Step

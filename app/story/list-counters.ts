@@ -2,7 +2,7 @@
 import type { StoryCurve } from '../protocol/story-types.ts'
 import { OutageIndex } from '../trace/indexes/outages.ts'
 import { groupBy, hasFailed, type Step } from './collect-steps.ts'
-import type { Evidence } from './find-focus.ts'
+import type { Evidence } from './evidence.ts'
 import type { Tally } from './parse-tally.ts'
 
 export interface CounterChange {

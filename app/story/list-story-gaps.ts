@@ -4,7 +4,7 @@ import { createNamePattern, isQuoted } from './find-terms.ts'
 import { minCount, parseClaim } from './measure-curve.ts'
 import { parseTally, type Tally } from './parse-tally.ts'
 
-const maxRows = 18
+const maxRows = 20
 
 /** Other nouns can stand for data, which the trace does not count. */
 const needsCurve = ({ kind, value, noun, limit }: Tally): boolean =>

@@ -1,6 +1,6 @@
 /** Measures how long requests take to reach a later step, such as the end of a workflow. */
 import { findBest, groupBy, type Step } from './collect-steps.ts'
-import type { Evidence } from './find-focus.ts'
+import type { Evidence } from './evidence.ts'
 import { type Measured, parseQuantity } from './measure-curve.ts'
 
 const maxPoints = 40

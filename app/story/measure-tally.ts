@@ -1,7 +1,7 @@
 /** Measures the curve of a backlog, a total, or another quantity that a message counts. */
 import type { StoryCurve } from '../protocol/story-types.ts'
 import { findBest, groupBy, type Step } from './collect-steps.ts'
-import type { Evidence } from './find-focus.ts'
+import type { Evidence } from './evidence.ts'
 import { listStems } from './find-terms.ts'
 import { type Counter, type CounterChange, listCounters } from './list-counters.ts'
 import { type Measured, minCount } from './measure-curve.ts'
