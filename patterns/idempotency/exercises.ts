@@ -161,8 +161,12 @@ export default [
     title: 'Let the service recognize a retry',
     task: 'The account service stores every key, but it still credits the second top-up twice. Fix the keys that `app.ts` sends.',
     checklist: [
-      { text: 'A retry is not credited again.' },
-      { text: 'All three top-ups succeed.', checks: ['valid-requests-succeed'] },
+      { text: 'A retry is not credited again.', trials: ['main'] },
+      { text: 'All three top-ups succeed.', checks: ['valid-requests-succeed'], trials: ['main'] },
+      {
+        text: 'Two separate top-ups of the same amount are both credited.',
+        checks: ['retry-is-recognized', 'every-top-up-confirmed', 'valid-requests-succeed'],
+      },
     ],
     hint: 'Compare the keys of the second and third requests in the figure.',
     success: 'The key now identifies the top-up instead of the attempt.',
@@ -172,6 +176,7 @@ export default [
     scenario: 'three-top-ups',
     variant: 'pattern',
     editable: ['app.ts'],
+    trials: [{ name: 'equal-amounts', scenario: 'two-at-once' }],
     check: always('a retry is not credited again', findDuplicateCredits, {
       id: 'retry-is-recognized',
       role: 'invariant',

@@ -10,17 +10,23 @@ interface Goal {
 
 const rowsPerPage = 58
 
-function explainCost(run: Run, pages: number): string {
+function explainCost(run: Run, pages: number, plan = ''): string {
   if (pages === 0) return 'The query did not run in the database.'
   if (pages >= run.knobs.rows / rowsPerPage) return 'No index saves work over a full table scan.'
-  return 'An index narrows the search, but it still leads to too many pages.'
+  const [, index, indexPages] = /Bitmap Index Scan using (.+) \(pages: (\d+)\)/.exec(plan) ?? []
+  if (Number(indexPages) > 0.75 * pages)
+    return `Most of them are in the index ${index} itself. An index is sorted by its first column, so a search without that column reads much of the index.`
+  return 'The query uses an index, but it still reads too much of that index or of the table.'
 }
 
 function findCostlyQuery(run: Run, query: QueryName, maxPages: number): Witness | undefined {
   for (const request of listQueries(run, query)) {
     const pages = countPages(run, request)
     if (pages >= 1 && pages <= maxPages) continue
-    const because = `${query} accessed ${pages} pages; expected between 1 and ${maxPages}. ${explainCost(run, pages)}`
+    const { plan, pages: planPages = 0 } = request.result ?? {}
+    const note =
+      planPages > pages ? ` (${planPages} in the plan, which also counts system catalogs)` : ''
+    const because = `${query} accessed ${pages} pages${note}; expected between 1 and ${maxPages}. ${explainCost(run, pages, plan)}`
     return { event: request.lastEvent, because }
   }
   return undefined

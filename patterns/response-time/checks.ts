@@ -165,7 +165,7 @@ export default [
       const failed = run
         .requests()
         .filter(({ outcome, payload }) => outcome !== 'ok' && payload.path !== null)
-      const because = `${failed.length} of ${run.requests().length} requests were valid but failed or did not finish. Expected 0.`
+      const because = `${failed.length} of the requests were valid but failed or did not finish. Expected 0.`
       return failed[0] && { event: failed[0].event, because }
     },
     { id: 'no-failed-requests', role: 'performance', when: (run) => !run.events('crash').length },
