@@ -67,6 +67,23 @@ const é = 'ü'; export = é`
   expect(formatCompileError(source)).toMatchSnapshot()
 })
 
+test.each([
+  ['try { const a = f()}\nconst { b } = g({ a })\n    h(b)\n  } catch {\n  }', 'one `}` too many'],
+  ['  if (a) {}\n    f({ a })\n  }', 'one `}` too many'],
+  ['  f(g(1), 2))', 'one `)` too many'],
+  ['  }', 'one `}` too many'],
+  ['  if (a) {\n    f()\n  if (b) {\n    g()\n  }', '`{` is never closed'],
+  ['  f(g(1)\n  h()', '`(` is never closed'],
+  ['  f([1, 2))', 'Add, remove, or correct'],
+  ['  f(["a","\n    `b`,\n  ])', 'string is never closed'],
+  ["  f(select a')", 'string is never closed'],
+  ["  f(['a' // first\n\n    'b',\n  ])", '`,` at the end of this line'],
+])('reports the line that causes the error in %j', (body, reason) => {
+  const error = formatCompileError(`on(async (a: A) => {\n  f({ a })\n${body}\n  g()\n})\nh({})`)
+  expect(error).toMatch(/^3:/)
+  expect(error).toContain(reason)
+})
+
 // These characters are escaped because some of them are invisible.
 test.each([
   '```ts\nlog(1)\n```',

@@ -49,7 +49,7 @@ export function stripTypesAndParse(
     if (typeof converted !== 'string') return { ok: false, problem: converted }
     text = converted
   } catch (error) {
-    const problem = convertTypeStripperError(file, source, error)
+    const problem = convertTypeStripperError(file, source, error, canParse)
     if (problem) return { ok: false, problem }
     reload()
     return { ok: false, problem: createNestingTooDeepProblem(file) }
@@ -65,6 +65,17 @@ export function stripTypesAndParse(
   } catch (error) {
     const problem = convertJsParserError(file, text, error)
     return { ok: false, problem: problem ?? createNestingTooDeepProblem(file) }
+  }
+}
+
+function canParse(source: string): boolean {
+  try {
+    transform(source, { mode: 'transform' })
+    return true
+  } catch (error) {
+    // Only a stack overflow has no code.
+    if ((error as { code?: string }).code === undefined) reload()
+    return false
   }
 }
 

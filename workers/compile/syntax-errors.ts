@@ -2,7 +2,6 @@
  * Translates errors from the type stripper and the JavaScript parser into messages that suggest a
  * fix.
  */
-import { tokenizer } from 'acorn'
 import { findForeignSyntax } from '../../app/advice/foreign-syntax.ts'
 import type { RunProblem } from '../../app/protocol/run-types.ts'
 import {
@@ -11,6 +10,13 @@ import {
   markdownFenceMessage,
 } from './pasted-code-errors.ts'
 import { createCompileProblem, SourceLineIndex } from './source-file.ts'
+import {
+  closingBrackets,
+  findSurplusBracket,
+  matchBrackets,
+  type SourceToken,
+  scanTokens,
+} from './unmatched-brackets.ts'
 
 /** TypeScript syntax that is neither erased nor compiled, and the message for each case. */
 const notErasable: readonly (readonly [RegExp, string])[] = [
@@ -22,6 +28,9 @@ const notErasable: readonly (readonly [RegExp, string])[] = [
     'angle-bracket type assertions are not supported. Use `value as Type` instead of `<Type>value`',
   ],
 ]
+
+const unclosedString =
+  'this string is never closed. Add the closing quotation mark, or remove the extra one'
 
 /**
  * Patterns for the errors of both parsers, and their messages. `$1` and `$2` refer to capture
@@ -36,10 +45,7 @@ const parserMessages: readonly (readonly [RegExp, string])[] = [
     /^(?:Return statement is not allowed|'return' outside)/,
     '`return` is allowed only in a function. Top-level code runs once at startup, so move this code into a handler',
   ],
-  [
-    /^Unterminated (?:string|template)/,
-    'this string is never closed. Add the closing quotation mark',
-  ],
+  [/^Unterminated (?:string|template)/, unclosedString],
   [/^Unterminated (?:block )?comment/, 'this comment is never closed. Add `*/`'],
   [/^Unterminated reg/, 'this regular expression is never closed. Add the closing `/`'],
   [
@@ -136,6 +142,7 @@ export function convertTypeStripperError(
   file: string,
   source: string,
   error: unknown,
+  canParse: (source: string) => boolean,
 ): RunProblem | null {
   if (typeof error !== 'object' || error === null || !('code' in error)) return null
   const { code, message, startLine, startColumn } = error as Record<string, unknown>
@@ -148,7 +155,7 @@ export function convertTypeStripperError(
       known?.[1] ?? `this TypeScript syntax is not supported: ${formatParserMessage(message)}`
     return createSyntaxProblem(file, lines, offset, reason)
   }
-  return diagnoseSyntaxError(file, source, message, offset)
+  return diagnoseSyntaxError(file, source, message, offset, canParse)
 }
 
 /**
@@ -191,6 +198,7 @@ function diagnoseSyntaxError(
   source: string,
   message: string,
   offset: number,
+  canParse: (source: string) => boolean = () => false,
 ): RunProblem {
   const lines = new SourceLineIndex(source)
   const pasteError = explainPastedCharacter(source, offset)
@@ -202,19 +210,22 @@ function diagnoseSyntaxError(
     const at = foreign.line === lines.at(offset) ? offset : lines.offset(foreign.line)
     return createSyntaxProblem(file, lines, at, foreign.reason)
   }
-  const bracket = /Unterminated/.test(message) ? null : findUnmatchedBracket(source)
-  // A parser often fails long after the unmatched bracket that caused the error.
-  if (bracket && bracket.offset <= offset) {
-    const { open, close } = bracket
-    if (open === null) {
-      const reason = `this \`${close.label}\` has no matching opening bracket. Remove it, or add the opening bracket`
-      return createSyntaxProblem(file, lines, bracket.offset, reason)
-    }
-    const by = close && `closed by the \`${close.label}\` on line ${lines.at(close.offset)}`
-    const reason = by
-      ? `this \`${open}\` is ${by}. Add or correct a bracket between them`
-      : `this \`${open}\` is never closed. Add the closing \`${closingBrackets[open]}\``
-    return createSyntaxProblem(file, lines, bracket.offset, reason)
+  // A parser often fails long after the quotation mark or the bracket that caused the error.
+  const { tokens, openQuote } = scanTokens(source)
+  if (openQuote !== undefined && lines.at(openQuote) <= lines.at(offset))
+    return createSyntaxProblem(file, lines, openQuote, unclosedString)
+  const { unmatched, wrongPartner } = matchBrackets(tokens)
+  if (unmatched !== undefined && !/Unterminated/.test(message)) {
+    const surplus = findSurplusBracket(source, tokens, canParse)
+    const bracket = surplus ?? unmatched
+    const reason = explainBracket(bracket, surplus ? undefined : wrongPartner)
+    if (unmatched.start <= offset || bracket.line <= lines.at(offset))
+      return createSyntaxProblem(file, lines, bracket.start, reason)
+  }
+  const previous = tokens[tokens.findIndex((it) => it.start === offset && it.startsLine) - 1]
+  if (previous !== undefined && message.startsWith("Expected ','")) {
+    const reason = 'expected `,` at the end of this line. Add the missing `,`'
+    return createSyntaxProblem(file, lines, previous.end - 1, reason)
   }
   for (const [pattern, template] of parserMessages) {
     const found = pattern.exec(message)
@@ -230,40 +241,12 @@ function diagnoseSyntaxError(
   )
 }
 
-const closingBrackets: Readonly<Record<string, string>> = {
-  '(': ')',
-  '[': ']',
-  '{': '}',
-  '${': '}',
-}
-
-type UnmatchedBracket =
-  | { open: null; close: { label: string }; offset: number }
-  | { open: string; close: { label: string; offset: number } | null; offset: number }
-
-/**
- * Finds the first mismatched or unexpected closing bracket, or else the innermost unclosed bracket.
- */
-function findUnmatchedBracket(source: string): UnmatchedBracket | null {
-  const open: { open: string; offset: number }[] = []
-  try {
-    const tokens = tokenizer(source, { ecmaVersion: 2024, sourceType: 'module' })
-    for (const token of tokens) {
-      const { label } = token.type
-      if (label in closingBrackets) open.push({ open: label, offset: token.start })
-      else if (label === ')' || label === ']' || label === '}') {
-        const last = open.pop()
-        const close = { label, offset: token.start }
-        if (last === undefined) return { open: null, close, offset: token.start }
-        if (closingBrackets[last.open] !== label) return { ...last, close }
-      }
-    }
-  } catch {
-    // Brackets cannot be matched in text that cannot be tokenized.
-    return null
-  }
-  const last = open.at(-1)
-  return last ? { ...last, close: null } : null
+function explainBracket({ label }: SourceToken, wrongPartner: SourceToken | undefined): string {
+  if (wrongPartner !== undefined)
+    return `this \`${label}\` is closed by the \`${wrongPartner.label}\` on line ${wrongPartner.line}. Add, remove, or correct a bracket between them`
+  return label in closingBrackets
+    ? `this \`${label}\` is never closed. Add the closing \`${closingBrackets[label]}\``
+    : `there is one \`${label}\` too many, probably this one. Remove it, or add the opening bracket`
 }
 
 /** Formats a parser's message for use in the middle of a sentence. */
