@@ -54,15 +54,18 @@ export class CheckedFile {
     return { receiver: callee!.expression!, method: callee!.name!.text! }
   }
 
+  /** Returns undefined if the name is not declared. */
+  getVariable(name: SyntaxNode): object | undefined {
+    return this.is(name.parent, 'ShorthandPropertyAssignment')
+      ? this.checker.getShorthandAssignmentValueSymbol(name.parent)
+      : this.checker.getSymbolAtLocation(name)
+  }
+
   /** Returns the other places at which the file mentions a variable. */
   listReferences(name: SyntaxNode): SyntaxNode[] {
-    const getSymbol = (node: SyntaxNode) =>
-      this.is(node.parent, 'ShorthandPropertyAssignment')
-        ? this.checker.getShorthandAssignmentValueSymbol(node.parent)
-        : this.checker.getSymbolAtLocation(node)
-    const symbol = getSymbol(name)
+    const symbol = this.getVariable(name)
     return this.nodes.filter(
-      (node) => node !== name && node.text === name.text && getSymbol(node) === symbol,
+      (node) => node !== name && node.text === name.text && this.getVariable(node) === symbol,
     )
   }
 }

@@ -3,7 +3,9 @@ import { CheckedFile } from './checked-file.ts'
 import { findTextualSort, findWrongCollectionAccess } from './collection-warnings.ts'
 import { findForeignName } from './foreign-names.ts'
 import { findForeignSyntax } from './foreign-syntax.ts'
+import { findOmittedField } from './omitted-fields.ts'
 import { findAsyncCallback, findMissingAwait } from './promise-warnings.ts'
+import { findForeignQueryParameters } from './query-warnings.ts'
 import type { SyntaxTree, TypeScriptApi, TypeScriptProgram } from './typescript-api.ts'
 
 export interface CodeWarning {
@@ -20,6 +22,8 @@ const rules = [
   findAsyncCallback,
   findTextualSort,
   findWrongCollectionAccess,
+  findForeignQueryParameters,
+  findOmittedField,
   findForeignName,
 ]
 

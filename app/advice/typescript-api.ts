@@ -11,6 +11,8 @@ export interface SyntaxNode {
   readonly expression?: SyntaxNode
   readonly arguments?: readonly SyntaxNode[]
   readonly argumentExpression?: SyntaxNode
+  readonly parameters?: readonly SyntaxNode[]
+  readonly elements?: readonly SyntaxNode[]
   readonly body?: SyntaxNode
   readonly condition?: SyntaxNode
   readonly left?: SyntaxNode
@@ -71,6 +73,7 @@ export type SyntaxKindName =
   | 'IfStatement'
   | 'NewExpression'
   | 'NonNullExpression'
+  | 'ObjectBindingPattern'
   | 'ObjectLiteralExpression'
   | 'ParenthesizedExpression'
   | 'PrefixUnaryExpression'

@@ -38,6 +38,11 @@ const mistakes = [
   ['System.out.println(1)', 'console.log'],
   ['ids.append(1)', '.push(value)'],
   ['return counts.size()', 'without parentheses'],
+  ["await db.query('update a set n = n + ? where id = ?', ids)", 'instead of `?`'],
+  ['await db.query(`insert into a values (%s)`, ids)', 'instead of `%s`'],
+  ["await db.query('select $1, $2', (ids, counts))", '`[ids, counts]`'],
+  ['return ({ a }: { a: 1; form: 2 }) => { const key = form }', '`{ form, a }`'],
+  ['return ({ a }: { a: 1; max: 2 }) => ids.map(() => ({ max }))', '`{ max, a }`'],
 ] as const
 
 const foreignSyntax = [
@@ -59,6 +64,8 @@ const foreignSyntax = [
 
 const correctCode = [
   'return load()',
+  "await db.query(`select from a where tags ? $1 and name = '=?' and n %size = 0`, ids)",
+  'return ({ a: b }: { a: 1; ids: 2 }) => ({ a: b, ids })',
   'try { return await load() } catch { return load() }',
   'try { await db.transaction(() => { return load() }) } catch {}',
   'void load(); load().catch(() => {})',
