@@ -10,7 +10,7 @@ import { AppPageObject } from './panes.ts'
 const viewport = { width: 1440, height: 900 }
 
 test('applies a suggested edit and switches between the two runs', async ({ orrery }) => {
-  const page = await orrery.open('#idempotency', { viewport })
+  const page = await orrery.open('#idempotency', { viewport: { width: 1280, height: 760 } })
   const panes = new AppPageObject(page)
   const outcome = page.getByRole('region', { name: 'What your edit changed' })
   const caption = panes.bar.locator('figcaption')
@@ -21,6 +21,7 @@ test('applies a suggested edit and switches between the two runs', async ({ orre
   await panes.expectCode('// if (claim.rowCount')
   await expect(outcome).toContainText('Now fails:', { timeout: 60_000 })
   await expect(outcome.getByRole('row', { name: /account.credited/ })).toHaveText(/180\s*280/)
+  await expect(page.locator('.view-line', { hasText: /\/\/\sif\s\(claim/ })).toBeInViewport()
   await outcome.getByRole('button', { name: 'Original' }).click()
   await expect(caption).not.toContainText(/your code/i)
   await outcome.getByRole('button', { name: 'Edited' }).click()

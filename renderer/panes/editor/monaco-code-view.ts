@@ -62,6 +62,7 @@ export class MonacoCodeView {
     this.#editor.onMouseDown(({ target }) => this.#onMouseDown(target))
     this.#editor.onDidChangeModelContent((event) => this.#onContentChanged(event))
     this.#enableTabEscape()
+    this.#keepCaretVisible()
     element.addEventListener('paste', (event) => this.#paste(event), { capture: true })
   }
 
@@ -182,6 +183,24 @@ export class MonacoCodeView {
     event.preventDefault()
     event.stopPropagation()
     this.#editor.trigger('keyboard', 'paste', { text, pasteOnNewLine: false })
+  }
+
+  /** Scrolls if a panel that opens would hide the caret, unless the user has scrolled away. */
+  #keepCaretVisible(): void {
+    let lastHeight = this.#editor.getLayoutInfo().height
+    this.#editor.onDidLayoutChange(({ height }) => {
+      const heightBefore = lastHeight
+      lastHeight = height
+      const position = this.#editor.getPosition()
+      // A hidden editor is only a few pixels high, and it keeps its scroll position.
+      if (position === null || height >= heightBefore || height < editorOptions.lineHeight!) return
+      // Deferred because Monaco has not applied the new height to its viewport yet.
+      queueMicrotask(() => {
+        const caret = this.#editor.getScrolledVisiblePosition(position)
+        if (caret !== null && caret.top >= 0 && caret.top < heightBefore)
+          this.#editor.revealPosition(position, monaco.editor.ScrollType.Immediate)
+      })
+    })
   }
 
   /**

@@ -174,6 +174,8 @@ export const editorOptions: monaco.editor.IStandaloneEditorConstructionOptions =
   bracketPairColorization: { enabled: false },
   occurrencesHighlight: 'off',
   tabSize: 2,
+  // Otherwise, typing a string over a selection leaves an extra quotation mark behind it.
+  autoSurround: 'never',
   fixedOverflowWidgets: true,
 }
 

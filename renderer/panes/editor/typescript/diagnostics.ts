@@ -66,11 +66,13 @@ async function checkModels(startedAt: number): Promise<void> {
     const file = model.uri.toString()
     const version = model.getVersionId()
     // The semantic check comes first because it loads the declarations that suggestions also need.
-    const diagnostics = [
-      ...(await worker.getSemanticDiagnostics(file)),
-      ...(await worker.getSyntacticDiagnostics(file)),
-      ...(await worker.getSuggestionDiagnostics(file)),
-    ]
+    const typeErrors = await worker.getSemanticDiagnostics(file)
+    const syntaxErrors = await worker.getSyntacticDiagnostics(file)
+    // In a file that does not parse, most type errors are only consequences.
+    const diagnostics =
+      syntaxErrors.length > 0
+        ? syntaxErrors
+        : [...typeErrors, ...(await worker.getSuggestionDiagnostics(file))]
     const warnings = await (worker as unknown as LabLanguageService).getCodeWarnings(file)
     if (generation !== startedAt) return
     // The positions are outdated if the user has typed in this file. A newer check follows.
