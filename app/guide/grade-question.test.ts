@@ -62,3 +62,10 @@ test('accepts a yearly rate only for the total of one year', () => {
   expect(gradeQuestion(question, ['2 TB/day']).isComplete).toBe(false)
   expect(gradeQuestion(create('{within=2}', estimate), ['30 TB/year']).isComplete).toBe(false)
 })
+
+test('recognizes an exact estimate and keeps the text of a converted one', () => {
+  const grade = (text: string) => gradeQuestion(create('{within=2}', estimate), [text])
+  expect(grade('0.03 PB')).toMatchObject({ isExact: true, input: '0.03 PB' })
+  expect(grade('33 TB')).toMatchObject({ isExact: false, isMissed: false })
+  expect(grade('33 TB').input).toBeUndefined()
+})

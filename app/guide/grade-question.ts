@@ -25,6 +25,10 @@ export interface QuestionGrade {
   }
   /** The estimate, in the question's unit. */
   readonly value?: number
+  /** The estimate as it was typed, if it is more than a number and the question's unit. */
+  readonly input?: string
+  /** True if the estimate differs from the answer by no more than rounding. */
+  readonly isExact?: boolean
 }
 
 const unanswered: QuestionGrade = { isComplete: false, isMissed: false, items: [] }
@@ -48,7 +52,9 @@ function gradeEstimate(question: EstimateQuestion, text: string): QuestionGrade 
     return isMissed && !other.isCorrect && mistake.ok && getErrorFactor(value, mistake.value) <= 1.2
   })
   const last = item && { last: { item, isCorrect: false } }
-  return { isComplete: true, isMissed, items: [], value, ...last }
+  const input = /[^\d\s.,]/.test(text.replace(question.unit, '')) && { input: text.trim() }
+  const isExact = !isMissed && getErrorFactor(value, question.value) <= 1.005
+  return { isComplete: true, isMissed, isExact, items: [], value, ...input, ...last }
 }
 
 function gradeSelection(question: SelectQuestion, text: string): QuestionGrade {

@@ -13,6 +13,7 @@ import { useRun } from '../../workspace/current-run/use-run.ts'
 import { ExportViewMenu } from '../export/ExportMenu.tsx'
 import { FigureContent } from './FigureContent.tsx'
 import { FigurePlaceholder } from './FigurePlaceholder.tsx'
+import { getScenarioLabel } from './scenario-label.ts'
 import { chosenViewStore, useDisplayedView } from './use-displayed-view.ts'
 import { type Figure, useFigure } from './use-figure.ts'
 
@@ -55,7 +56,8 @@ function RunName({ figure: { state, isOutdated } }: { figure: Figure }) {
   const description = useStore(labStore, ({ contents }) => contents?.summary.description)
   const lab = useStore(labStore, (state) => state.isEmbedded && state.contents?.summary.title)
   const displayed = useDisplayedView()
-  const { variant = '', scenario, code = {} } = state.runRequest ?? {}
+  const { variant = '', scenario, knobs, code = {} } = state.runRequest ?? {}
+  const described = description?.scenarios.find(({ id }) => id === scenario)
   const titles = state.views.map(({ title }) => title)
   const isEdited = Object.keys(code).length > 0
   return (
@@ -64,7 +66,7 @@ function RunName({ figure: { state, isOutdated } }: { figure: Figure }) {
         {lab && `${lab} · `}
         <b>{getVariantLabel(isEdited ? userVariant : variant, scenario)}</b>
         {' · '}
-        {description?.scenarios.find(({ id }) => id === scenario)?.title ?? scenario}
+        {described ? getScenarioLabel(described, description!.knobs, knobs) : scenario}
         {isOutdated && ` · ${t('figure.running')}`}
       </span>
       <span className="figure-tools" data-picture="none">

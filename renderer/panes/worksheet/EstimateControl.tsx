@@ -72,9 +72,10 @@ export function EstimateResult(props: {
   children?: ReactNode
 }) {
   const { question, grade, isCollapsed = false, children } = props
-  const { value = 0, isMissed, last } = grade
+  const { value = 0, isMissed, last, input } = grade
   const factor = formatEstimate(Number(getErrorFactor(value, question.value).toPrecision(2)))
   const error = t(value > question.value ? 'worksheet.tooHigh' : 'worksheet.tooLow', { factor })
+  const converted = `${formatEstimate(value)} ${question.unit}`.trim()
   return (
     <div className="ws-estimate" data-collapsed={isCollapsed}>
       <div>
@@ -93,7 +94,12 @@ export function EstimateResult(props: {
             {question.items.find((item) => item.isCorrect)?.feedback}
           </p>
           {children}
-          {isMissed && <p>{last?.item.feedback ?? error}</p>}
+          {isMissed && (
+            <p>
+              {input && `${t('worksheet.converted', { input, converted })} `}
+              {last?.item.feedback ?? error}
+            </p>
+          )}
         </div>
       )}
     </div>

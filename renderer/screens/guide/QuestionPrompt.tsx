@@ -1,5 +1,5 @@
 import type { GuideAnswer } from '../../../app/contract/guides.ts'
-import { gradeQuestion } from '../../../app/guide/grade-question.ts'
+import { gradeQuestion, type QuestionGrade } from '../../../app/guide/grade-question.ts'
 import type { Question } from '../../../app/guide/question-types.ts'
 import type { MarkdownBlock } from '../../../app/note/parse-markdown-blocks.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
@@ -17,7 +17,8 @@ export function QuestionPrompt(props: {
   onSelect(): void
 }) {
   const { block, question, answer, isCurrent, onSelect } = props
-  const { isComplete, isMissed } = gradeQuestion(question, answer?.attempts)
+  const grade = gradeQuestion(question, answer?.attempts)
+  const { isComplete, isMissed } = grade
   const invitation = t(answer?.isSkipped ? 'guide.skipped' : 'guide.answerInWorksheet')
   return (
     <div className={isCurrent ? 'guide-prompt current' : 'guide-prompt'}>
@@ -25,7 +26,7 @@ export function QuestionPrompt(props: {
       <button type="button" className="row" aria-live="polite" onClick={onSelect}>
         {isComplete && <VerdictIcon isCorrect={!isMissed} />}
         <span>
-          <CodeText text={isComplete ? describeOutcome(question, isMissed) : invitation} />
+          <CodeText text={isComplete ? describeOutcome(question, grade) : invitation} />
         </span>
         {!isComplete && <Icon name="jump" />}
       </button>
@@ -33,9 +34,10 @@ export function QuestionPrompt(props: {
   )
 }
 
-function describeOutcome({ kind, items }: Question, isMissed: boolean): string {
+function describeOutcome({ kind, items }: Question, { isMissed, isExact }: QuestionGrade): string {
   const answer = items.find(({ isCorrect }) => isCorrect)?.text ?? ''
-  if (kind === 'estimate') return t(isMissed ? 'guide.notQuite' : 'guide.closeEnough', { answer })
+  if (isExact) return t('guide.correct', { answer })
+  if (kind === 'estimate') return t(isMissed ? 'guide.incorrect' : 'guide.closeEnough', { answer })
   if (kind === 'choice') return isMissed ? t('guide.laterAttempt', { answer }) : answer
   return t(isMissed ? 'guide.withMistakes' : 'guide.withoutMistakes')
 }

@@ -26,6 +26,7 @@ export function TaskPane({ state, children }: { state: ExerciseState; children?:
     scrollTo?.scrollIntoView({ block: 'nearest' })
   }, [verdict])
   const met = checklist.filter((item) => item.state === 'met').length
+  const untested = checklist.filter((item) => item.state === 'untested').length
   return (
     <section
       className="solve-task col"
@@ -48,7 +49,9 @@ export function TaskPane({ state, children }: { state: ExerciseState; children?:
           {t('exercise.requirements')}
           {verdict?.trials && (
             <span className={failure ? 'num failed' : 'num'}>
-              {t('exercise.metCount', { met, all: checklist.length })}
+              {untested > 0
+                ? t('exercise.untestedCount', { met, untested })
+                : t('exercise.metCount', { met, all: checklist.length })}
             </span>
           )}
         </h2>
