@@ -1,4 +1,5 @@
 /** The inputs and results of a run, as plain data. */
+
 import type { Fault, MissingRow } from '../sdk/orrery.d.ts'
 import type {
   MetricSeries,
@@ -9,6 +10,7 @@ import type {
 import type { LabView } from './lab-views.ts'
 import type { TransactionOverlap } from './race-types.ts'
 import type { RunLimits } from './run-limits.ts'
+import type { StoryCurve } from './story-types.ts'
 
 /** A lab's files, as stored in its folder or as edited by the user. */
 export interface LabFiles {
@@ -142,6 +144,7 @@ export interface CheckResult {
     readonly because: string
     readonly subject?: string
     readonly view?: string
+    readonly curve?: StoryCurve
   } | null
   readonly count: number
   /** The first 50 table rows that the witnesses report as missing. Absent if there are none. */

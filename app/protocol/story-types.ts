@@ -86,7 +86,8 @@ export interface StoryCurve {
     | 'deletions'
     | 'instances'
     | 'delay'
-  /** The calls, statements, table, or services that are measured. */
+    | 'declared'
+  /** The calls, table, or services that are measured, or the title that the witness declares. */
   readonly of: string
   /** From 0 to 100 for a latency, and otherwise 0. */
   readonly percentile: number

@@ -1335,6 +1335,23 @@ export interface Witness {
   subject?: string
   /** The title of the view that shows the failure. The default is one that contains the subject. */
   view?: string
+  /** The measurement to draw above the history. By default, it is derived from `because`. */
+  curve?: WitnessCurve
+}
+/** A quantity that a check has measured over time. */
+export interface WitnessCurve {
+  /** What the values mean, such as "Age of each report". */
+  title: string
+  /** The unit of the values and the limit, such as `ms` or `%`. */
+  unit?: string
+  /** The highest acceptable value. */
+  atMost?: number
+  /** The lowest acceptable value. It is ignored if `atMost` is set. */
+  atLeast?: number
+  /** Draws the running total of the values. */
+  cumulative?: boolean
+  /** The measurements in any order. `value` defaults to 1, which suits a running total. */
+  points: readonly { atMs: number; value?: number }[]
 }
 /** A row that is expected in a table but is missing. */
 export interface MissingRow {

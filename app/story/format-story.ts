@@ -39,7 +39,7 @@ const noteTexts: Readonly<Record<StoryNote['kind'], string>> = {
   missing: 'A row is missing from {value}.',
 }
 
-const measureTitles: Readonly<Record<StoryCurve['measure'], string>> = {
+const measureTitles: Readonly<Record<Exclude<StoryCurve['measure'], 'declared'>, string>> = {
   latency: 'latency',
   failures: 'Failed requests',
   successes: 'Successful requests',
@@ -56,7 +56,7 @@ const measureTitles: Readonly<Record<StoryCurve['measure'], string>> = {
 
 export function formatCurveValue(value: number, unit: string): string {
   const rounded = value >= 100 ? Math.round(value) : Number(value.toPrecision(3))
-  return `${rounded}${unit === 'ms' ? ' ' : ''}${unit}`
+  return `${rounded}${/^[a-z]/i.test(unit) ? ' ' : ''}${unit}`
 }
 
 /** Returns the letter that tells the requests of a history apart, or '' if it has only one. */
@@ -85,7 +85,9 @@ function formatCurve(curve: StoryCurve): string[] {
   })
   const [from, to] = [points[0]!, points.at(-1)!].map(({ atMs }) => formatTime(atMs * 1_000))
   return [
-    `${percentile ? `P${percentile} ` : ''}${measureTitles[measure]}: ${of}`,
+    measure === 'declared'
+      ? of
+      : `${percentile ? `P${percentile} ` : ''}${measureTitles[measure]}: ${of}`,
     ...lines.reverse(),
     `${' '.repeat(12)}${from}${to!.padStart(columns * points.length - from!.length)}`,
   ]

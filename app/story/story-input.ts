@@ -1,5 +1,6 @@
 /** What a story is derived from. */
 import type { CheckResult } from '../protocol/run-types.ts'
+import type { StoryCurve } from '../protocol/story-types.ts'
 import type { MissingRow } from '../sdk/orrery.d.ts'
 import type { TableDefinition, TableRowChange } from '../trace/format.ts'
 import type { TraceReader } from '../trace/reader.ts'
@@ -24,6 +25,7 @@ export interface StoryWitness {
   readonly because?: string
   readonly subject?: string | undefined
   readonly view?: string
+  readonly curve?: StoryCurve
   /** The name of the check. */
   readonly check?: string
   /** True if the check judges the state at the end of the run. */

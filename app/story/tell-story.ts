@@ -195,7 +195,7 @@ export function tellStory(run: StoryRun, witness: StoryWitness): Story {
     ),
     omittedCount: omitted.filter(({ from, to, commits }) => from !== to || commits.length > 0)
       .length,
-    curve,
+    curve: witness.curve ?? curve,
     names: [...terms.keys.map(({ label }) => label), ...instances],
     values: listObservedValues(terms, message, anchor),
   }

@@ -9,6 +9,7 @@ import type { TraceReader } from '../../trace/reader.ts'
 import { formatCount, formatTime } from '../../trace/text/format-value.ts'
 import { findErrorSourceLocation } from '../locate-error.ts'
 import { resetLabLoopBudget } from '../loop-budget.ts'
+import { copyWitnessCurve } from './copy-witness-curve.ts'
 import type { DataBeyondTruncatedTrace } from './merge-untraced-requests.ts'
 import { type CheckQueryExecutor, evaluateSqlCheck, queryReadsTraceTables } from './sql-check.ts'
 
@@ -124,6 +125,7 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
   const { name, kind } = check
   const first = found[0]
   const held = kind === 'sometimes' ? first !== undefined : first === undefined
+  const curve = copyWitnessCurve(first?.curve)
   const witness =
     first === undefined
       ? null
@@ -132,6 +134,7 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
           because: roundDecimals(first.because),
           ...(first.subject && { subject: String(first.subject) }),
           ...(first.view && { view: String(first.view) }),
+          ...(curve && { curve }),
         }
   const missing = found.flatMap(parseMissingRow).slice(0, maxMissingRows)
   const rows = missing.length === 0 ? {} : { missing }

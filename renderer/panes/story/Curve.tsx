@@ -18,7 +18,7 @@ export function Curve(props: { curve: StoryCurve; rows: readonly StoryRow[]; wid
     ? bound === 'minimum'
     : measure === 'successes' || measure === 'throughput'
   const violates = (value: number) => limit !== null && (isMinimum ? value < limit : value > limit)
-  const title = t('story.curve', { measure, percentile, of })
+  const title = measure === 'declared' ? of : t('story.curve', { measure, percentile, of })
   const limitKey = bound === 'observed' ? 'story.failsAbove' : 'story.limit'
   const limitText = limit === null ? '' : t(limitKey, { limit: formatCurveValue(limit, unit) })
   const limitLine = `M${leftPx} ${getY(limit ?? 0)}H${rightPx}`
@@ -61,9 +61,9 @@ export function Curve(props: { curve: StoryCurve; rows: readonly StoryRow[]; wid
           />
         ))}
         <polyline points={points.map(({ atMs, value }) => [getX(atMs), getY(value)]).join(' ')} />
-        {points.map(({ atMs, value }) => (
+        {points.map(({ atMs, value }, index) => (
           <circle
-            key={atMs}
+            key={index}
             cx={getX(atMs)}
             cy={getY(value)}
             r={3}
