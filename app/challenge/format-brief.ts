@@ -6,7 +6,7 @@ import { challengePlatform as platform } from './platform.ts'
 const seconds = (ms: number): string => `${ms / 1000} s`
 
 const faultDescriptions: Readonly<Record<FaultRole, string>> = {
-  'each-machine': 'every machine crashes in turn',
+  'each-machine': `every machine crashes in turn, an instance for ${seconds(platform.restartMs)} and any other machine for ${seconds(platform.recoveryMs)}`,
   'each-zone': 'one zone is lost permanently, in one run for each zone',
   'one-instance': 'one instance crashes',
   'each-database': 'each primary database crashes in turn',

@@ -1,6 +1,7 @@
 /** The phases of an interview, and the changes that move its record through them. */
 import type { DesignResult } from '../contract/challenges.ts'
 import type { InterviewPhase, InterviewRecord } from '../contract/interviews.ts'
+import { listViolations } from '../judging/list-violations.ts'
 import type { Board } from '../whiteboard/board-types.ts'
 
 export type PhaseNumbers = Readonly<Record<InterviewPhase, number>>
@@ -45,13 +46,13 @@ export function advance(record: InterviewRecord, isLastStep: boolean): Interview
 
 export function addSubmission(record: InterviewRecord, judged: DesignResult): InterviewRecord {
   const { files: _, ...result } = judged
-  const { stage, passed, complete, bill, requirements, measurements, error } = result
+  const { stage, passed, complete, bill, measurements, error } = result
   const submission = {
     stage,
     passed,
     complete,
     bill,
-    failed: requirements.filter(({ status }) => status === 'failed'),
+    failed: listViolations(result),
     ...(error && { error: error.message }),
     ...(measurements && { latency: { p99Ms: measurements.p99Ms, limitMs: measurements.limitMs } }),
   }

@@ -2,6 +2,7 @@
 import type { ChallengeSpec } from '../challenge/challenge-types.ts'
 import type { InterviewRecord } from '../contract/interviews.ts'
 import { gradeQuestion } from '../guide/grade-question.ts'
+import { groupBy } from '../sweep/sampling.ts'
 import type { Interview } from './parse-interview.ts'
 
 export type InterviewSummary = ReturnType<typeof summarizeInterview>
@@ -57,9 +58,9 @@ function summarizeStage(spec: ChallengeSpec, record: InterviewRecord, stage: num
   const { title, budget, trials } = spec.stages[stage - 1]!
   const submissions = record.submissions.filter((item) => item.stage === stage)
   const failed = submissions.flatMap((item, index) =>
-    item.failed.map((requirement) => ({ ...requirement, submission: index + 1 })),
+    item.failed.map((requirement) => ({ requirement, number: index + 1 })),
   )
-  const latest = new Map(failed.map((item) => [`${item.trial}/${item.id}`, item]))
+  const groups = groupBy(failed, ({ requirement: { trial, id, lab } }) => `${trial}/${id}/${lab}`)
   return {
     stage,
     title,
@@ -70,12 +71,15 @@ function summarizeStage(spec: ChallengeSpec, record: InterviewRecord, stage: num
     /** The last pass, or else the last submission. */
     final: submissions.findLast(({ passed }) => passed) ?? submissions.at(-1),
     review: spec.trials[trials.at(-1)!]!.remedy,
-    failures: [...latest].map(([key, { submission, ...requirement }]) => ({
-      key,
-      submission,
-      requirement,
-      trial: spec.trials[requirement.trial ?? '']?.title,
-      review: requirement.lab ?? (requirement.id === 'budget' ? budgetReview : designReview),
-    })),
+    failures: [...groups].map(([key, group]) => {
+      const { requirement } = group.at(-1)!
+      return {
+        key,
+        numbers: group.map(({ number }) => number),
+        requirement,
+        trial: spec.trials[requirement.trial ?? '']?.title,
+        review: requirement.lab ?? (requirement.id === 'budget' ? budgetReview : designReview),
+      }
+    }),
   }
 }

@@ -83,7 +83,7 @@ function listCounterUpdates(evidence: Evidence, first: Step, second: Step): Step
 
 /** The request inserted a second row for a key that the failure names. */
 const observeSecondRow: Rule = (evidence) => {
-  const { trace, past, anchor, terms, named, message } = evidence
+  const { trace, past, anchor, terms, named, message, drawn, run } = evidence
   const words = new Set(message.match(/[\w-]+(?:\.\d+)?/g))
   const writes = listWrites(evidence, past)
   const inserts = writes.filter(({ text }) => text.startsWith('+'))
@@ -111,9 +111,12 @@ const observeSecondRow: Rule = (evidence) => {
     const name = listShared(rival.text).join(', ').replace(/[:']/g, '')
     const [first, second] = rival.step.event < step.event ? [rival.step, step] : [step, rival.step]
     // A change to the first row, such as its deletion, can be why the second one did not conflict.
-    const changes = writes
-      .filter((write) => write.table === table && write.rowKey === rival.rowKey)
-      .map((write) => write.step)
+    const hasPrimaryKey = run.report.shapes.some(
+      (item) => item.table === table && item.key.length > 0,
+    )
+    const canConflict = !drawn || hasPrimaryKey || drawn.board.tables[table]?.unique !== undefined
+    const changes = past
+      .filter(({ rowKeys }) => canConflict && rowKeys.includes(rival.rowKey))
       .filter(({ event }) => first.event < event && event < second.event)
     const [service, other] = [first, second].map(({ from }) => trace.lane(from).service)
     const place: BoardPlace =

@@ -315,6 +315,8 @@ class StepCollector implements StepIndex {
 
   #addCommits(): void {
     const { changes, shapes } = this.#run
+    // A row without a primary key is identified by its first values, even after an update.
+    const origins = new Map<string, readonly unknown[]>()
     for (const change of changes) {
       const step = this.#owners.get(change.event)
       if (step === undefined) continue
@@ -322,7 +324,10 @@ class StepCollector implements StepIndex {
       if (JSON.stringify(before) === JSON.stringify(after)) continue
       const shape = shapes.find((item) => item.service === service && item.table === table)
       const cells = after ?? before ?? []
-      const key = shape?.key.length ? shape.key.map((index) => cells[index]) : cells
+      const key = shape?.key.length
+        ? shape.key.map((index) => cells[index])
+        : (origins.get(`${service} ${table} ${before}`) ?? before ?? cells)
+      if (before && after && !shape?.key.length) origins.set(`${service} ${table} ${after}`, key)
       step.commits.push(formatChange(change, shape))
       step.rowKeys.push(`${service} ${table} ${key}`)
     }

@@ -69,6 +69,17 @@ export interface KitTable extends KitItem {
   readonly primaryKey?: readonly string[]
   /** If its service has another shard key, every shard has a copy of the table. */
   readonly shardKeys: readonly string[]
+  readonly duplicates?: readonly KitDuplicate[]
+}
+
+/** Two rows that must not both exist. A pass has a caution unless a unique index prevents them. */
+interface KitDuplicate {
+  /** All columns in which the two rows are equal. */
+  readonly columns: readonly string[]
+  /** The first stage whose requirements forbid them. It defaults to 1. */
+  readonly stage?: number
+  /** A sentence about the consequence in production. */
+  readonly harm: string
 }
 
 export interface KitChoice extends KitItem {

@@ -6,6 +6,7 @@ import { judgeDesign } from '../../app/challenge/judge-design.ts'
 import { buildBoardDesign } from '../../app/judging/board-design.ts'
 import { explainRun } from '../../app/judging/explain-run.ts'
 import { designFailureSchema } from '../../app/judging/failure-types.ts'
+import { listViolations } from '../../app/judging/list-violations.ts'
 import { designMeasurementsSchema } from '../../app/judging/measurement-types.ts'
 import type { BoardPlace } from '../../app/whiteboard/board-types.ts'
 import { getKit, getReferenceBoard } from '../../app/whiteboard/kit-library.ts'
@@ -135,6 +136,25 @@ test('shows the updates of a counter that gave out a number twice', { timeout },
   const { failure } = await judge('chat', { stage: 1, changes }, 'isolation')
   const updates = failure.story.rows.filter(({ label }) => label === 'update conversations')
   expect(updates).toHaveLength(3)
+})
+
+test('shows the update that let a duplicate pass a unique index', { timeout }, async () => {
+  const changes = { 'choices.code': 'random', 'tables.links.unique': [['url']] }
+  const { failure } = await judge('url-shortener', { stage: 1, changes }, 'basic')
+  const statements = failure.story.rows.filter(({ kind }) => kind === 'statement')
+  expect(statements.map(({ label }) => label)).toEqual([
+    'insert links',
+    'update links',
+    'insert links',
+  ])
+})
+
+test('recommends idempotency if a duplicate breaks the pages', { timeout }, async () => {
+  const changes = { 'tables.posts.unique': null }
+  const { verdict, failure } = await judge('news-feed', { stage: 1, changes }, 'basic')
+  expect(listViolations({ ...verdict, failure })).toMatchObject([
+    { id: 'ordered-pages', lab: 'idempotency' },
+  ])
 })
 
 test('names the evictions that precede a violation', { timeout }, async () => {

@@ -15,17 +15,20 @@ import {
   setShards,
 } from '../../renderer/screens/whiteboard/model/board-edits.ts'
 import { recordEdit, stepHistory } from '../../renderer/screens/whiteboard/model/board-history.ts'
+import { describeReadings } from '../../renderer/screens/whiteboard/model/describe-readings.ts'
 import { analyzeBoard, analyzeCode } from '../../renderer/screens/whiteboard/model/design.ts'
 import {
   buildDesignGraph,
   getBoxKey,
 } from '../../renderer/screens/whiteboard/model/design-graph.ts'
 import { layOutTrees, type Tree } from '../../renderer/screens/whiteboard/model/lay-out-trees.ts'
+import { listCautions } from '../../renderer/screens/whiteboard/model/list-cautions.ts'
 import { listDifferences } from '../../renderer/screens/whiteboard/model/list-differences.ts'
 import { parseAmount } from '../../renderer/screens/whiteboard/model/parse-amount.ts'
 import { type Held, planDrop } from '../../renderer/screens/whiteboard/model/plan-drop.ts'
 import { type Target, toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
+import { changeBoard } from './board-changes.ts'
 
 const challenges = readChallenges('patterns')
 const shortener = challenges.find(({ id }) => id === 'url-shortener')!
@@ -123,6 +126,7 @@ describe('edits', () => {
     expect(sharded.problems).toEqual([])
     expect(sharded.board.tables.links).toEqual({ ...plain.tables.links, at: 'store' })
     expect(removeTarget(sharded, toMachinePlace('service', 'store'))).toEqual(plain)
+    expect(setShards(sharded.board, 'store', 1)).toEqual(plain)
     expect(removeTarget(sharded, toMachinePlace('service', 'api'))).toBeNull()
   })
 
@@ -185,4 +189,47 @@ test('the debrief lists parts before sizes, and nothing for equal boards', () =>
   expect(listDifferences(analyze(cached), analyze(cached))).toEqual([])
   const titles = listDifferences(analyze(plain), analyze(cached)).map(([, { title }]) => title)
   expect(titles).toEqual(['findLink: Cache → Replica', 'api', 'main'])
+})
+
+describe('cautions', () => {
+  test.each(challenges)(
+    'report missing indexes, but none in the references of $id',
+    (challenge) => {
+      const describeBoard = (board: Board, stage: number) =>
+        listCautions(analyzeBoard(getKit(challenge), board, stage), stage).join()
+      for (const stage of [1, 2, 3, 4])
+        expect(describeBoard(getReferenceBoard(challenge, stage), stage)).not.toContain('index')
+      const board = getReferenceBoard(challenge, 4)
+      const tables = Object.entries(board.tables).map(([name, { at }]) => [name, { at }])
+      const text = describeBoard({ ...board, tables: Object.fromEntries(tables) }, 4)
+      expect(text).toContain('No unique index')
+      expect(text).toContain('may scan every row')
+    },
+  )
+
+  test('an index on another column or within one shard does not protect a code', () => {
+    const board = changeBoard(plain, { 'tables.links.unique': [['key']] })
+    expect(listCautions(analyze(board), 3).join()).toMatch(/same `code`.*`findLink` may scan/)
+    const sharded = (key: string) => listCautions(analyze(setShards(plain, 'api', 2, key)), 3)
+    expect(sharded('key').join()).toContain('only its own shard')
+    expect(sharded('code')).toEqual([])
+  })
+
+  test('single points of failure matter from the stage with crashes', () => {
+    const design = analyze(getReferenceBoard(shortener, 1))
+    expect(listCautions(design, 1)).toEqual([])
+    expect(listCautions(design, 2).join()).toMatch(/`main` has no standby.*400 ms.*in zone a/)
+  })
+})
+
+test('the caption of an overload does not present the arrivals as the demand', () => {
+  const name = 'database/main'
+  const rates = { arrivingPerSecond: 157, servedPerSecond: 154 }
+  const caption = describeReadings({
+    ...{ operations: [], links: [], routes: [], failedShare: 0.85 },
+    machines: [{ name, utilization: 1, backlog: 74, isDown: false, ...rates }],
+    exhausted: { machine: name, resource: 'database' },
+  })
+  expect(caption).toMatch(/100% busy with 154 statements.*85% of requests fail/)
+  expect(caption).not.toContain('157')
 })

@@ -61,7 +61,7 @@ test('the debrief counts first attempts, and omits what the user has not seen', 
   expect((await api.challengeProgress({ challenge })).boardResults).toEqual([])
   const interview = parseInterview(challenge, (await api.openInterviews({ challenge })).markdown)
   const summary = summarizeInterview(interview, shortener.spec, {
-    ...addSubmission(start(1), result!),
+    ...addSubmission(addSubmission(start(1), result!), result!),
     reached: { clarify: 1, estimate: 3, design: 1, discuss: 2 },
     answers: {
       clarify: ['traffic', 'hash', 'clicks', 'retries'],
@@ -75,7 +75,9 @@ test('the debrief counts first attempts, and omits what the user has not seen', 
     notAsked: [{ id: 'durability' }, { id: 'takedown' }],
     unhelpful: [{ id: 'hash' }],
     estimates: [{ isCorrect: true }, { isCorrect: false }, { isCorrect: undefined }],
-    stages: [{ submissions: 1, failures: [{ review: 'estimation/count-the-servers' }] }],
+    stages: [
+      { submissions: 2, failures: [{ numbers: [1, 2], review: 'estimation/count-the-servers' }] },
+    ],
     followUps: [
       { answer: 'About 3 s', isCorrect: false },
       { answer: 'A counter', isCorrect: undefined },

@@ -26,6 +26,12 @@ test.each(files)('the interview of $id is complete, and its links exist', ({ id,
   const reviews = [...Object.values(reasons), ...explanations].map(({ review }) => review)
   expect(reviews.filter((review) => !canReview(review))).toEqual([])
   expect(clarify.items.length - clarify.count).toBeGreaterThanOrEqual(3)
+  // A calculation shows its conversion to seconds.
+  const answers = estimate.map(
+    ({ graded }) =>
+      graded?.kind === 'estimate' && graded.items.find(({ isCorrect }) => isCorrect)!.feedback,
+  )
+  expect(answers.join()).not.toMatch(/per (hour|day|month)/)
   expect(discuss.some(({ graded }) => graded === null)).toBe(true)
 })
 

@@ -98,7 +98,7 @@ export default {
       title: 'Crashes and repeated requests',
       about: 'Machines crash and pause, clients retry, and some transfers are sent twice.',
       checklist: [
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'A repeated transfer is posted once.',
         'A credit arrives within 5 s.',
       ],

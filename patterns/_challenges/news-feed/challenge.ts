@@ -164,7 +164,7 @@ export default {
         'Authors can now delete posts. Any machine can crash, a cache can lose its contents, and the broker can deliver a job twice.',
       checklist: [
         'A deleted post disappears within 2 s.',
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'No post is lost or repeated.',
       ],
       trials: ['deletions', 'crashes'],

@@ -97,7 +97,10 @@ export default {
     {
       title: 'Any one machine crashes',
       about: 'The traffic grows, and requests must still succeed when any one machine crashes.',
-      checklist: ['Any one machine can crash.', 'An order is still charged within 5 s.'],
+      checklist: [
+        'Any one machine can crash and restart.',
+        'An order is still charged within 5 s.',
+      ],
       trials: ['crashes'],
       budget: 120,
       hints: [

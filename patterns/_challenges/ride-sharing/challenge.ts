@@ -65,7 +65,7 @@ export default {
       about: 'Match riders with 15 drivers. Some riders compete for the same driver.',
       checklist: [
         'A driver has one ride at a time.',
-        'A key starts at most one ride.',
+        'An idempotency key starts at most one ride.',
         'A finished ride is charged once, within 5 s.',
       ],
       trials: ['basic', 'isolation'],
@@ -103,7 +103,7 @@ export default {
       title: 'Crashes and repeated requests',
       about: 'Machines crash, clients retry, and some requests are sent twice.',
       checklist: [
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'A repeated request gets the same ride.',
         'Every finished ride is still charged.',
       ],

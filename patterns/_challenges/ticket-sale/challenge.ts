@@ -90,7 +90,7 @@ export default {
       title: 'Crashes, retries, and double clicks',
       about: 'Machines crash, clients retry, and some buyers click twice.',
       checklist: [
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'A repeated order gets the same seat.',
         'No confirmed ticket is lost.',
       ],

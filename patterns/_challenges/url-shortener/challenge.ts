@@ -53,7 +53,7 @@ export default {
       title: 'It works',
       about: 'Clients can repeat a request, and the links must survive a restart.',
       checklist: [
-        'A key always gets the same code.',
+        'An idempotency key always gets the same code.',
         'No two links share a code.',
         'A new link resolves immediately.',
         'A disabled link stops within 3 s.',
@@ -93,7 +93,7 @@ export default {
       about:
         'The service must stay available while any one machine is down, and after the permanent loss of any one zone.',
       checklist: [
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'Any one zone can be lost.',
         'No confirmed link is lost.',
       ],

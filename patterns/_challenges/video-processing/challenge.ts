@@ -63,7 +63,7 @@ export default {
       about:
         'A video arrives every 5 s, and it must be finished within 6 s. In a second trial, pairs of short videos arrive together, and each is sent twice. Those only have to be finished by the end of the trial.',
       checklist: [
-        'A key always gets the same video.',
+        'An idempotency key always gets the same video.',
         'A manifest lists each chunk once.',
         'A video is finished within 6 s.',
       ],
@@ -102,7 +102,7 @@ export default {
       title: 'Crashes and corrupt videos',
       about: 'Machines crash, and some videos are corrupt. The deadline is 12 s.',
       checklist: [
-        'Any one machine can crash.',
+        'Any one machine can crash and restart.',
         'A corrupt video is rejected.',
         'A video is finished within 12 s.',
       ],

@@ -134,9 +134,14 @@ export function DesignFindings({ stages }: InterviewSummary) {
           )}
         </p>
         <ul>
-          {failures.map(({ key, requirement, submission, trial, review }) => (
+          {failures.map(({ key, requirement, numbers, trial, review }) => (
             <Finding key={key} title={requirement.name} isCorrect={false} review={review}>
-              {joinFacts(t('interview.failedIn', { submission }), trial, formatValues(requirement))}
+              {joinFacts(
+                t('interview.failedIn', { numbers: numbers.join(', '), count: numbers.length }),
+                trial,
+                formatValues(requirement),
+              )}
+              {requirement.unit === 'violations' && <p lang="en">{requirement.reason}</p>}
             </Finding>
           ))}
         </ul>

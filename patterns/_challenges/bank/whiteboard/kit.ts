@@ -18,6 +18,9 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { key: 'text not null', status: 'text not null' },
     shardKeys: ['account', 'customer'],
+    duplicates: [
+      { columns: ['key'], stage: 2, harm: 'A retry with the same `key` can move the money again.' },
+    ],
   },
   {
     name: 'entries',
@@ -26,6 +29,13 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { account: 'int not null', key: 'text not null', cents: 'int not null' },
     shardKeys: ['account', 'customer'],
+    duplicates: [
+      {
+        columns: ['account', 'key', 'cents'],
+        stage: 3,
+        harm: 'Without an inbox, a credit that is delivered twice is paid twice.',
+      },
+    ],
   },
 ]
 

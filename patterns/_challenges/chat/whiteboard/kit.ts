@@ -30,6 +30,12 @@ export const tables: KitTable[] = [
       text: 'text not null',
     },
     shardKeys: ['conversation', 'sender', 'key'],
+    duplicates: [
+      {
+        columns: ['key', 'conversation', 'sender', 'text'],
+        harm: 'A retry with the same `key` can store a message twice.',
+      },
+    ],
   },
 ]
 

@@ -10,6 +10,7 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { author: 'text not null', id: 'bigint not null', text: 'text' },
     shardKeys: ['author'],
+    duplicates: [{ columns: ['author', 'id', 'text'], harm: 'A retry can publish a post twice.' }],
   },
   {
     name: 'follows',
@@ -41,6 +42,12 @@ export const tables: KitTable[] = [
       text: 'text',
     },
     shardKeys: ['reader', 'author'],
+    duplicates: [
+      {
+        columns: ['reader', 'id', 'author', 'text'],
+        harm: 'A repeated fan-out puts a post into a feed twice.',
+      },
+    ],
   },
 ]
 

@@ -27,6 +27,12 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { customer: 'int not null', key: 'text not null', product: 'int not null' },
     shardKeys: ['customer', 'product'],
+    duplicates: [
+      {
+        columns: ['customer', 'key', 'product'],
+        harm: 'A retry with the same `key` can add an item twice.',
+      },
+    ],
   },
   {
     name: 'offers',

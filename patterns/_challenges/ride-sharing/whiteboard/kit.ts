@@ -30,6 +30,17 @@ export const tables: KitTable[] = [
       active_driver: 'int',
     },
     shardKeys: ['ride', 'driver'],
+    duplicates: [
+      {
+        columns: ['driver', 'active_driver'],
+        harm: 'Two simultaneous requests can get the same driver.',
+      },
+      {
+        columns: ['ride', 'rider'],
+        stage: 2,
+        harm: 'A retry that overlaps its first attempt can start a second ride.',
+      },
+    ],
   },
 ]
 

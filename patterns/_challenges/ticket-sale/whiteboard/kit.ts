@@ -19,6 +19,9 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { show: 'int not null', key: 'text not null', seat: 'int not null' },
     shardKeys: ['show', 'key'],
+    duplicates: [
+      { columns: ['show', 'key'], stage: 2, harm: 'A buyer who clicks twice can get two seats.' },
+    ],
   },
   {
     name: 'holds',

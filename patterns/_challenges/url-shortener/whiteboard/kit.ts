@@ -10,6 +10,12 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { code: 'text not null', key: 'text not null', url: 'text' },
     shardKeys: ['code', 'key'],
+    duplicates: [
+      {
+        columns: ['code'],
+        harm: 'Two links will eventually get the same `code`, and visitors will reach the wrong URL.',
+      },
+    ],
   },
   {
     name: 'counts',

@@ -19,6 +19,9 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { video: 'text not null', position: 'int not null', output: 'jsonb not null' },
     shardKeys: ['video'],
+    duplicates: [
+      { columns: ['video', 'position', 'output'], harm: 'A repeated job stores its chunk twice.' },
+    ],
   },
   {
     name: 'files',

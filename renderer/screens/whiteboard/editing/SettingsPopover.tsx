@@ -47,6 +47,7 @@ function createForm(design: Design, target: Target) {
         form: <TableSettings design={design} name={target.table} />,
       }
     case 'shardKey':
+      if (!hasPart(design.system, { kind: 'service', name: target.service })) return null
       return {
         title: t('challenge.shards'),
         form: <ShardSettings design={design} service={target.service} />,
@@ -128,6 +129,8 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
     if (step) items.at((items.indexOf(event.target as HTMLElement) + step) % items.length)?.focus()
   }
   const { isOnArrow } = anchor
+  // The heading shows the effect of each change, so it must stay visible.
+  const top = document.querySelector('.board-heading')?.getBoundingClientRect().bottom ?? 0
   return (
     <Popover.Root open onOpenChange={close}>
       <Popover.Portal>
@@ -135,7 +138,7 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
           anchor={anchor}
           side={isOnArrow ? 'bottom' : 'right'}
           sideOffset={isOnArrow ? 14 : 24}
-          collisionPadding={8}
+          collisionPadding={{ top: Math.max(top, 8), right: 8, bottom: 8, left: 8 }}
           className="above"
         >
           <Popover.Popup

@@ -144,6 +144,9 @@ export function ShardSettings({
   const keys = listShardKeys(kit, board, service)
   const key = getOwn(board.shardKeys, service) ?? ''
   if (keys.length === 0 && count === 1) return null
+  const copied = kit.tables
+    .filter(({ name, shardKeys }) => board.tables[name]?.at === service && !shardKeys.includes(key))
+    .map(({ name }) => name)
   const counts = Array.from({ length: challengePlatform.limits.databases }, (_, index) => ({
     value: `${index + 1}`,
     label: t('board.shardCount', { count: index + 1 }),
@@ -170,6 +173,9 @@ export function ShardSettings({
         </span>
       )}
       {count > 1 && <p>{t('board.shardsHelp', { service })}</p>}
+      {keys.includes(key) && copied.length > 0 && (
+        <p>{t('board.copiedTables', { tables: copied.join(', '), key })}</p>
+      )}
     </div>
   )
 }

@@ -49,6 +49,13 @@ function transferDatabase(board: Board, from: string, to: string): Board {
   return result
 }
 
+/** Returns whether `setShards` added a service, and the user has given it no other work. */
+const existsOnlyForShards = ({ system, routes }: Board, service: string): boolean =>
+  /^store\d*$/.test(service) &&
+  system.services[service]?.shards !== undefined &&
+  findStore(system, system.entry) === null &&
+  Object.values(routes).every((hops) => hops.every((hop) => hop.service !== service))
+
 /** A count of 1 removes the shards. The entry cannot have any, so its tables get a new service. */
 export function setShards(
   board: Board,
@@ -64,6 +71,10 @@ export function setShards(
     if (settings.replicas) settings.replicas = Math.min(settings.replicas, 2)
     const added = editMachines(board, [[['services', owner], settings]])
     return setShards(transferDatabase(added, service, owner), owner, count, key)
+  }
+  if (count === 1 && existsOnlyForShards(board, service)) {
+    const rejoined = transferDatabase(board, service, system.entry)
+    return removeMachine(rejoined, { kind: 'service', name: service })
   }
   const result = editMachines(board, [
     [['services', service, 'shards'], count > 1 ? count : undefined],

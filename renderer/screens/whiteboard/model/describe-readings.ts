@@ -27,7 +27,10 @@ export function describeReadings(readings: Readings): string {
     if (arriving > served && resource === 'consumers')
       return t('board.captionConsumers', { name, arriving, served })
     if (arriving > served) {
-      const overload = t('board.captionOverload', { name, resource, arriving, served })
+      // Callers that wait send less, so the rate of arrivals understates the demand.
+      const overload = t('board.captionOverload', { name, resource, served, share: utilization })
+      if (failedShare > 0)
+        return `${overload} ${t('board.captionFailures', { share: failedShare })}`
       return (retriedShare ?? 0) > 0.1 ? `${overload} ${t('board.captionRetryLoad')}` : overload
     }
     if (resource === 'consumers') return t('board.captionBacklog', { name })

@@ -7,6 +7,7 @@ import {
   splitRequirements,
 } from '../../../../app/challenge/format-brief.ts'
 import { findFirstViolation } from '../../../../app/challenge/format-requirement.ts'
+import { listViolations } from '../../../../app/judging/list-violations.ts'
 import type { DesignMeasurements } from '../../../../app/judging/measurement-types.ts'
 import { Button } from '../../../base/controls/Button.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'
@@ -38,7 +39,7 @@ export function Brief({
   const { title, about, trials, checklist } = spec.stages[stage - 1]!
   const trial = spec.trials[findEstimatedTrial(spec, stage)]!
   const { rate, p99Ms, success } = trial
-  const streams = describeStreams(trial).join(', ')
+  const streams = describeStreams(trial).join(' + ')
   const adapt = (text: string) =>
     state.design.mode === 'board' ? omitCodeInstructions(text) : text
   const { product, sections } = splitRequirements(adapt(challenge.requirements))
@@ -70,7 +71,11 @@ export function Brief({
       <ul className="design-needs">
         <Need
           isMet={isMet}
-          warning={latencyMs > p99Ms && t('board.latencyInPreview', { ms: Math.round(latencyMs) })}
+          warning={
+            preview?.p99Ms === null
+              ? t('board.unansweredInPreview')
+              : latencyMs > p99Ms && t('board.latencyInPreview', { ms: Math.round(latencyMs) })
+          }
         >
           {t('board.needLatency', { ms: p99Ms })}
         </Need>
@@ -148,7 +153,7 @@ export function Hints({ state }: { state: StageState }) {
   const boardOutline = state.design.mode === 'board' && state.design.kit.outlines[stage - 1]
   const hints = [question, direction, boardOutline || codeOutline]
   const [shown, setShown] = useState(1)
-  const remedy = findFirstViolation(verdict?.result.requirements ?? [])?.lab
+  const remedy = findFirstViolation(verdict ? listViolations(verdict.result) : [])?.lab
   const lab = useStore(catalogueStore, ({ catalogue }) =>
     catalogue?.labs.find(({ id }) => id === remedy),
   )

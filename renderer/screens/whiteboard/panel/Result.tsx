@@ -17,6 +17,7 @@ import { replaceBoard } from '../model/board-store.ts'
 import { classifyFailure } from '../model/classify-failure.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import type { Design } from '../model/design.ts'
+import { listCautions } from '../model/list-cautions.ts'
 import { getJudgedFiles, type StageState, type Verdict } from '../model/use-stage-state.ts'
 import { viewStore } from '../model/view-store.ts'
 import { Hints } from './Brief.tsx'
@@ -113,6 +114,7 @@ function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
             </p>
           ),
       )}
+      {passed && verdict.design && <Cautions design={verdict.design} stage={stage} />}
       {!passed && !error && <Violations state={state} result={result} />}
       {[...(error ? [error] : []), ...(result.warnings ?? [])].map((problem) => (
         <p key={problem.message} className="caveat">
@@ -153,6 +155,26 @@ function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
         </Fold>
         {!passed && state.interview?.help}
       </div>
+    </>
+  )
+}
+
+function Cautions({ design, stage }: { design: Design; stage: number }) {
+  const cautions = listCautions(design, stage)
+  if (cautions.length === 0) return null
+  return (
+    <>
+      <h3>{t('board.cautions')}</h3>
+      <ul className="design-needs">
+        {cautions.map((text) => (
+          <li key={text}>
+            <Icon name="warning" />
+            <div>
+              <CodeText text={text} />
+            </div>
+          </li>
+        ))}
+      </ul>
     </>
   )
 }

@@ -9,6 +9,7 @@ import { formatLatency, Heading } from '../drawing/Heading.tsx'
 import type { Design } from '../model/design.ts'
 import { type Arrow, buildDesignGraph, isSameBox } from '../model/design-graph.ts'
 import { type Decision, listDifferences } from '../model/list-differences.ts'
+import { readArrow } from '../model/readings.ts'
 import { findRouteId, getTargetKey } from '../model/targets.ts'
 import type { StageState } from '../model/use-stage-state.ts'
 
@@ -92,7 +93,7 @@ function Side(props: {
   measurements: DesignMeasurements | undefined
   decisions: readonly Decision[]
   routes: readonly string[]
-  /** Keeps only the arrows that are lit or have parts, and the newest between other boxes. */
+  /** Keeps the arrows that are lit or have parts, and the busiest new one between other boxes. */
   isBrief: boolean
 }) {
   const { design, title, measurements, decisions, routes, isBrief } = props
@@ -107,6 +108,9 @@ function Side(props: {
     numbered,
   }
   const isLit = ({ route }: Arrow) => scene.lit.has(`route/${route?.id}`)
+  const rank = (arrow: Arrow) =>
+    (arrow.route?.step.stage ?? 0) * 1e6 +
+    (readArrow(design, scene.readings, arrow, 0) ?? arrow.route?.stops.length ?? 0)
   const arrows = graph.arrows.filter((arrow) => {
     const parallel = graph.arrows.filter(
       ({ from, to }) => isSameBox(from, arrow.from) && isSameBox(to, arrow.to),
@@ -115,12 +119,7 @@ function Side(props: {
       !isBrief ||
       arrow.hops.length > 0 ||
       isLit(arrow) ||
-      arrow ===
-        (parallel.find(isLit) ??
-          findBest(
-            parallel,
-            ({ route }) => (route?.step.stage ?? 0) * 10 + (route?.stops.length ?? 0),
-          ))
+      arrow === (parallel.find(isLit) ?? findBest(parallel, rank))
     )
   })
   const share = Math.max(0, ...(measurements?.machines.map(({ utilization }) => utilization) ?? []))

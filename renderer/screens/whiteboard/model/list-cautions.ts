@@ -1,0 +1,69 @@
+/** Finds the weaknesses of a design that short trials with small tables do not reveal. */
+import { listStageTrials } from '../../../../app/challenge/challenge-library.ts'
+import { challengePlatform } from '../../../../app/challenge/platform.ts'
+import { getOwn, selectDeclaration } from '../../../../app/whiteboard/board-lookup.ts'
+import type { KitTable } from '../../../../app/whiteboard/kit-types.ts'
+import { t } from '../../../base/i18n/translate.ts'
+import { listIndexes } from './board-edits.ts'
+import type { BoardDesign, Design } from './design.ts'
+
+export function listCautions(design: Design, stage: number): string[] {
+  const indexes = design.mode === 'board' ? listIndexCautions(design) : []
+  return [...indexes, ...listOutageCautions(design, stage)]
+}
+
+function listIndexCautions(design: BoardDesign): string[] {
+  return design.kit.tables.flatMap((table) => {
+    const steps = design.routes
+      .filter(({ store, step }) => store?.kind === 'database' && step.stage <= design.stage)
+      .flatMap(({ step }) => (step.tables.includes(table.name) ? step.name : []))
+    if (steps.length === 0) return []
+    return [...listDuplicates(design, table), ...listScans(design, table, steps)]
+  })
+}
+
+function listDuplicates({ board, stage }: BoardDesign, table: KitTable): string[] {
+  const { at, unique = [] } = board.tables[table.name]!
+  const key = getOwn(board.shardKeys, at) ?? ''
+  const isDivided = table.shardKeys.includes(key) && Object.hasOwn(table.columns, key)
+  return (table.duplicates ?? []).flatMap(({ columns, harm, stage: firstStage = 1 }) => {
+    if (stage < firstStage) return []
+    const values = { table: table.name, harm }
+    if (!unique.some((index) => index.every((column) => columns.includes(column))))
+      return t('board.cautionDuplicate', values)
+    return isDivided && !columns.includes(key) ? t('board.cautionShards', values) : []
+  })
+}
+
+/** A query by equality needs an index that starts with one of the columns that it compares. */
+function listScans({ kit, board }: BoardDesign, table: KitTable, steps: string[]): string[] {
+  const { name, primaryKey = [] } = table
+  const leading = [primaryKey[0], ...listIndexes(board, name).map(({ columns }) => columns[0])]
+  const lookup = /from (\w+)\s+where (\w+) = \S+(?: and (\w+) = )?/g
+  const stepByColumn = new Map<string, string>()
+  for (const step of steps) {
+    for (const [, from, ...columns] of selectDeclaration(kit, board, step)!.code.matchAll(lookup)) {
+      const isIndexed = columns.some((column) => column && leading.includes(column))
+      if (from === name && !isIndexed) stepByColumn.set(columns[0]!, step)
+    }
+  }
+  return [...stepByColumn].map(([column, step]) =>
+    t('board.cautionScan', { table: name, column, step }),
+  )
+}
+
+/** These apply from the first stage in which every machine crashes. */
+function listOutageCautions({ spec, system, machines }: Design, stage: number): string[] {
+  const faults = listStageTrials(spec, stage).flatMap((id) => spec.trials[id]!.faults ?? [])
+  if (!faults.includes('each-machine')) return []
+  const single = Object.entries(system.databases ?? {}).flatMap(([name, { standby }]) =>
+    standby ? [] : `\`${name}\``,
+  )
+  const values = { names: single.join(', '), count: single.length }
+  const [zone, otherZone] = new Set(machines.flatMap(({ zones }) => zones))
+  const cautions: string[] = []
+  if (single.length > 0)
+    cautions.push(t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }))
+  if (zone && !otherZone) cautions.push(t('board.cautionZone', { zone }))
+  return cautions
+}
