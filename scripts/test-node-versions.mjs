@@ -1,7 +1,8 @@
 /**
- * `npm run test:nodes [-- lab …]` verifies that services see the same globals and that the golden
- * runs have the same fingerprints on Node.js 20, 22, 24, and 26. It downloads each version as the
- * npm package `node`, so it needs a network connection and is not part of `npm test`.
+ * `npm run test:nodes [-- lab …]` verifies that services see the same globals, that a design stays
+ * within the memory limit, and that the golden runs have the same fingerprints on Node.js 20, 22,
+ * 24, and 26. It downloads each version as the npm package `node`, so it needs a network connection
+ * and is not part of `npm test`.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -50,6 +51,22 @@ function hasExpectedGlobals(node) {
 }
 
 /**
+ * Makes a practice run in a new process, whose memory use depends on the compilers of its V8.
+ * @param {string} node
+ * @param {string} design A folder that does not exist yet.
+ */
+function passesPracticeRun(node, design) {
+  const commands = [
+    ['reference', 'url-shortener', design],
+    ['run', 'url-shortener', design, '--fail-on-violation'],
+  ]
+  return commands.every((command) => {
+    const args = ['out/workers/cli.js', 'challenge', ...command]
+    return spawnSync(node, args, { cwd: root, stdio: 'inherit' }).status === 0
+  })
+}
+
+/**
  * Returns the runs that differ from the records, each as `lab scenario variant seed`.
  * @param {FingerprintsByLab} actual
  */
@@ -76,6 +93,7 @@ try {
     const node = await installNode(folder, major)
     const version = execFileSync(node, ['--version'], { encoding: 'utf8' }).trim()
     if (!hasExpectedGlobals(node)) failureCount++
+    if (!passesPracticeRun(node, path.join(folder, `design-${major}`))) failureCount++
     const startedMs = Date.now()
     const actual = await fingerprints(labIds.length === 0 ? {} : { labs: labIds }, { node })
     const runs = Object.values(actual).reduce((sum, lab) => sum + Object.keys(lab.runs).length, 0)

@@ -64,7 +64,10 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
       if (lacksServer && verdict.passed) {
         expect(verdict.complete).toBe(false)
         if (fails !== undefined) context.skip('This design fails only on a PostgreSQL server.')
-      } else expect(listOutcomes(verdict)).toContain(fails ?? 'passed')
+      } else {
+        const outcomes = listOutcomes(verdict)
+        expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
+      }
       if (name === `stage-${stage}` || item.board) expect(verdict.warnings).toBeUndefined()
       const { overload } = verdict
       if (overload !== undefined) {

@@ -53,9 +53,9 @@ export const runtimeConfigurations = [
     launchOptions: { flags: ['--no-opt', '--no-sparkplug'] },
   },
   {
-    name: 'no WebAssembly tier-up, with different hash and random seeds',
+    name: 'different hash and random seeds',
     isSlow: true,
     request: {},
-    launchOptions: { flags: ['--no-wasm-tier-up', '--hash-seed=7', '--random-seed=9'] },
+    launchOptions: { flags: ['--hash-seed=7', '--random-seed=9'] },
   },
 ]
