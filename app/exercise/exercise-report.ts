@@ -10,6 +10,7 @@ import type {
 import type { LabDescription } from '../protocol/lab-description.ts'
 import type { Story } from '../protocol/story-types.ts'
 import type { Fault } from '../sdk/orrery.d.ts'
+import { inflectUnit } from '../trace/text/format-value.ts'
 import { toStandardWording } from '../trace/text/standard-wording.ts'
 import { capitalize, getExerciseTask, type TaskRequirement, toSentence } from './exercise-task.ts'
 import { isExerciseTargetReached } from './metric-targets.ts'
@@ -91,7 +92,8 @@ export function createExerciseReport(
     checklist: task.checklist.map(mark),
     constraints: task.constraints.map(mark),
     targets: reportTargets(exercise, verdict),
-    failure: verdict === null || verdict.solved ? null : reportFailure(lab, verdict, violated[0]),
+    failure:
+      verdict === null || verdict.solved ? null : reportFailure(lab, verdict, all, violated[0]),
   }
 }
 
@@ -157,9 +159,20 @@ function reportTargets(
   })
 }
 
+const refersBack = ({ text }: TaskRequirement): boolean =>
+  /^(This (also )?(holds|remains|applies)|These rules|The same applies)\b/.test(text)
+
+/** A requirement such as "This holds after a crash" makes sense only with the one before it. */
+function quoteRequirement(all: readonly TaskRequirement[], item: TaskRequirement): string {
+  const earlier = refersBack(item) ? all.slice(0, all.indexOf(item)) : []
+  const antecedent = earlier.findLast((other) => !refersBack(other))
+  return antecedent ? `${antecedent.text} ${item.text}` : item.text
+}
+
 function reportFailure(
   lab: ReportedLab,
   { failed, error, context }: ExerciseVerdict,
+  all: readonly TaskRequirement[],
   violated: TaskRequirement | undefined,
 ): ReportedFailure {
   // An uncaught error explains a failure better than the last call does.
@@ -172,7 +185,11 @@ function reportFailure(
   const uncaught = error === null && !isThrown ? failed?.problem?.message : undefined
   const cause = uncaught === undefined || message.includes(uncaught.split(' (')[0]!) ? '' : uncaught
   return {
-    requirement: violated?.text ?? (failed?.check ? toSentence(failed.check) : null),
+    requirement: violated
+      ? quoteRequirement(all, violated)
+      : failed?.check
+        ? toSentence(failed.check)
+        : null,
     ...(violated?.standardText && { standardText: violated.standardText }),
     isListed: violated !== undefined,
     exception: isThrown ? { ...errorLocation, message: toStandardWording(problem) } : null,
@@ -194,7 +211,7 @@ function describeInjection(
   const knobs = lab.knobs.flatMap(({ id, unit, default: fallback }) => {
     const value = failed.knobs[id]
     if (value === undefined || value === (scenario?.knobs[id] ?? fallback)) return []
-    return { id, value: `${value} ${unit}`.trim() }
+    return { id, value: `${value} ${inflectUnit(Number(value), unit)}`.trim() }
   })
   const groups = new Map<string, InjectedFault>()
   for (const fault of faults) {

@@ -144,6 +144,7 @@ export interface CheckResult {
     readonly because: string
     readonly subject?: string
     readonly view?: string
+    readonly related?: readonly number[]
     readonly curve?: StoryCurve
   } | null
   readonly count: number

@@ -87,6 +87,13 @@ function touches(
     (other) => other.lane === lane && from < other.from && other.from <= harmEvent,
   )
   if (terms.lanes.includes(lane) && ((isBlamed && isLatest) || to > harmEvent)) return true
+  // A subscriber that is down can miss a message without being part of any step.
+  const isMissedBy = (step: Step) =>
+    step.kind === 'publish' &&
+    from < step.event &&
+    step.event < to &&
+    keys.some((key) => key.steps.has(step))
+  if (kind === 'crash' && terms.lanes.includes(lane) && steps.some(isMissedBy)) return true
   // The example of a curve is over when its request ends.
   if (focus.curve && steps.every((step) => getLastEvent(step) < from)) return false
   // A crash erases what an instance remembers of the subject between two steps.

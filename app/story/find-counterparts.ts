@@ -161,7 +161,26 @@ const findShutdown: Rule = ({ index, anchor, terms }) => {
   return last?.name === 'drain' ? [last] : []
 }
 
+/** Finds the earlier request that the failed one repeats, because it has all the same keys. */
+const findNamesake: Rule = ({ index, anchor, terms, isNamed }) => {
+  const central = index.byActivity.get(anchor.activity)![0]!
+  const isAlike = (step: Step) =>
+    step.name === central.name && terms.keys.every(({ pattern }) => pattern.test(step.input))
+  if (!isNamed || terms.keys.length < 2 || !index.isClient(central.from) || !isAlike(central))
+    return []
+  const first = index.steps.find((step) => index.isClient(step.from) && isAlike(step))!
+  const steps = first === central ? [] : index.byActivity.get(first.activity)!
+  return [steps[0], steps.find(({ commits }) => commits.length > 0)]
+}
+
+/** The state of a column follows from the last migration. */
+const findMigration: Rule = ({ index, message }) =>
+  /\bcolumn\b/.test(message)
+    ? [index.steps.findLast(({ input }) => /^alter table/i.test(input))]
+    : []
+
 const rules: readonly Rule[] = [
+  ({ related }) => related,
   findOvertaken,
   findEndsOfCount,
   findPoll,
@@ -175,6 +194,8 @@ const rules: readonly Rule[] = [
   findShutdown,
   findLocks,
   findOrigins,
+  findNamesake,
+  findMigration,
   ({ lastRequest }) => [lastRequest],
 ]
 

@@ -22,6 +22,8 @@ export interface Focus extends Evidence {
   readonly curve: StoryCurve | null
   /** The steps that the message counts, if they are known and no curve shows them. */
   readonly counted: readonly Step[]
+  /** The steps that the witness asks the history to show. */
+  readonly related: readonly Step[]
   /** The request that ends with the run's last event, if the witness can refer to it. */
   readonly lastRequest: Step | undefined
 }
@@ -120,6 +122,7 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
       : Math.max(lastCommit, findHarmEvent(evidence, anchor, event)),
     curve: shown?.curve ?? null,
     counted,
+    related: (witness.related ?? []).flatMap((row) => index.findStep(row) ?? []),
     lastRequest: isTotal ? undefined : last,
   }
 }

@@ -25,7 +25,11 @@ const quote = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$
 /** A name such as `customer 3` matches `customerId: 3`, `id = 3`, and `/customers/3`. */
 export function createNamePattern(label: string): RegExp {
   const [, noun, number] = /^([a-z]+) (\d+)$/i.exec(label) ?? []
-  if (noun === undefined) return new RegExp(`(?<![a-z\\d])${quote(label)}(?![a-z\\d]|\\.\\d)`, 'i')
+  // `inv-7` is not `inv-7-2`, and the column `name` is not `full_name`.
+  const end =
+    /\d/.test(label) && /[a-z]/i.test(label) ? "[a-z\\d]|\\.\\d|-\\d{1,2}'" : '[a-z\\d]|\\.\\d'
+  const start = /^[a-z]+$/.test(label) ? '\\w' : '[a-z\\d]'
+  if (noun === undefined) return new RegExp(`(?<!${start})${quote(label)}(?!${end})`, 'i')
   // The items of a log are identified by their position.
   const name = /^(line|entry|record)$/i.test(noun) ? `(?:${noun}|position|index|offset)` : noun
   const field = number!.length > 3 ? '\\b' : `(?:${name}\\w*|\\bid|\\bkey)[\\s:='"/.#[-]{1,4}`

@@ -185,6 +185,11 @@ export function isBystander({ index, anchor, keys, terms, isNamed }: Focus, step
   // An operator's request can start or stop the machines that the subject uses.
   if (steps.some(({ kind }) => kind === 'platform')) return false
   const named = [...keys.slice(0, 1), ...terms.keys]
+  // If the keys identify the failed request together, one that has only some of them is another.
+  const [root, central] = [steps[0]!, index.byActivity.get(anchor.activity)![0]!]
+  const hasAll = ({ input }: Step) => named.every(({ pattern }) => pattern.test(input))
+  const isRival = root.name === central.name && hasAll(central) && !overlaps(root, central)
+  if (terms.keys.length > 1 && isRival) return !hasAll(root)
   return !named.some((key) => steps.some((it) => key.steps.has(it)))
 }
 

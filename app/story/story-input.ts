@@ -25,6 +25,7 @@ export interface StoryWitness {
   readonly because?: string
   readonly subject?: string | undefined
   readonly view?: string
+  readonly related?: readonly number[]
   readonly curve?: StoryCurve
   /** The name of the check. */
   readonly check?: string

@@ -241,7 +241,14 @@ export default [
     (run) => {
       const delayed = countDelayedOrders(run)
       if (delayed <= run.knobs.prefetch) return undefined
-      return { because: `${delayed} orders waited; expected at most ${run.knobs.prefetch}` }
+      const [paused] = run.events('pause')
+      const because = `${delayed} orders waited until the pause of ${paused?.instance ?? 'the consumer'} ended; expected at most ${run.knobs.prefetch}`
+      // A paused instance reads the messages in its buffer when it resumes.
+      const held = listDeliveries(run)
+        .filter(({ to, event }) => paused && to === paused.instance && event > paused.event)
+        .slice(0, 3)
+        .map(({ event }) => event)
+      return { event: held.at(-1), because, related: held }
     },
     {
       id: 'paused-consumer-within-prefetch',

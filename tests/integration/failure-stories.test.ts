@@ -1,5 +1,6 @@
 /** Tests the stories of real failures in labs that differ widely. */
 import { afterAll, expect, test } from 'vitest'
+import { buildAnswerCode } from '../../app/exercise/exercise-files.ts'
 import type { Story } from '../../app/protocol/story-types.ts'
 import { chooseView } from '../../app/story/choose-view.ts'
 import { formatStory } from '../../app/story/format-story.ts'
@@ -66,6 +67,48 @@ test.each([
   ['transactional-outbox', 'nudge-the-relay', /^Time per request.*order\.created.*limit 30 ms/s],
 ])('the story of %s/%s shows what its message measures', async (lab, exercise, expected) => {
   expect(format(await gradeStartingCode(lab, exercise))).toMatch(expected)
+})
+
+test.each([
+  [
+    'consensus',
+    'safe-votes',
+    'Overwrite the stored vote',
+    /votedFor: 'node#1'.*node#2 crashes.*votedFor: 'node#3'/s,
+  ],
+  [
+    'stateless-services',
+    'store-restarts',
+    'Read the row and then update it',
+    /select \* from sessions.*update sessions/s,
+  ],
+  [
+    'exchanges',
+    'orders-and-nothing-else',
+    'Raise the prefetch count',
+    /accounting#1 is paused(.*broker → accounting#1){3}/s,
+  ],
+  [
+    'idempotency',
+    'another-amount',
+    'Keep the amounts in memory',
+    /^(?!.*(ada|cyd)).*'bob', amount: 100.*crashes.*amount: 98/s,
+  ],
+  [
+    'distributed-data-consistency',
+    'backfill',
+    'Assume the initial numbers',
+    /loans crashes.*customer\.changed/s,
+  ],
+  ['rolling-deployment', 'drop-column', 'Keep the old column', /alter table users.*version: 'v5'/s],
+])('the story of %s/%s shows the cause of "%s"', async (id, exercise, title, expected) => {
+  const lab = readLabFiles(labsFolder, id)
+  const { lab: description, solutions } = await supervisor.describe(lab)
+  const spec = description!.exercises.find((item) => item.id === exercise)!
+  const { wrong } = solutions!.find((item) => item.exercise === exercise)!
+  const code = buildAnswerCode(lab.files, spec, wrong.find((item) => item.title === title)!.edits)
+  const { verdict } = await supervisor.grade({ lab, exercise, code, explain: true }).done
+  expect(format(verdict.context!.story)).toMatch(expected)
 })
 
 test('a crash that ends a connection is shown, and an earlier success is not blamed', async () => {

@@ -126,6 +126,7 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
   const first = found[0]
   const held = kind === 'sometimes' ? first !== undefined : first === undefined
   const curve = copyWitnessCurve(first?.curve)
+  const related = listRelatedEvents(first, lastEvent)
   const witness =
     first === undefined
       ? null
@@ -134,11 +135,21 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
           because: roundDecimals(first.because),
           ...(first.subject && { subject: String(first.subject) }),
           ...(first.view && { view: String(first.view) }),
+          ...(related.length > 0 && { related }),
           ...(curve && { curve }),
         }
   const missing = found.flatMap(parseMissingRow).slice(0, maxMissingRows)
   const rows = missing.length === 0 ? {} : { missing }
   return { name, kind, judged: true, held, witness, count: found.length, ...rows }
+}
+
+const maxRelatedEvents = 6
+
+function listRelatedEvents(witness: Witness | undefined, lastEvent: number): number[] {
+  const events = Array.isArray(witness?.related) ? Array.from(witness.related, Number) : []
+  return events
+    .filter((event) => Number.isInteger(event) && event > 0 && event <= lastEvent)
+    .slice(0, maxRelatedEvents)
 }
 
 const maxMissingRows = 50

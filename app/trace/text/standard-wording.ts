@@ -96,6 +96,8 @@ const reasons: readonly (readonly [recorded: string, standard: string])[] = [
 
 const rewordings: readonly Rewording[] = [
   ...errorPhrases,
+  // Many checks insert a count before a fixed plural.
+  anywhere(String.raw`(?<=[a-z] )1 times(?=$|[.,;:]| (?:in|within|for|to|but|and)\b)`, 'once'),
   ...reasons.map(([recorded, standard]) =>
     anywhere(String.raw`(?<=^|: |['"\x60(“])${recorded}(?=$|[.,;)'"\x60”])`, standard),
   ),
