@@ -1,5 +1,6 @@
 /** Finds the mistakes that programmers of other languages commonly make in TypeScript. */
 import { CheckedFile } from './checked-file.ts'
+import { findMixedClocks } from './clock-warnings.ts'
 import { findTextualSort, findWrongCollectionAccess } from './collection-warnings.ts'
 import { findForeignName } from './foreign-names.ts'
 import { findForeignSyntax } from './foreign-syntax.ts'
@@ -23,6 +24,7 @@ const rules = [
   findTextualSort,
   findWrongCollectionAccess,
   findForeignQueryParameters,
+  findMixedClocks,
   findOmittedField,
   findForeignName,
 ]

@@ -17,8 +17,10 @@ const globalForms = createTable({
   self: '`this`',
   pass: 'an empty block, `{}`',
   'print println': '`console.log(value)`',
-  System: '`console.log(value)` to print, or `Date.now()` for the time',
-  'Thread time asyncio': '`await sleep(ms)` to wait, or `Date.now()` for the time',
+  System:
+    '`console.log(value)` to print, `performance.now()` to measure a duration, or `Date.now()` for the date',
+  'Thread time asyncio':
+    '`await sleep(ms)` to wait, `performance.now()` to measure a duration, or `Date.now()` for the date',
   len: '`array.length` or `map.size`',
   range: '`for (let i = 0; i < count; i++)`',
   enumerate: '`array.entries()`',

@@ -16,7 +16,7 @@ export const findMissingAwait: WarningRule = (file, call) => {
   const name = /^[\w.#]+$/.test(callee) ? `\`${callee}(…)\`` : 'This call'
   if (file.is(parent, 'ExpressionStatement')) {
     if (handlesRejection(file, call) || isDeliberatelyDetached(file, call)) return undefined
-    return `${name} is not awaited, so the code continues before it finishes, and nothing catches its errors. Add \`await\`, or add \`.catch(…)\` to run it in the background.`
+    return `${name} is not awaited, so the code continues before it finishes, and nothing catches its errors. Add \`await\`. If nothing depends on its success, you can add \`.catch(…)\` instead.`
   }
   if (file.is(parent, 'CallExpression') && expectsFunction(file, value))
     return `${name} runs immediately and returns a promise, but a function is expected here. Put \`() =>\` before the call.`

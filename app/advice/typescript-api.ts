@@ -14,6 +14,7 @@ export interface SyntaxNode {
   readonly parameters?: readonly SyntaxNode[]
   readonly elements?: readonly SyntaxNode[]
   readonly body?: SyntaxNode
+  readonly initializer?: SyntaxNode
   readonly condition?: SyntaxNode
   readonly left?: SyntaxNode
   readonly operatorToken?: SyntaxNode

@@ -36,6 +36,7 @@ const mistakes = [
   ['return len(ids)', 'array.length'],
   ['return None', '`null`'],
   ['System.out.println(1)', 'console.log'],
+  ['const start = Date.now(); return performance.now() - start', 'both ends of a duration'],
   ['ids.append(1)', '.push(value)'],
   ['return counts.size()', 'without parentheses'],
   ["await db.query('update a set n = n + ? where id = ?', ids)", 'instead of `?`'],
@@ -64,6 +65,7 @@ const foreignSyntax = [
 
 const correctCode = [
   'return load()',
+  'const start = performance.now(); return [performance.now() - start, Date.now() - performance.now()]',
   "await db.query(`select from a where tags ? $1 and name = '=?' and n %size = 0`, ids)",
   'return ({ a: b }: { a: 1; ids: 2 }) => ({ a: b, ids })',
   'try { return await load() } catch { return load() }',

@@ -185,6 +185,7 @@ function Success({ state, solvedFigure, momentButton }: ResultProps) {
   const heading = formatPass(verdict!)
   return (
     <Panel tone="solved" heading={heading} actions={actions} aside={<AnswerOutput state={state} />}>
+      <CodeWarnings state={state} />
       <UntestedRaces
         races={verdict!.races}
         retry={{ label: t('exercise.gradeAgain'), run: () => void submitExercise(exercise.id) }}
