@@ -49,6 +49,7 @@ function listClients(run: ViewRun, getName: (call: CallView, index: number) => s
   const byParent = (...kinds: string[]) =>
     new Map(kinds.flatMap((kind) => run.events(kind)).map((e) => [run.parentOf(e.event), e]))
   const [executions, results] = [byParent('execute'), byParent('rows', 'refuse')]
+  const findResult = (query: number) => results.get(executions.get(query)?.event ?? query)
   const queries = run.events('query')
   const toArray = (value: unknown) => (Array.isArray(value) ? value : [])
   return run.requests().map((call, index) => ({
@@ -56,21 +57,26 @@ function listClients(run: ViewRun, getName: (call: CallView, index: number) => s
     call,
     statements: queries
       .filter(({ request }) => request === call.request)
-      .map((query) => {
+      .map((query, position, own) => {
         const execution = executions.get(query.event)
-        const result = results.get(execution?.event ?? query.event)
+        const result = findResult(query.event)
         // The trace records the wait for the deadlock check after the execution.
         const isLate = execution && result && result.atMs - execution.atMs >= deadlockTimeoutMs
         const effect = isLate ? result : (execution ?? result)
+        // Without `await`, a statement first waits for the previous one on its connection.
+        const previous = own[position - 1] && findResult(own[position - 1]!.event)
+        const isQueued =
+          previous && query.event < previous.event && previous.event < (effect?.event ?? Infinity)
+        const sent = isQueued ? previous : query
         return {
           sql: query.name.replace(/--.*/g, '').replace(/\s+/g, ' ').trim().toLowerCase(),
           params: toArray(query.payload),
-          sentEvent: query.event,
+          sentEvent: sent.event,
           event: effect?.event,
           rowCount: execution?.value ?? 0,
           rows: toArray(result?.payload),
           errorCode: result?.kind === 'refuse' ? String(result.payload?.code) : undefined,
-          hasWaited: (effect?.atMs ?? run.endMs) - query.atMs > maxTransitMs,
+          hasWaited: (effect?.atMs ?? run.endMs) - sent.atMs > maxTransitMs,
         }
       }),
   }))

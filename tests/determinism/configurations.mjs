@@ -47,7 +47,7 @@ export const runtimeConfigurations = [
     launchOptions: { flags: ['--gc-interval=20000'] },
   },
   {
-    name: 'interpreted JavaScript, with default WebAssembly settings',
+    name: 'interpreted JavaScript',
     isSlow: true,
     request: {},
     launchOptions: { flags: ['--no-opt', '--no-sparkplug'] },

@@ -75,6 +75,8 @@ test('explains an exception, shows the output, and draws the repaired system', a
     timeout: 60_000,
   })
   expect(await exercise.listMarks()).toHaveLength(1)
+  await page.getByRole('button', { name: 'Check my solution' }).press('ControlOrMeta+z')
+  await expect(exercise.task).toBeVisible()
 
   await exercise.typeAnswer(`${gateway}console.log('looping'); for (;;);`)
   expect(await exercise.grade()).toContain('infinite loop')
@@ -82,11 +84,12 @@ test('explains an exception, shows the output, and draws the repaired system', a
     timeout: 60_000,
   })
 
-  await exercise.typeAnswer(createGateway('const arrivedMs'))
+  await exercise.typeAnswer(`${createGateway('const arrivedMs')}Promise.resolve()`)
   await page.keyboard.press('ControlOrMeta+Enter')
   const repaired = page.getByRole('region', { name: 'Repaired system' })
   await expect(repaired.locator('figcaption')).toContainText(/your code/i, { timeout: 60_000 })
   await expect(result.getByRole('region', { name: 'Output' })).toContainText('received')
+  await expect(result.getByRole('list', { name: 'Warnings' })).toContainText('is not awaited')
   await expect(result.getByRole('button', { name: 'Back to my code' })).toBeFocused()
   await page.keyboard.press('Enter')
   await expect(repaired).toHaveCount(0)

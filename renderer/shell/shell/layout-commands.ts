@@ -15,13 +15,11 @@ import { useStore } from '../../create-store.ts'
 import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
 import { listLabLayouts } from './LayoutTabs.tsx'
 
-/** The commands whose handlers belong to the panes of Explore. */
+/** The commands whose handlers belong to the panes of Explore. Undo must never open another layout. */
 const exploreCommands: readonly CommandId[] = [
   'knobs',
   'faults',
   'inject-fault',
-  'undo-faults',
-  'redo-faults',
   'what-if',
   'host',
   'runs',

@@ -159,7 +159,7 @@ function formatHeadline(terminal: Terminal, failure: ReportedFailure | null): st
   const { exception, requirement, isListed } = failure ?? {}
   const text = exception
     ? `${exception.file}:${exception.line}: ${exception.message}`
-    : requirement && !isListed && `Another check failed: ${requirement}`
+    : requirement && !isListed && `A check of the lab failed: ${requirement}`
   return text
     ? [...formatText(terminal, '  ', text).map((line) => terminal.style('red', line)), '']
     : []
