@@ -1,11 +1,5 @@
-import type { TapeLayers, ViewRun, ViewSpec } from 'orrery'
-import {
-  countExactViews,
-  countMissingViews,
-  listPublications,
-  listResponses,
-  listViewers,
-} from './checks.ts'
+import type { CallView, TapeLayers, ViewRun, ViewSpec } from 'orrery'
+import { countMissingViews, listPublications, listResponses, listViewers } from './checks.ts'
 
 /** A click is valid if it is the first one of a viewer who is not a bot. */
 function listClicks(run: ViewRun): TapeLayers['records'] {
@@ -60,24 +54,41 @@ const describeFailures = (run: ViewRun) =>
       isFailure: true,
     }))
 
+const toCount = (value: unknown) => (Number.isFinite(value) ? (value as number) : null)
+
+/** Returns the count that was published for the cutoff of a response. The first view is empty. */
+function findBatchCount(run: ViewRun, { endEvent, result }: CallView): number | null {
+  const publication = listPublications(run).findLast(
+    ({ event, payload }) => event < endEvent && payload?.cutoff === result.cutoff,
+  )
+  if (publication) return toCount(publication.payload.views)
+  return result.cutoff === 0 ? 0 : null
+}
+
+/** Returns the last count that the speed layer returned for a response. */
+function findRecentCount(run: ViewRun, response: CallView): number | null {
+  const call = run
+    .calls('speed', 'count')
+    .findLast(({ parent }) => parent?.event === response.event)
+  return call && call.endEvent < response.endEvent ? toCount(call.result?.views) : null
+}
+
 function describeLayers(run: ViewRun): TapeLayers {
   const jobs = listJobs(run)
-  const answers = listResponses(run).map((response) => {
-    const { views: count, cutoff } = response.result
-    const batchCount =
-      jobs.find((job) => job.cutoff === cutoff)?.count ?? countExactViews(run, cutoff)
-    return {
-      event: response.endEvent,
-      count,
-      batchCount,
-      isFailure: countMissingViews(run, response) > 0,
-    }
-  })
+  const answers = listResponses(run).map((response) => ({
+    event: response.endEvent,
+    count: response.result.views,
+    batchCount: findBatchCount(run, response),
+    recentCount: findRecentCount(run, response),
+    isFailure: countMissingViews(run, response) > 0,
+  }))
   const records = listClicks(run)
   const exactEvent = jobs.find(({ cutoff }) => cutoff === records.length)?.endEvent
   return {
     layout: 'layers',
     speedInstance: 'speed',
+    batchDetail: run.isEdited('batch.ts') ? 'edited code' : undefined,
+    speedDetail: run.isEdited('speed.ts') ? 'edited code' : undefined,
     nouns: {
       records: 'clicks',
       result: 'views on the page',

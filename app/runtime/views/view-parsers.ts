@@ -44,6 +44,11 @@ export const optional =
   (value, path, context) =>
     value === undefined ? undefined : parse(value, path, context)
 
+export const nullable =
+  (parse: Parser): Parser =>
+  (value, path, context) =>
+    value === null ? null : parse(value, path, context)
+
 export const number = numeric('a finite number', () => true)
 export const integer = numeric('an integer', Number.isSafeInteger)
 export const positive = numeric('a number greater than 0', (value) => value > 0)

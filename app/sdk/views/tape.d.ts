@@ -186,8 +186,21 @@ export interface TapeLayers extends ViewData {
   })[]
   /** The rows of the real-time view. */
   recent: readonly (ViewRecord & { position: number; removedEvent?: number })[]
-  /** The responses, each with its count and the part of it that comes from the batch view. */
-  answers: readonly (ViewRecord & { count: number; batchCount: number; isFailure?: boolean })[]
+  /** The responses. One is drawn as a sum only if the counts of both views add up to its own. */
+  answers: readonly (ViewRecord & {
+    /** The count in the response. */
+    count: number
+    /** The count of the batch view, or `null` if it is unknown. */
+    batchCount: number | null
+    /** The count that the speed layer returned, or `null`. The default is the rest of `count`. */
+    recentCount?: number | null
+    /** Whether the count is wrong. */
+    isFailure?: boolean
+  })[]
+  /** Replaces the description below the name of the batch layer. */
+  batchDetail?: string
+  /** Replaces the description below the name of the speed layer. */
+  speedDetail?: string
 }
 
 /** An application and its helper in one pod, the file that they share, and their lifetimes. */

@@ -5,6 +5,7 @@ import {
   label,
   list,
   nonNegative,
+  nullable,
   number,
   object,
   oneOf,
@@ -99,7 +100,14 @@ const layouts: Readonly<Record<string, Parser>> = {
       count: optional(number),
     }),
     recent: records({ position: positive, removedEvent: laterEvent }),
-    answers: records({ count: number, batchCount: number, isFailure: flag }),
+    answers: records({
+      count: number,
+      batchCount: nullable(number),
+      recentCount: optional(nullable(number)),
+      isFailure: flag,
+    }),
+    batchDetail: optional(label),
+    speedDetail: optional(label),
   }),
   pod: figure({
     layout: label,

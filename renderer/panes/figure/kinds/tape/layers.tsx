@@ -22,7 +22,25 @@ import { BigNumber, Label, Title } from '../../parts/text.tsx'
 import { TrackLabel } from '../../parts/tracks.tsx'
 
 type Props = DrawingProps<TapeLayers>
+type Answer = TapeLayers['answers'][number]
 const bandHeight = 30
+
+/** A view that was written before `recentCount` existed declares that each response is a sum. */
+function getRecentCount({ count, batchCount, recentCount }: Answer): number | null {
+  if (recentCount !== undefined) return recentCount
+  return batchCount === null ? null : count - batchCount
+}
+
+function isSum(answer: Answer): boolean {
+  const recentCount = getRecentCount(answer)
+  if (answer.batchCount === null || recentCount === null) return false
+  return answer.batchCount + recentCount === answer.count
+}
+
+function addsViews({ answers }: TapeLayers): boolean {
+  const merged = answers.filter((answer) => getRecentCount(answer) !== null)
+  return merged.length > 0 && merged.every(isSum)
+}
 
 function getState(data: TapeLayers, frame: Frame) {
   const published = data.jobs.filter(
@@ -99,19 +117,19 @@ function LayersDrawing({ data, frame }: Props) {
       <TrackLabel
         y={batchY + 15}
         title={t('tapeFigure.layers.batch')}
-        detail={t('tapeFigure.layers.exact')}
+        detail={data.batchDetail ?? t('tapeFigure.layers.exact')}
       />
 
       <TrackLabel
         y={speedY + 15}
         title={t('tapeFigure.layers.speed')}
-        detail={t('tapeFigure.layers.fresh')}
+        detail={data.speedDetail ?? t('tapeFigure.layers.fresh')}
         {...labelMachine(frame, data.speedInstance)}
       />
       <TrackLabel
         y={sumY + 19}
         title={t('tapeFigure.layers.serving')}
-        detail={t('tapeFigure.layers.sum')}
+        detail={t(addsViews(data) ? 'tapeFigure.layers.sum' : 'tapeFigure.layers.responds')}
       />
       <Legend
         x={axisLeftPx}
@@ -215,29 +233,36 @@ function Cutoff(props: Record<'x' | 'from' | 'to' | 'y' | 'position', number>) {
   )
 }
 
-function Sum(props: Pick<Props, 'data'> & { answer: TapeLayers['answers'][number]; y: number }) {
+function Sum(props: Pick<Props, 'data'> & { answer: Answer; y: number }) {
   const { data, answer, y } = props
   const terms = [
     {
       tone: 'subject',
       value: answer.batchCount,
       name: t('tapeFigure.layers.batchView'),
-      sign: '+',
+      sign: isSum(answer) ? '+' : '',
     },
     {
       tone: 'other',
-      value: answer.count - answer.batchCount,
+      value: getRecentCount(answer),
       name: t('tapeFigure.layers.recentView'),
-      sign: '=',
+      sign: isSum(answer) ? '=' : '→',
     },
   ] as const
   return (
     <>
       {terms.map(({ tone, value, name, sign }, index) => (
         <g key={tone} transform={`translate(${axisLeftPx + index * 196} ${y})`}>
-          <Cell x={0} y={0} width={160} height={38} tone={tone} />
+          <Cell
+            x={0}
+            y={0}
+            width={160}
+            height={38}
+            tone={tone}
+            state={value === null ? 'missing' : 'normal'}
+          />
           <Title x={12} y={26} size={20} ink={tone}>
-            {String(value)}
+            {String(value ?? '?')}
           </Title>
           <Label x={150} y={24} anchor="end">
             {name}
