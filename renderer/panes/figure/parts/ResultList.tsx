@@ -19,7 +19,10 @@ export function ResultList(props: Box & { event: number; results: readonly Resul
   const kept = results
     .toSorted((a, b) => Number(!a.problem) - Number(!b.problem))
     .slice(0, results.length > room ? room - 1 : room)
-  const count = results.length - kept.length
+  const omitted = results.filter((result) => !kept.includes(result))
+  // A missing row is not part of the response, so it is counted separately.
+  const missing = omitted.filter(({ problem }) => problem === 'missing').length
+  const count = omitted.length - missing
   return (
     <>
       {results
@@ -36,9 +39,11 @@ export function ResultList(props: Box & { event: number; results: readonly Resul
             note={problem && t(`resultList.${problem}`)}
           />
         ))}
-      {(count > 0 || results.length === 0) && (
+      {(omitted.length > 0 || results.length === 0) && (
         <Label x={x} y={props.y + kept.length * pitch + 15}>
-          {t('resultList.rest', { count })}
+          {missing > 0
+            ? t('resultList.restAndMissing', { count, missing })
+            : t('resultList.rest', { count })}
         </Label>
       )}
     </>

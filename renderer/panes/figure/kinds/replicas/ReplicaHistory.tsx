@@ -1,7 +1,7 @@
 /** Each client has a lane of responses, which are cards if they fit and dots otherwise. */
 import type { ReplicaRequest, ReplicasData } from '../../../../../app/sdk/orrery.d.ts'
 import { t } from '../../../../base/i18n/translate.ts'
-import { axisLeftPx, type Frame } from '../../frame.ts'
+import { axisLeftPx, type Frame, marginPx } from '../../frame.ts'
 import { RowCell } from '../../parts/cells.tsx'
 import { tones } from '../../parts/colors.ts'
 import type { Box } from '../../parts/geometry.ts'
@@ -28,11 +28,17 @@ export function ReplicaHistory(props: HistoryProps) {
   const { data, frame, layout } = props
   const total = data.totals?.findLast(({ event }) => frame.has(event))
   const top = layout.historyTop + historyHeaderPx
+  const counts = { shown: layout.clients.size, count: data.clients.length }
   return (
     <>
       {total && <BigNumber y={top - 8} {...total} />}
       <Outages {...props} />
       <TimeAxis frame={frame} top={top} />
+      {!hasLines(data) && counts.shown < counts.count && (
+        <Label x={marginPx} y={top + counts.shown * layout.laneHeight + 18}>
+          {t('replicasFigure.oneOf', counts)}
+        </Label>
+      )}
       {[...layout.clients.keys()].map((client, i) => (
         <Lane key={client} {...props} client={client} y={top + i * layout.laneHeight} />
       ))}
