@@ -34,7 +34,7 @@ function describeEdges(run: ViewRun): CopiesData {
   const arrivals = new Map(run.visits('edge').map(({ call, event }) => [call.event, event]))
   const histories = listHistories(run).filter(({ name }) => originals.some((it) => it.key === name))
 
-  const copies = histories.flatMap(({ edge, name: key, fetches, pushes, purges }) => {
+  const copies = histories.flatMap(({ edge, name: key, requests, fetches, pushes, purges }) => {
     const stored = [
       ...pushes
         .filter(({ http }) => http!.status === 204)
@@ -51,6 +51,12 @@ function describeEdges(run: ViewRun): CopiesData {
           ...http!.response!,
         })),
     ]
+    const hits = requests
+      .filter(({ http }) => ['HIT', 'STALE'].includes(http!.response?.headers['x-cache'] ?? ''))
+      .flatMap(({ event }) => arrivals.get(event) ?? [])
+    // A hit before the next fetch or push proves that a purge has left the copy in place.
+    const keepsCopy = (purge: number) =>
+      hits.some((hit) => hit > purge && !stored.some(({ event }) => event > purge && event < hit))
     return [
       ...stored.flatMap(({ event, atMs, headers }): CopyChange[] => {
         const ttlMs = readTtl(headers['cache-control']) * 1_000
@@ -61,7 +67,7 @@ function describeEdges(run: ViewRun): CopiesData {
         return [{ event, edge, key, ...findVersion(key, body), expiresMs: atMs + ttlMs, ttlMs }]
       }),
       ...purges
-        .filter(({ event }) => arrivals.has(event))
+        .filter(({ event }) => arrivals.has(event) && !keepsCopy(arrivals.get(event)!))
         .map(
           ({ event }): CopyChange => ({
             event: arrivals.get(event)!,
@@ -122,6 +128,7 @@ function describeEdges(run: ViewRun): CopiesData {
     omissions: run.isEdited('edge.ts', 'lib/http-cache.ts')
       ? [
           'The hits and misses are measured. The copies show what the origin’s Cache-Control header permits, because the edited edge server does not record what it stores.',
+          'A purge is drawn as a removal unless a later hit shows that the copy remained.',
         ]
       : [],
     latencyScaleMs: run.scenario === 'release' ? ttlMs / 10 : 2 * distanceMs + 20,

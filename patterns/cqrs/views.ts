@@ -15,6 +15,9 @@ import { findStalePages, findWrongDecision, listCommands } from './checks.ts'
 import { firstNewOrder, products } from './lab.ts'
 
 const getGroup = ({ method }: CallView) => (method.endsWith('Review') ? 'commands' : 'queries')
+const writeFiles = ['reviews.ts', 'lib/model.ts', 'lib/write-model.ts']
+/** The read model also depends on the code that stores the reviews and publishes their events. */
+const readFiles = [...writeFiles, 'products.ts', 'lib/projection.ts', 'lib/outbox.ts']
 const hasReadModel = (run: ViewRun) => run.tableNames('products').length > 0
 const listChanges = (run: ViewRun, service: string, table: string) =>
   run.hasTable(service, table) ? run.rowChanges(service, table) : []
@@ -64,9 +67,15 @@ function listDatabases(run: ViewRun, isShared: boolean): TierPool[] {
     tier: 0,
     contents: run.tableNames('products').toReversed().slice(0, 3),
   }
+  const describe = (files: string[], text: string) =>
+    run.isEdited(...files) ? 'edited code' : text
   if (!hasReadModel(run))
     return [
-      { ...write, title: 'Shared tables', detail: 'joins and averages for each page' },
+      {
+        ...write,
+        title: 'Shared tables',
+        detail: describe(readFiles, 'joins and averages for each page'),
+      },
       { ...read, title: 'no tables for queries', isMissing: true },
     ]
   if (isShared)
@@ -75,8 +84,12 @@ function listDatabases(run: ViewRun, isShared: boolean): TierPool[] {
       { ...read, title: 'no second database', isMissing: true },
     ]
   return [
-    { ...write, title: 'Write model', detail: 'checks rules and stores changes' },
-    { ...read, title: 'Read model', detail: 'holds precomputed totals' },
+    {
+      ...write,
+      title: 'Write model',
+      detail: describe(writeFiles, 'checks rules and stores changes'),
+    },
+    { ...read, title: 'Read model', detail: describe(readFiles, 'holds precomputed totals') },
   ]
 }
 
@@ -201,18 +214,25 @@ const describeRating = (rating: unknown) => (rating === null ? 'withdrawn' : `ra
 
 /** The models are code, which a run does not reveal, so an edit removes their descriptions. */
 function listModels(run: ViewRun): ReplicaHolder[] {
-  const isEdited = run.isEdited('reviews.ts', 'products.ts', 'lib/model.ts')
-  const createModel = (name: string, text: string, top: number, height: number) => ({
+  // These files also determine how many models there are.
+  const isRestructured = run.isEdited('reviews.ts', 'products.ts', 'lib/model.ts')
+  const createModel = (
+    name: string,
+    text: string,
+    files: string[],
+    top: number,
+    height: number,
+  ) => ({
     name,
-    title: isEdited ? 'Edited code' : name,
-    emptyText: isEdited ? '' : text,
+    title: isRestructured ? 'Edited code' : name,
+    emptyText: isRestructured ? '' : run.isEdited(...files) ? 'edited code' : text,
     box: [38, top, 27, height],
   })
   if (run.variant === 'one-model')
-    return [createModel('One model', 'hides withdrawn reviews', 0, 100)]
+    return [createModel('One model', 'hides withdrawn reviews', readFiles, 0, 100)]
   return [
-    createModel('Write model', 'sees every review', 0, 46),
-    createModel('Read model', 'hides withdrawn reviews', 54, 46),
+    createModel('Write model', 'sees every review', writeFiles, 0, 46),
+    createModel('Read model', 'hides withdrawn reviews', readFiles, 54, 46),
   ]
 }
 

@@ -22,7 +22,7 @@ const failureTexts: Record<string, string> = {
 }
 
 function formatValue(field: Backend, value: unknown): string {
-  if (typeof value !== 'number') return String(value)
+  if (typeof value !== 'number' || field === 'reviews') return String(value)
   if (field === 'price') return `$${(value / 100).toFixed(2)}`
   return value === 0 ? 'sold out' : `${value} left`
 }

@@ -44,8 +44,15 @@ function listOutbox(run: ViewRun): CopyStores['outbox'] {
     }))
 }
 
-const findStore = (run: ViewRun, query: CallView): string =>
-  listStatements(run, query)[0]?.instance.replace(/^database\/|#.*/g, '') ?? ''
+/** Adds up the blocks that a query accessed in each store, in the order of their first use. */
+function countBlocksByStore(run: ViewRun, query: CallView, rename = (store: string) => store) {
+  const counts = new Map<string, number>()
+  for (const { instance, payload } of listStatements(run, query)) {
+    const store = rename(instance.replace(/^database\/|#.*/g, ''))
+    counts.set(store, (counts.get(store) ?? 0) + (payload?.pages ?? 0))
+  }
+  return counts
+}
 
 /** Adds up the blocks that the statements of each query accessed. */
 function listCosts(run: ViewRun): CopyStores['costs'] {
@@ -56,7 +63,7 @@ function listCosts(run: ViewRun): CopyStores['costs'] {
   return firstQueries.map((query) => ({
     event: query.endEvent,
     query: queryNames[query.method]!,
-    store: findStore(run, query),
+    store: [...countBlocksByStore(run, query).keys()].join(' + '),
     blocks: sumBlocks(run, query),
   }))
 }
@@ -69,7 +76,8 @@ function describeStores(run: ViewRun, hasCosts: boolean): CopiesData {
   const products = listChanges(run, 'catalogue', 'products')
   const documents = listPrices(listChanges(run, 'documents', 'documents'), keys)
   const arrivals = new Map(run.visits('documents').map(({ call, event }) => [call.event, event]))
-  const usesDocuments = run.calls('catalogue', 'page').length === 0
+  const usesDocuments =
+    run.calls('documents', 'page').length > 0 || run.calls('catalogue', 'page').length === 0
   return {
     layout: 'stores',
     client: 'shop',
@@ -116,7 +124,7 @@ const prices = { kind: 'copies', data: (run: ViewRun) => describeStores(run, fal
 const costs = { kind: 'copies', data: (run: ViewRun) => describeStores(run, true) } as const
 const inSync = { event: 0, text: 'Each price is stored twice, as a row and in a document.' }
 
-/** Draws each query as a bar in the layout that served it. */
+/** Draws each query as a bar in each layout that it read. */
 function describeWorkload(run: ViewRun): ReplicasData {
   const queries = run.requests().filter(({ method }) => method !== 'reprice')
   const hasOnlyDocuments = Object.hasOwn(
@@ -130,18 +138,19 @@ function describeWorkload(run: ViewRun): ReplicasData {
       ? method
       : `${method === 'page' ? 'product page' : 'price report'} ${number}`
   }
-  const getLayout = (query: CallView): string =>
-    hasOnlyDocuments || findStore(run, query) === 'documents' ? 'documents' : 'catalogue'
+  const getLayout = (store = ''): string =>
+    hasOnlyDocuments || store === 'documents' ? 'documents' : 'catalogue'
   const getTone = ({ method }: CallView) =>
     ['average', 'rate'].includes(method) ? 'other' : 'subject'
   const answered = queries.filter(({ failed }) => !failed).sort((a, b) => a.endEvent - b.endEvent)
-  const rows = answered.map((query): ReplicaRow => {
-    const blocks = sumBlocks(run, query)
-    const row = { event: query.endEvent, holder: getLayout(query), key: getName(query) }
-    return staleEvents.includes(query.endEvent)
-      ? { ...row, text: `old price, ${blocks} blocks`, state: 'wrong' }
-      : { ...row, text: `${blocks} blocks`, share: blocks / 75, tone: getTone(query) }
-  })
+  const rows = answered.flatMap((query) =>
+    [...countBlocksByStore(run, query, getLayout)].map(([holder, blocks]): ReplicaRow => {
+      const row = { event: query.endEvent, holder, key: getName(query) }
+      return staleEvents.includes(query.endEvent)
+        ? { ...row, text: `old price, ${blocks} blocks`, state: 'wrong' }
+        : { ...row, text: `${blocks} blocks`, share: blocks / 75, tone: getTone(query) }
+    }),
+  )
   const shared = { keys: queries.map(getName), emptyText: 'no queries' }
   let total = 0
   return {
@@ -176,13 +185,15 @@ function describeWorkload(run: ViewRun): ReplicasData {
       event: query.event,
       ...(query.endEvent > 0 && { endEvent: query.endEvent }),
       client: 'Queries',
-      holder: getLayout(query),
+      holder: getLayout([...countBlocksByStore(run, query).keys()][0]),
       text: getName(query),
       reply: getName(query),
       tone: getTone(query),
       outcome: query.failed ? 'failed' : staleEvents.includes(query.endEvent) ? 'wrong' : undefined,
     })),
-    annotations: [{ event: 0, text: 'Each bar shows the blocks that one query accessed.' }],
+    annotations: [
+      { event: 0, text: 'Each bar shows the blocks that one query accessed in one store.' },
+    ],
     period: { fromMs: 0, toMs: 1_500 },
   }
 }

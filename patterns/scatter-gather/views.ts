@@ -109,15 +109,20 @@ function describeSearches(run: ViewRun, type: SearchType): SpansData {
     ),
   )
   const isEdited = run.isEdited('search.ts', 'coordinator.ts')
+  const meetsDeadline = (search: CallView) =>
+    [search, ...listCalls(search)].every(
+      ({ endMs }) => (endMs ?? Infinity) - search.sentMs <= deadlineMs + 5,
+    )
+  const isEnforced = hasDeadline && searches.every(meetsDeadline)
   const findLimit = (search: CallView) => {
-    if (!isEdited)
+    if (!isEdited || isEnforced)
       return hasDeadline ? { afterMs: deadlineMs, text: `${deadlineMs} ms deadline` } : undefined
     // Edited code can continue after a timeout, so the line marks only what this search recorded.
     const expired = listCalls(search).findLast(({ outcome }) => outcome === 'timeout')
     return (
       expired && {
         afterMs: expired.endMs! - search.sentMs,
-        text: `${Math.round(expired.waitedMs)} ms timeout (edited)`,
+        text: `${Math.round(expired.waitedMs)} ms timeout`,
       }
     )
   }

@@ -1,0 +1,83 @@
+/** A figure of edited code must not claim what only the original code does. */
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { repositoryRoot as root } from '../support/source-files.ts'
+import { drawFigures } from './draw-figures.tsx'
+import { listTexts } from './view-samples.ts'
+
+interface Case {
+  readonly lab: string
+  readonly address: string
+  readonly edit: readonly [file: string, before: string, after: string]
+  /** These patterns match the texts of the figure, which are joined with ` | `. */
+  readonly shows: RegExp
+  readonly omits: RegExp
+}
+
+const cases: readonly Case[] = [
+  {
+    lab: 'lambda-architecture',
+    address: 'night/pattern/end~3000#Layers',
+    edit: ['serving.ts', 'views + recent.views', 'Math.max(views, recent.views)'],
+    shows: /25 \| batch view \|[ |]*[1-9]\d* \| real-time view \| →/,
+    omits: /adds both views|\| [+=] \|/,
+  },
+  {
+    lab: 'polyglot-persistence',
+    address: 'workload/pattern/end~900#Workload',
+    edit: [
+      'shop.ts',
+      "handle('page', readPage)",
+      `handle('page', async (request: ProductRequest) => {
+        const page = await readPage(request)
+        return { ...page, price: await call('catalogue', 'price', request, options) }
+      })`,
+    ],
+    shows: /(product page 1 \| 2 blocks.*){2}/,
+    omits: /no queries|\| 4 blocks/,
+  },
+  {
+    lab: 'content-delivery-network',
+    address: 'two-regions/pattern/end~3500#Edge servers',
+    edit: ['edge.ts', 'slots.delete(key)', ''],
+    shows: /v1 \| expires in/,
+    omits: /no copy/,
+  },
+  {
+    lab: 'cqrs',
+    address: 'withdrawal/pattern/end#Rules and pages',
+    edit: ['lib/projection.ts', 'const isApplied = ', 'const isApplied = event.version <= 1 && '],
+    shows: /sees every review.*edited code/,
+    omits: /hides withdrawn/,
+  },
+  {
+    lab: 'gateway-aggregation',
+    address: 'reviews-down/pattern/end#Product page',
+    edit: [
+      'lib/product-page.ts',
+      "('reviews').catch(() => null)",
+      "('reviews').catch(() => ({ reviews: 0 }))",
+    ],
+    shows: /Reviews \| 0\b/,
+    omits: /Reviews \| sold out/,
+  },
+  {
+    lab: 'scatter-gather',
+    address: 'two-searches/pattern/answer:search,2#Quotes',
+    edit: ['search.ts', 'const results = ', 'return [await Promise.any(calls)]\nconst results = '],
+    shows: /150 ms deadline/,
+    omits: /edited/,
+  },
+]
+
+test.each(cases)('$lab draws what its edited code did', async (testCase) => {
+  const { lab, address, edit, shows, omits } = testCase
+  const [file, before, after] = edit
+  const original = readFileSync(`${root}/patterns/${lab}/services/${file}`, 'utf8')
+  expect(original).toContain(before)
+  const code = { [file]: original.replace(before, after) }
+  const [figure] = await drawFigures({ root, lab, addresses: [address], sizes: [[800, 460]], code })
+  const texts = listTexts(figure!.drawings[0]!).join(' | ')
+  expect(texts).toMatch(shows)
+  expect(texts).not.toMatch(omits)
+})
