@@ -162,6 +162,7 @@ function listSteps(updates: readonly CopyUpdate[], copies: readonly CopyChange[]
   const [old, current] = [`v${fill.version}`, `v${write.version}`]
   const held = copies.findLast(({ event }) => event <= fill.event)
   const isStored = held?.version === fill.version
+  const lateText = fill.isRejected ? `The late ${old} is rejected.` : `The late ${old} arrives.`
   const action = write.method === 'delete' ? 'deletes the entry' : 'updates the cache'
   return [
     { event: fill.fromEvent, place: 'margin', text: `A slow read gets ${old}.` },
@@ -173,7 +174,7 @@ function listSteps(updates: readonly CopyUpdate[], copies: readonly CopyChange[]
     {
       event: fill.event,
       place: 'cache',
-      text: isStored ? `The cache stores the late ${old}.` : `The late ${old} is rejected.`,
+      text: isStored ? `The cache stores the late ${old}.` : lateText,
       isFailure: isStored,
     },
   ]

@@ -55,7 +55,9 @@ function listVisits(run: ViewRun): QueueVisit[] {
 /** Names the retry policy from the delays that the shop used. */
 function describePolicy(run: ViewRun): string {
   const delaysMs = listRetries(run).flatMap(({ number, delayMs }) => (number === 1 ? delayMs : []))
-  if (delaysMs.length === 0) return 'no retries'
+  // Without a failed call, the run does not reveal the policy.
+  if (delaysMs.length === 0)
+    return run.calls('inventory').some(({ failed }) => failed) ? 'no retries' : 'no failed calls'
   const [shortest, longest] = [Math.min(...delaysMs), Math.max(...delaysMs)]
   if (longest < 2) return 'immediate retries'
   if (delaysMs.length === 1) return 'backs off'

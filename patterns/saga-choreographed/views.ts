@@ -89,25 +89,35 @@ function listFacts(run: ViewRun, { id, customer, price, seat }: Purchase): Fact[
     released: 'The hold is released.',
     declined: 'The card was declined.',
   }
+  const getAvailable = (event: number) =>
+    Number(cards.findLast((change) => change.event <= event)?.row.available ?? 0)
+  /** Returns the amount that the commits of this payment have taken from the card. */
+  const getTaken = (until: number) =>
+    [...new Set(payments.map(({ event }) => event))]
+      .filter((event) => event <= until)
+      .reduce((sum, event) => sum + getAvailable(event - 1) - getAvailable(event), 0)
   const describeCard = (event: number, status: string): Fact => {
-    const available = Number(cards.findLast((it) => it.event <= event)?.row.available ?? 0)
+    const available = getAvailable(event)
     const use = { authorized: 'on hold', captured: 'paid' }[status]
+    // Edited code can change the status of a payment without moving the money.
+    const isBacked = getTaken(event) === (use ? price : 0)
     const segments = [
       { label: `${available} available`, amount: available },
-      ...(use ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
+      ...(use && isBacked ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
     ]
     return {
       event,
       owner: 'billing',
       note: 'card, in USD',
       segments,
-      text: texts[status] ?? 'No payment',
+      text: isBacked ? (texts[status] ?? 'No payment') : `The payment is marked as ${status}.`,
     }
   }
+  const freeSeat = { event: 0, owner: 'reservation', text: `Seat ${seat} is free.` }
   return [
     { event: 0, owner: 'order', text: 'No order' },
     { ...describeCard(start[0]?.event ?? 0, ''), event: 0 },
-    { event: 0, owner: 'reservation', text: `Seat ${seat} is free.` },
+    freeSeat,
     ...start.map(({ event, row }) => ({
       event,
       owner: 'order',
@@ -116,13 +126,18 @@ function listFacts(run: ViewRun, { id, customer, price, seat }: Purchase): Fact[
     })),
     ...payments.map(({ event, row }) => describeCard(event, row.status ?? '')),
     ...listChanges(run, 'reservation', 'seats', 'seat', seat)
-      .slice(0, 1)
-      .map(({ event, row }) => ({
-        event,
-        owner: 'reservation',
-        row: { key: seat, value: row.holder?.replace(/^box-office.*/, 'box office') ?? '' },
-        text: row.holder === id ? 'The customer has the seat.' : 'Another buyer has the seat.',
-      })),
+      .filter(({ op, row }, i, all) => op !== 'update' || row.holder !== all[i - 1]?.row.holder)
+      .map(({ event, op, row }) =>
+        op === 'delete'
+          ? { ...freeSeat, event }
+          : {
+              event,
+              owner: 'reservation',
+              row: { key: seat, value: row.holder?.replace(/^box-office.*/, 'box office') ?? '' },
+              text:
+                row.holder === id ? 'The customer has the seat.' : 'Another buyer has the seat.',
+            },
+      ),
   ]
 }
 

@@ -89,34 +89,44 @@ function listBillingFacts(run: ViewRun, { id, customer, price, request }: Purcha
     released: 'The payment is released, and nothing is on hold.',
     declined: 'The card was declined.',
   }
+  const getAvailable = (event: number) =>
+    Number(cards.findLast((change) => change.event <= event)?.row.available ?? 0)
+  /** Returns the amount that the commits of this payment have taken from the card. */
+  const getTaken = (until: number) =>
+    [...new Set(payments.map(({ event }) => event))]
+      .filter((event) => event <= until)
+      .reduce((sum, event) => sum + getAvailable(event - 1) - getAvailable(event), 0)
   return [request.event, ...payments.map(({ event }) => event)].map((event, i) => {
-    const available = Number(cards.findLast((change) => change.event <= event)?.row.available ?? 0)
+    const available = getAvailable(event)
     const status = payments[i - 1]?.row.status ?? ''
     const use = { authorized: 'on hold', captured: 'paid' }[status]
+    // Edited code can change the status of a payment without moving the money.
+    const isBacked = getTaken(event) === (use ? price : 0)
     const segments = [
       { label: `${available} available`, amount: available },
-      ...(use ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
+      ...(use && isBacked ? [{ label: `${price} ${use}`, amount: price, isHeld: true }] : []),
     ]
     return {
       event: i === 0 ? 0 : event,
       owner: 'billing',
       note: 'card, in USD',
       segments,
-      text: texts[status] ?? 'No payment',
+      text: isBacked ? (texts[status] ?? 'No payment') : `The payment is marked as ${status}.`,
     }
   })
 }
 
 function listSeatFacts(run: ViewRun, { id, seat }: Purchase): Fact[] {
-  const [sale] = listChanges(run, 'reservation', 'seats', (row) => row.seat === seat)
   const free = { event: 0, owner: 'reservation', text: `Seat ${seat} is free.` }
-  if (sale === undefined) return [free]
-  const holder = sale.row.holder?.replace(/^box-office.*/, 'box office') ?? ''
-  const text = holder === id ? 'The customer has the seat.' : 'Someone else has the seat.'
-  return [
-    free,
-    { event: sale.event, owner: 'reservation', row: { key: seat, value: holder }, text },
-  ]
+  const changes = listChanges(run, 'reservation', 'seats', (row) => row.seat === seat)
+    .filter(({ op, row }, i, all) => op !== 'update' || row.holder !== all[i - 1]?.row.holder)
+    .map(({ event, op, row }): Fact => {
+      if (op === 'delete') return { ...free, event }
+      const holder = row.holder?.replace(/^box-office.*/, 'box office') ?? ''
+      const text = holder === id ? 'The customer has the seat.' : 'Someone else has the seat.'
+      return { event, owner: 'reservation', row: { key: seat, value: holder }, text }
+    })
+  return [free, ...changes]
 }
 
 function listEmailFacts(run: ViewRun, { id, customer }: Purchase): Fact[] {

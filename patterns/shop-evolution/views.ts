@@ -7,11 +7,11 @@ const formatRate = (rate: number) => `${Math.round(rate).toLocaleString('en-US')
 
 /** Reports the share of lists that did not leave the gateway, whatever its code is. */
 function describeGateway(run: ViewRun): string {
-  const served = run.calls('gateway', 'browse').filter(({ failed }) => !failed).length
-  const forwarded = run.calls('shop', 'browse').length + run.calls('catalog', 'browse').length
-  return forwarded < served
-    ? `cache: ${Math.floor(100 - (100 * forwarded) / served)}% hits`
-    : 'forwards'
+  const served = run.calls('gateway', 'browse').filter(({ failed }) => !failed)
+  const calls = [...run.calls('shop', 'browse'), ...run.calls('catalog', 'browse')]
+  const forwarded = new Set(calls.map(({ request }) => request))
+  const hits = served.filter(({ request }) => !forwarded.has(request)).length
+  return hits > 0 ? `cache: ${Math.floor((100 * hits) / served.length)}% hits` : 'forwards'
 }
 
 function listPools(run: ViewRun): TierPool[] {

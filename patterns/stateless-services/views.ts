@@ -69,6 +69,10 @@ function describeSessions(run: ViewRun): ReplicasData {
     const shopper = shoppers.find(call)
     if (shopper === undefined || event === undefined || call.failed) return []
     const row = { event, holder: call.to, key: shopper.name, tone: shopper.tone }
+    // A later response with the same session proves that the store has kept it.
+    const isKept = (id: unknown) =>
+      storeCalls.some((it) => it.event > event && it.result?.id === id)
+    if (call.method === 'destroy' && call.payload?.id && isKept(call.payload.id)) return []
     if (call.method === 'destroy' || call.http?.status === 204)
       return [{ ...row, text: '', state: 'deleted' }]
     const cart = call.http ? call.http.response?.json : call.result
