@@ -111,7 +111,13 @@ function describePod(run: ViewRun): SplitData {
   const hasProxy = run.calls('ambassador').length > 0
   const holder = hasProxy ? 'ambassador' : 'profile'
   const lookups = run.calls('directory', 'map').filter(({ from }) => from === holder)
-  const detail = lookups.length > 0 ? 'Cached shard map' : 'Hard-coded shard map'
+  const isEdited = run.isEdited(`${holder}.ts`, 'lib/router.ts', 'lib/shard-map.ts')
+  const origin = lookups.length > 0 ? 'Cached shard map' : 'Hard-coded shard map'
+  const detail = isEdited ? 'Shard map (edited code)' : origin
+  const describeProfile = (text: string) =>
+    run.isEdited('profile.ts', 'lib/store-client.ts') || (isEdited && !hasProxy)
+      ? 'edited code'
+      : text
   const map = listMap(run, holder)
   const losses = run
     .events('crash')
@@ -130,10 +136,10 @@ function describePod(run: ViewRun): SplitData {
     directory: { name: 'directory', detail: 'owners' },
     routers: hasProxy
       ? [
-          { name: 'profile', title: 'knows only one address' },
+          { name: 'profile', title: describeProfile('knows only one address') },
           { name: holder, detail },
         ]
-      : [{ name: holder, title: 'routes and retries its own calls', detail }],
+      : [{ name: holder, title: describeProfile('routes and retries its own calls'), detail }],
     routes: [...listMap(run, 'directory'), ...map, ...losses].sort(byEvent),
     messages: lookups
       .filter(({ endEvent }) => endEvent > 0)

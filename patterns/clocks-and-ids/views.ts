@@ -115,7 +115,9 @@ function describeLeases(run: ViewRun): HistoryData {
     annotations: [
       {
         event: 0,
-        text: 'Each bar is a lease, under which a worker reads the list and writes it back.',
+        text: run.isEdited('worker.ts')
+          ? 'Each bar is a lease that the edited worker holds.'
+          : 'Each bar is a lease, under which a worker reads the list and writes it back.',
       },
     ],
     omissions: run.isEdited('lock.ts')

@@ -109,7 +109,7 @@ function describeOrders(run: ViewRun): MessagesData {
       {
         from: 'fulfilment',
         to: 'dead',
-        label: run.isEdited('fulfilment.ts') ? 'edited rule' : 'last attempt',
+        label: run.isEdited('fulfilment.ts') ? 'edited code' : 'last attempt',
       },
       { from: 'dead', to: 'orders', label: 'redrive by an operator' },
     ],

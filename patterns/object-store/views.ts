@@ -188,7 +188,12 @@ function describeAppends(run: ViewRun): ReplicasData {
   return {
     layout: 'placed',
     holders: [
-      { name: 'logger', title: 'Logger', note: 'appends lines of 100 B', box: [0, 0, 100, 10] },
+      {
+        name: 'logger',
+        title: 'Logger',
+        note: run.isEdited('logger.ts') ? 'edited code' : 'appends lines of 100 B',
+        box: [0, 0, 100, 10],
+      },
       { name: 'store', title: 'Object store', box: [0, 17, 49, 83], keys: listKeys('upload') },
       {
         name: 'files',

@@ -21,7 +21,9 @@ function describeCores(run: ViewRun): TiersData {
         name: 'numbers',
         tier: 1,
         title: 'number service',
-        detail: `one call at a time, ${numberMs} ms each`,
+        detail: run.isEdited('numbers.ts')
+          ? 'edited code'
+          : `one call at a time, ${numberMs} ms each`,
       },
     ],
     requests: listRequests(run, 'invoice')
