@@ -11,7 +11,6 @@ const formatPrice = (quote?: { priceCents?: number }) =>
   quote?.priceCents === undefined ? undefined : `$${(quote.priceCents / 100).toFixed(2)}`
 
 function describeCache(run: ViewRun): CopiesData {
-  const { ttlMs, quoteMs } = run.knobs
   // Prefer calls as the source of records, because they exist however the code is written.
   const reads = run.visits('shop').map(({ call, event, endEvent }) => ({
     event,
@@ -32,14 +31,15 @@ function describeCache(run: ViewRun): CopiesData {
       key: formatKey(payload.productId),
       value: formatPrice(payload.quote),
       // A service's `Date.now()` counts from this date at the start of the run.
-      expiresMs: payload.requestedAtMs - Date.UTC(2026, 0, 1) + ttlMs,
-      ttlMs,
+      expiresMs: payload.requestedAtMs - Date.UTC(2026, 0, 1) + payload.ttlMs,
+      // An edit can ignore the parameter, so the figure draws the value that the code used.
+      ttlMs: payload.ttlMs,
     }))
   const isRecorded = copies.length > 0
   const hasCache = isRecorded || reads.some(({ isHit }) => isHit)
   return {
     client: 'shop',
-    source: { name: 'pricing', capacity: `${Math.round(1_000 / quoteMs)} calls/s` },
+    source: { name: 'pricing', capacity: `${Math.round(1_000 / run.knobs.quoteMs)} calls/s` },
     cache: hasCache ? { name: 'shop', title: 'cache in the shop' } : undefined,
     keys: [...new Set(reads.map(({ key }) => key))].sort(),
     reads: reads.map(({ isHit, ...read }) => ({
