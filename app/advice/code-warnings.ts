@@ -6,7 +6,7 @@ import { findForeignName } from './foreign-names.ts'
 import { findForeignSyntax } from './foreign-syntax.ts'
 import { findOmittedField } from './omitted-fields.ts'
 import { findAsyncCallback, findMissingAwait } from './promise-warnings.ts'
-import { findForeignQueryParameters } from './query-warnings.ts'
+import { findForeignQueryParameters, findQueryOutsideTransaction } from './query-warnings.ts'
 import type { SyntaxTree, TypeScriptApi, TypeScriptProgram } from './typescript-api.ts'
 
 export interface CodeWarning {
@@ -24,6 +24,7 @@ const rules = [
   findTextualSort,
   findWrongCollectionAccess,
   findForeignQueryParameters,
+  findQueryOutsideTransaction,
   findMixedClocks,
   findOmittedField,
   findForeignName,

@@ -108,8 +108,13 @@ export default [
       {
         text: 'Ann receives both payments.',
         checks: ['no-money-appears-disappears', 'transfers-applied-once'],
+        trials: ['main'],
       },
       { text: 'Both transfers complete.' },
+      {
+        text: 'A repeated request, whose transaction rolls back, changes no balance.',
+        checks: ['no-money-appears-disappears', 'transfers-applied-once'],
+      },
     ],
     hint: 'Both transactions read the same balance. Let the database add the amount, or lock the row when you read it.',
     success: 'The second credit now builds on the first, so no update is lost.',
@@ -119,6 +124,7 @@ export default [
     scenario: 'same-payee',
     variant: 'any-order',
     editable: ['bank.ts'],
+    trials: [{ name: 'repeated', faults: [duplicate('customers', 'bank', 1)], seeds: 1 }],
     check: always('every transfer receives a response', findFailedRequest, {
       id: 'transfers-complete',
       role: 'invariant',

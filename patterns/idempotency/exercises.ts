@@ -161,7 +161,7 @@ export default [
     title: 'Let the service recognize a retry',
     task: 'The account service stores every key, but it still credits the second top-up twice. Fix the keys that `app.ts` sends.',
     checklist: [
-      { text: 'A retry is not credited again.', trials: ['main'] },
+      { text: 'A retry is not credited again.', trials: ['main', 'overlapping'] },
       { text: 'All three top-ups succeed.', checks: ['valid-requests-succeed'], trials: ['main'] },
       {
         text: 'Two separate top-ups of the same amount are both credited.',
@@ -176,7 +176,10 @@ export default [
     scenario: 'three-top-ups',
     variant: 'pattern',
     editable: ['app.ts'],
-    trials: [{ name: 'equal-amounts', scenario: 'two-at-once' }],
+    trials: [
+      { name: 'equal-amounts', scenario: 'two-at-once' },
+      { name: 'overlapping', scenario: 'lost-answer' },
+    ],
     check: always('a retry is not credited again', findDuplicateCredits, {
       id: 'retry-is-recognized',
       role: 'invariant',

@@ -37,6 +37,7 @@ const mistakes = [
   ['return None', '`null`'],
   ['System.out.println(1)', 'console.log'],
   ['const start = Date.now(); return performance.now() - start', 'both ends of a duration'],
+  ["await db.transaction(async (t) => { await db.query('select 1') })", '`t.query`'],
   ['ids.append(1)', '.push(value)'],
   ['return counts.size()', 'without parentheses'],
   ["await db.query('update a set n = n + ? where id = ?', ids)", 'instead of `?`'],
