@@ -98,7 +98,9 @@ export function findBottleneck(
   { faults, stall, remedy }: ChallengeTrial,
 ): Bottleneck | null {
   const [busiest] = loads
-  const killed = service && `An instance of ${service} ran out of memory and was killed.`
+  const killed =
+    service &&
+    `An instance of ${service} ran out of memory and was killed. Waiting requests use memory too.`
   const limit = faults || stall || killed ? saturation : saturationWithoutFaults
   if (busiest === undefined || busiest.utilization < limit)
     return killed ? { text: killed, lab: 'caching' } : null
@@ -115,7 +117,7 @@ export function findBottleneck(
     shards.length > 1 &&
       !isEven &&
       `The least busy shard was ${Math.round(Math.min(...shards) * 100)}% busy.`,
-    killed && `${killed} Waiting requests use memory too.`,
+    killed,
   ]
     .filter(Boolean)
     .join(' ')

@@ -10,6 +10,7 @@ export interface UserRequest {
   readonly startMs: number
   endMs: number
   failures: number
+  hasSucceeded: boolean
 }
 
 export function listUserRequests(trace: TraceReader, entry: string): UserRequest[] {
@@ -26,12 +27,19 @@ export function listUserRequests(trace: TraceReader, entry: string): UserRequest
       if (trace.peer(row) !== 0 && trace.lane(trace.peer(row)).service !== entry) continue
       const retried = retrying.get(getKey(row))?.shift()
       if (!retried)
-        requests.push({ method: trace.name(row), startMs: atMs, endMs: lastMs, failures: 0 })
+        requests.push({
+          method: trace.name(row),
+          startMs: atMs,
+          endMs: lastMs,
+          failures: 0,
+          hasSucceeded: false,
+        })
       byAttempt.set(row, Object.assign(retried ?? requests.at(-1)!, { endMs: lastMs }))
     } else if (kind === EventKind.resume || kind === EventKind.reject) {
       const request = byAttempt.get(trace.value(row))
       if (request === undefined) continue
       request.endMs = atMs
+      request.hasSucceeded = kind === EventKind.resume
       if (kind === EventKind.resume || ++request.failures === challengePlatform.client.attempts)
         continue
       const key = getKey(trace.value(row))

@@ -1,21 +1,26 @@
 import type { RequirementResult } from '../challenge/verdict-types.ts'
 import type { DesignFailure } from './failure-types.ts'
 
-/**
- * Lists the failed requirements. Each names the lab for its usual cause, but a repeated write can
- * break almost any of them and has its own remedy.
- */
+/** These mistakes can break almost any requirement, so they have their own lab and reason. */
+function findCause({ findings }: DesignFailure): { lab: string; reason: string } | undefined {
+  const repeated = findings.find(({ kind }) => kind === 'sameRow' || kind === 'sameMessage')
+  if (repeated) {
+    const reason = `The same write was applied to the table ${repeated.name} twice.`
+    return { lab: 'idempotency', reason }
+  }
+  const [first] = findings
+  if (first?.kind !== 'insertsNothing') return undefined
+  const reason = `An insert added no row to the table ${first.name}, because another row had the same unique key.`
+  return { lab: 'idempotency', reason }
+}
+
+/** Lists the failed requirements, each with the lab for its cause. */
 export function listViolations<Item extends Omit<RequirementResult, 'remedy'>>(result: {
   readonly requirements: readonly Item[]
   readonly failure?: DesignFailure | undefined
 }): Item[] {
   const { requirements, failure } = result
-  const repeated = failure?.findings.find(({ kind }) => ['sameRow', 'sameMessage'].includes(kind))
   return requirements
     .filter(({ status }) => status === 'failed')
-    .map((item) => {
-      if (repeated === undefined || item.id !== failure?.requirement) return item
-      const reason = `The same write was applied to the table ${repeated.name} twice.`
-      return { ...item, lab: 'idempotency', reason }
-    })
+    .map((item) => (item.id === failure?.requirement ? { ...item, ...findCause(failure) } : item))
 }

@@ -39,16 +39,20 @@ export function summarizeRequests(
 ): Omit<MeasuredPeriod['operations'][number], 'method'> {
   const requests = all.filter(({ startMs }) => contains(period, startMs))
   const { attempts } = challengePlatform.client
-  const getShare = (minFailures: number) =>
-    round(requests.filter(({ failures }) => failures >= minFailures).length / requests.length || 0)
+  const getShare = (among: readonly UserRequest[], minFailures: number) =>
+    round(among.filter(({ failures }) => failures >= minFailures).length / among.length || 0)
+  // A request that still waits when a preview ends must not count as a success.
+  const ended = requests.filter(
+    ({ hasSucceeded, failures }) => hasSucceeded || failures >= attempts,
+  )
   const latencies = Float64Array.from(requests, ({ startMs, endMs, failures }) =>
     failures < attempts ? endMs - startMs : Number.POSITIVE_INFINITY,
   ).sort()
   const p99Ms = latencies[Math.ceil(0.99 * latencies.length) - 1] ?? 0
   return {
     perSecond: toRate(requests.length, period),
-    failedShare: getShare(attempts),
-    retriedShare: getShare(1),
+    failedShare: getShare(ended, attempts),
+    retriedShare: getShare(requests, 1),
     p99Ms: Number.isFinite(p99Ms) ? Math.ceil(p99Ms) : null,
   }
 }

@@ -157,6 +157,13 @@ test('recommends idempotency if a duplicate breaks the pages', { timeout }, asyn
   ])
 })
 
+test('blames a unique key that refuses a post, not the consistency', { timeout }, async () => {
+  const changes = { 'tables.posts.unique': [['author']] }
+  const { verdict, failure } = await judge('news-feed', { stage: 1, changes }, 'basic')
+  const reasons = listViolations({ ...verdict, failure }).map(({ reason }) => reason)
+  expect(reasons.join()).toContain('added no row to the table posts')
+})
+
 test('names the evictions that precede a violation', { timeout }, async () => {
   const { verdict, measurements } = await judge(
     'ride-sharing',

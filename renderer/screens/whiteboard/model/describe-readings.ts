@@ -17,12 +17,13 @@ export function describeReadings(readings: Readings): string {
       arrivingPerSecond = 0,
       servedPerSecond = 0,
       utilization = 0,
+      backlog = 0,
       cache,
     } = readMachine(readings, exhausted.machine) ?? {}
     const { resource } = exhausted
     if (resource === 'cache-memory')
       return t('board.captionFullCache', { name, count: cache?.evictions ?? 0 })
-    if (resource === 'memory') return t('board.captionMemory', { name })
+    if (resource === 'memory') return t('board.captionMemory', { name, backlog })
     const [arriving, served] = [Math.round(arrivingPerSecond), Math.round(servedPerSecond)]
     if (arriving > served && resource === 'consumers')
       return t('board.captionConsumers', { name, arriving, served })

@@ -8,9 +8,14 @@ import { BoardEditor } from '../editing/BoardEditor.tsx'
 import { isOverload } from '../model/classify-failure.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import { describeReadings } from '../model/describe-readings.ts'
+import type { Readings } from '../model/readings.ts'
 import type { StageState, Verdict } from '../model/use-stage-state.ts'
 import { leaveResult } from '../model/view-store.ts'
 import { FailureHistory } from './FailureHistory.tsx'
+
+/** The panel states the share of failures that was judged, which covers a longer period. */
+const describeOverload = (readings: Readings): string =>
+  describeReadings({ ...readings, failedShare: 0, retriedShare: 0 })
 
 /** Shows the run that failed, on the design that was submitted. */
 export function Failure({ state, verdict }: { state: StageState; verdict: Verdict }) {
@@ -39,7 +44,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
         kind={t('board.submission')}
         context={context.filter(Boolean).join(' · ')}
         caption={
-          !failure && measurements?.exhausted ? describeReadings(measurements) : joinUnits(reason)
+          !failure && measurements?.exhausted ? describeOverload(measurements) : joinUnits(reason)
         }
       >
         {!showsHistory && measurements && (
@@ -49,7 +54,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
       </Heading>
       {!showsHistory && failure && measurements?.exhausted && (
         <p className="board-first-steps">
-          <CodeText text={describeReadings(measurements)} />
+          <CodeText text={describeOverload(measurements)} />
         </p>
       )}
       {showsHistory && (
