@@ -23,6 +23,8 @@ export interface EditorLineMark {
   readonly kind: 'footnote' | 'executing' | 'ran' | 'changed'
   /** Displayed after the code on the line. */
   readonly text?: string
+  /** Moves the text below a long line, where it hides no code. */
+  readonly keepsCodeVisible?: boolean
   readonly hover?: string
   readonly colour?: string
 }
@@ -60,9 +62,9 @@ export function computeEditorLineMarks(
 /** Returns the annotation for the executing line, or null if there is none. */
 export function findExecutingLineAnnotation(
   marks: readonly EditorLineMark[],
-): { line: number; text: string; colour: string } | null {
+): (EditorLineMark & { text: string; colour: string }) | null {
   const mark = marks.find(({ kind, text }) => kind === 'executing' && text)
-  return mark ? { line: mark.line, text: mark.text!, colour: mark.colour! } : null
+  return mark ? { ...mark, text: mark.text!, colour: mark.colour! } : null
 }
 
 /** A problem with a source location that the user can navigate to. */

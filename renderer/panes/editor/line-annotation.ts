@@ -14,7 +14,7 @@ export class LineAnnotation {
   readonly #editor: monaco.editor.ICodeEditor
   readonly #node = document.createElement('div')
   #line = 0
-  #isFailure = false
+  #keepsCodeVisible = false
   #mounted = false
   /** The view zone that is reserved for the annotation. */
   #row: { id: string; line: number; model: monaco.editor.ITextModel } | null = null
@@ -31,9 +31,11 @@ export class LineAnnotation {
   }
 
   /** Shows an annotation, or hides it if `note` is null. */
-  show(note: { line: number; text: string; colour: string } | null): void {
+  show(
+    note: { line: number; text: string; colour: string; keepsCodeVisible?: boolean } | null,
+  ): void {
     this.#line = note?.line ?? 0
-    this.#isFailure = note?.colour === 'fail'
+    this.#keepsCodeVisible = note?.colour === 'fail' || note?.keepsCodeVisible === true
     this.#node.textContent = note?.text ?? ''
     this.#node.className = `line-note ${note?.colour ?? ''}`
     const widget = {
@@ -59,7 +61,7 @@ export class LineAnnotation {
     const right = contentLeft + contentWidth - verticalScrollbarWidth
     const last = model.getLineMaxColumn(line)
     const afterCode = contentLeft + this.#getColumnOffset(last) + gapPx
-    const isBelow = this.#isFailure && right - afterCode < minWidthPx
+    const isBelow = this.#keepsCodeVisible && right - afterCode < minWidthPx
     this.#reserveRow(isBelow ? model : null)
     const indent =
       contentLeft + this.#getColumnOffset(model.getLineFirstNonWhitespaceColumn(line)) + gapPx
@@ -81,7 +83,7 @@ export class LineAnnotation {
     const line = this.#line
     if (model === null ? before === null : before?.model === model && before.line === line) return
     const domNode = document.createElement('div')
-    domNode.className = 'mark-line fail'
+    domNode.className = `mark-line ${this.#node.classList[1]}`
     this.#editor.changeViewZones((rows) => {
       if (before) rows.removeZone(before.id)
       const row = { afterLineNumber: line, heightInPx: rowPx, domNode }

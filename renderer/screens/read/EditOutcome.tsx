@@ -35,7 +35,11 @@ export function EditOutcome({ state }: { state: OpenLabState }) {
   const isIdentical = original.result.fingerprint === edited.result.fingerprint
   const files = listDifferingFiles(state.contents, edited.spec.code ?? {}, userVariant, variant)
   return (
-    <section className="edit-outcome" aria-label={t('editOutcome.title')}>
+    <section
+      className="edit-outcome"
+      data-edited={showsEdited || undefined}
+      aria-label={t('editOutcome.title')}
+    >
       <header>
         <h2>{t('editOutcome.title')}</h2>
         <SegmentedControl

@@ -91,7 +91,10 @@ function useLineMarks({ contents, attempt, report: { failure } }: ExerciseState)
           : t('exercise.ledToFailure', { time: formatTime(location.atMs * 1_000) })
       // A line that only ran before the failure can be correct.
       const colour = location.atMs === null ? 'fail' : 's0'
-      return [...marks, { line: location.line, kind: 'executing', colour, text: note }]
+      return [
+        ...marks,
+        { line: location.line, kind: 'executing', colour, text: note, keepsCodeVisible: true },
+      ]
     },
     [startingCode, attempt, failure],
   )
