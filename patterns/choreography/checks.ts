@@ -153,10 +153,24 @@ function findNeedlessCalls(run: Run): Witness[] {
     ({ outcome, sentMs, endMs = run.endMs }) =>
       outcome === 'ok' && !crashes.some(({ atMs }) => atMs >= sentMs && atMs <= endMs + 20),
   )
+  // A slow statement can still be recording the first call when a redelivery starts the second.
+  const isRecording = (first: CallView, untilEvent: number) => {
+    const count = (kind: string) =>
+      run
+        .events(kind)
+        .filter(
+          ({ request, event }) =>
+            request === first.request && first.endEvent < event && event < untilEvent,
+        ).length
+    return count('query') > count('rows') + count('refuse')
+  }
   return calls
     .filter((call) => {
       const earlier = confirmed.filter(
-        (first) => isSameEmail(first, call) && first.endEvent < call.event,
+        (first) =>
+          isSameEmail(first, call) &&
+          first.endEvent < call.event &&
+          !isRecording(first, call.event),
       )
       // Concurrent calls with the same idempotency key confirm only one email.
       const emails = new Set(earlier.map(identifyEmail))

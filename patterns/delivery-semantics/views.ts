@@ -268,10 +268,6 @@ export default [
   {
     kind: 'messages',
     title: 'Deliveries',
-    exceptions: {
-      'exercise send-receipts':
-        'The exercise adds a second kind of message, and the figure follows only the votes.',
-    },
     knob: 'confirmMs',
     knobLabel: 'Sender’s timeout',
     variants: {

@@ -109,22 +109,19 @@ function describeSearches(run: ViewRun, type: SearchType): SpansData {
     ),
   )
   const isEdited = run.isEdited('search.ts', 'coordinator.ts')
-  const meetsDeadline = (search: CallView) =>
+  const endsWithin = (limitMs: number) => (search: CallView) =>
     [search, ...listCalls(search)].every(
-      ({ endMs }) => (endMs ?? Infinity) - search.sentMs <= deadlineMs + 5,
+      ({ endMs }) => (endMs ?? Infinity) - search.sentMs <= limitMs + 5,
     )
-  const isEnforced = hasDeadline && searches.every(meetsDeadline)
   const findLimit = (search: CallView) => {
-    if (!isEdited || isEnforced)
+    if (!isEdited)
       return hasDeadline ? { afterMs: deadlineMs, text: `${deadlineMs} ms deadline` } : undefined
     // Edited code can continue after a timeout, so the line marks only what this search recorded.
     const expired = listCalls(search).findLast(({ outcome }) => outcome === 'timeout')
-    return (
-      expired && {
-        afterMs: expired.endMs! - search.sentMs,
-        text: `${Math.round(expired.waitedMs)} ms timeout`,
-      }
-    )
+    if (expired === undefined) return undefined
+    const afterMs = expired.endMs! - search.sentMs
+    const kind = searches.every(endsWithin(afterMs)) ? 'deadline' : 'timeout'
+    return { afterMs, text: `${Math.round(expired.waitedMs)} ms ${kind}` }
   }
   return {
     lanes: [{ name: 'Traveler' }, ...listLanes(type.workers)],
