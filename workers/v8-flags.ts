@@ -1,12 +1,18 @@
-/** Configures how V8 compiles WebAssembly modules, such as PostgreSQL and the type stripper. */
+/** Sets the V8 flags that cannot be passed when a process starts. */
 import { setFlagsFromString } from 'node:v8'
+import { portableMathFlags } from '../app/supervisor/v8-flags.ts'
 
 /**
  * Makes V8 validate each function when it is first called, and use only its baseline compiler. The
  * optimizing compiler selects PostgreSQL's largest functions, which takes longer than most runs.
  * In Node.js 24, one of them also needs 600 MB, which would count toward the run's memory limit.
- * Call this before compiling a module.
+ * Call this before compiling a WebAssembly module.
  */
 export function enableLazyWasmCompilation(): void {
   setFlagsFromString('--no-wasm-tier-up --no-wasm-dynamic-tiering --wasm-lazy-validation')
+}
+
+/** Makes `**` and `Math.pow` round as in Node.js 20. Call this before starting other threads. */
+export function enablePortablePowers(): void {
+  if (1.02 ** 12 !== 1.2682417945625457) setFlagsFromString(portableMathFlags[0])
 }

@@ -89,6 +89,7 @@ const versionSummaries: ReadonlyMap<number, string> = new Map([
       'the Redis client, which now has an ordered connection with the handshake, offline queue, and timeouts of node-redis',
       'the conditional requests and Last-Modified header of the object store and the CDN',
       'the pg connections, WAL positions, and materialized views of read replicas',
+      'the last digit of powers, sines, and cosines in the desktop app and in Node.js 24',
     ].join('; '),
   ],
 ])

@@ -10,7 +10,7 @@ import { type UtilityProcess, utilityProcess } from 'electron'
 import type { LabProcessReport } from '../../app/protocol/lab-process-messages.ts'
 import type { LabProcess, LabProcessExit } from '../../app/supervisor/lab-process-interface.ts'
 import { formatMachineInfoArg } from '../../app/supervisor/machine-info.ts'
-import { labProcessFlags } from '../../app/supervisor/v8-flags.ts'
+import { labProcessFlags, portableMathFlags } from '../../app/supervisor/v8-flags.ts'
 import { maxStderrTailLength } from '../../workers/fork-lab-process.ts'
 
 /** The maximum wait for stderr to close after a process exits. It normally closes immediately. */
@@ -78,7 +78,7 @@ export function createUtilityProcessFactory(
       {
         serviceName: 'Orrery lab',
         // A utility process accepts Chromium switches instead of Node.js options.
-        execArgv: [`--js-flags=${labProcessFlags.join(' ')}`],
+        execArgv: [`--js-flags=${[...labProcessFlags, ...portableMathFlags].join(' ')}`],
         env: environment,
         stdio: ['ignore', 'ignore', 'pipe'],
       },
