@@ -1335,7 +1335,7 @@ export interface Witness {
   subject?: string
   /** The title of the view that shows the failure. The default is one that contains the subject. */
   view?: string
-  /** Up to six other events that the history must show, such as a write that `event` contradicts. */
+  /** Up to six other events that the history must show, such as an earlier write. */
   related?: readonly number[]
   /** The measurement to draw above the history. By default, it is derived from `because`. */
   curve?: WitnessCurve

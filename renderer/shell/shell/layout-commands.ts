@@ -15,7 +15,7 @@ import { useStore } from '../../create-store.ts'
 import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
 import { listLabLayouts } from './LayoutTabs.tsx'
 
-/** The commands whose handlers belong to the panes of Explore. Undo must never open another layout. */
+/** The commands that open Explore for their handlers. Undo must never change the layout. */
 const exploreCommands: readonly CommandId[] = [
   'knobs',
   'faults',
