@@ -69,7 +69,7 @@ test('gives every shipped client an error listener and a timeout that covers the
   const sources = listRepositoryFiles('.ts', '.md')
     .filter((file) => /^(patterns|docs|renderer)\//.test(file))
     .map(readRepositoryFile)
-    .filter((text) => text.includes("from 'redis'"))
+    .filter((text) => /import (?!type )[^\n]*from 'redis'/.test(text))
   expect(sources.length).toBeGreaterThan(10)
   for (const text of sources) expect(text).toMatch(/rejectInFlight: true.*\.on\('error'/s)
 })
