@@ -18,6 +18,8 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await page.keyboard.insertText(' - 50')
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(note).toContainText('reports 79 ms')
+  await page.keyboard.insertText("; throw new Error('broken')")
+  await page.keyboard.press('ControlOrMeta+Enter')
   await expect(stage.locator('.changed-check[data-failed]').first()).toBeVisible()
   await show('Trace')
   const position = stage.getByText(/^event [\d,]+ of/)

@@ -78,7 +78,7 @@ test.each([
     'two-searches',
     'timeoutMs: deadlineMs',
     'timeoutMs: 170',
-    /170 ms timeout/,
+    /170 ms deadline/,
   ],
   [
     'dead-letter-queue/fulfilment.ts',
