@@ -14,5 +14,6 @@ export function enableLazyWasmCompilation(): void {
 
 /** Makes `**` and `Math.pow` round as in Node.js 20. Call this before starting other threads. */
 export function enablePortablePowers(): void {
+  // biome-ignore lint/correctness/noConstantCondition: the result depends on the version of V8
   if (1.02 ** 12 !== 1.2682417945625457) setFlagsFromString(portableMathFlags[0])
 }

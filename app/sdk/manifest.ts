@@ -167,6 +167,7 @@ export const sdkTypeExports: readonly string[] = [
   'CrashOptions',
   'ClockSkew',
   'Witness',
+  'WitnessCurve',
   'MissingRow',
   'CheckIdentity',
   'Check',
