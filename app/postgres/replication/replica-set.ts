@@ -47,7 +47,8 @@ export class ReplicaSet<J extends DatabaseJob> {
       return null
     }
     if (exceptionHandlerPattern.test(job.sql)) {
-      this.#warn(job, `The statement was refused, because ${exceptionHandlerError.message}.`)
+      // The SDK warns about a refused statement in the same words, so the run shows one warning.
+      this.#warn(job, `The database refused a statement: ${exceptionHandlerError.message}.`)
       return exceptionHandlerError
     }
     if (!job.readsPosition) substituteFunctions(job, () => getPrimaryValues(this.log.endPosition))
