@@ -50,7 +50,7 @@ test('replaces the hand-written circuit breaker with cockatiel', async ({ orrery
   }
 
   await test.step('the type checker starts without library types', async () => {
-    await panes.replaceCode("import { sleep } from 'orrery'\nsleep('long')\n")
+    await panes.replaceCode("import { sleep } from 'orrery'\nawait sleep('long')\n")
     await expect(problems).toContainText('not assignable')
     expect(requestedTypes).toEqual([])
   })
