@@ -38,6 +38,7 @@ function listTableRows(run: ViewRun, keys: string[]): ReplicaRow[] {
   return keys.flatMap((key) => {
     let price: string | null | undefined
     let rating = unrated
+    const starsByReview = new Map<unknown, number>()
     let view: (typeof changes)[number]['row'] | undefined
     let highestVersion = 0
     return changes
@@ -47,10 +48,17 @@ function listTableRows(run: ViewRun, keys: string[]): ReplicaRow[] {
         const own = { event, key, holder: service }
         let from: string | undefined
         if (service === 'courses') {
-          price = row.price
-          rows.push({ ...own, text: `$${price}` })
+          price = op === 'delete' ? undefined : row.price
+          rows.push(
+            op === 'delete'
+              ? { ...own, text: '', state: 'deleted' }
+              : { ...own, text: `$${price}` },
+          )
         } else if (service === 'reviews') {
-          rating = { count: rating.count + 1, total: rating.total + Number(row.stars) }
+          if (op === 'delete') starsByReview.delete(row.id)
+          else starsByReview.set(row.id, Number(row.stars))
+          const stars = [...starsByReview.values()]
+          rating = { count: stars.length, total: stars.reduce((sum, value) => sum + value, 0) }
           rows.push({ ...own, text: formatRating(rating), tone: 'other' })
         } else if (op === 'delete') {
           view = undefined
@@ -64,7 +72,8 @@ function listTableRows(run: ViewRun, keys: string[]): ReplicaRow[] {
         if (view === undefined) return rows
         const copy = { count: Number(view.review_count), total: Number(view.star_total) }
         const isWrong = copy.count > rating.count || Number(view.version) < highestVersion
-        const isBehind = copy.count < rating.count || view.price !== price
+        const isBehind =
+          copy.count < rating.count || copy.total !== rating.total || view.price !== price
         const state = isWrong ? 'wrong' : isBehind ? 'stale' : undefined
         const text = `$${view.price ?? '?'} · ${formatRating(copy)}`
         return [

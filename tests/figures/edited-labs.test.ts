@@ -23,6 +23,20 @@ const cases: readonly Case[] = [
     omits: /adds both views|\| [+=] \|/,
   },
   {
+    lab: 'lambda-architecture',
+    address: 'night/pattern/end~3000#Layers',
+    edit: ['batch.ts', ".filter((clicks) => clicks <= knob('maxClicks'))", ''],
+    shows: /counted 26 instead of 25/,
+    omits: /exact/,
+  },
+  {
+    lab: 'cqrs-with-materialized-view',
+    address: 'evening/pattern/end#Search',
+    edit: ['reviews.ts', 'if (inserted', "await tx.query('delete from reviews'); if (inserted"],
+    shows: /ratings.*unrated/,
+    omits: /\| ★[\d.]+ \(\d+\)/,
+  },
+  {
     lab: 'polyglot-persistence',
     address: 'workload/pattern/end~900#Workload',
     edit: [

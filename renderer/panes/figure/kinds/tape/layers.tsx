@@ -53,7 +53,8 @@ function getState(data: TapeLayers, frame: Frame) {
   const gap = seen.filter(({ position }) => position > cutoff && !covered.has(position))
   const job = data.jobs.findLast(({ event }) => frame.has(event))
   const answer = data.answers.findLast(({ event }) => frame.has(event))
-  return { cutoff, recent, gap, answer, running: frame.has(job?.endEvent) ? undefined : job }
+  const count = published.findLast((it) => it.cutoff === cutoff)?.count ?? 0
+  return { cutoff, count, recent, gap, answer, running: frame.has(job?.endEvent) ? undefined : job }
 }
 
 export const layers: FigureKind<TapeLayers> = {
@@ -69,7 +70,9 @@ export const layers: FigureKind<TapeLayers> = {
 }
 
 function LayersDrawing({ data, frame }: Props) {
-  const { cutoff, gap, answer, running } = getState(data, frame)
+  const { cutoff, count, gap, answer, running } = getState(data, frame)
+  const scanned = data.records.slice(0, cutoff)
+  const validCount = scanned.filter(({ isValid }) => isValid).length
   const width = frame.width - axisLeftPx - marginPx
   const pitch = width / Math.max(12, data.records.length)
   const step = 66 + (frame.height - 460) / 7
@@ -152,9 +155,17 @@ function LayersDrawing({ data, frame }: Props) {
       {data.records.map(
         ({ event }, index) => frame.has(event) && copy(index + 1, datasetY, 'context'),
       )}
-      {data.records
-        .slice(0, cutoff)
-        .map(({ isValid }, index) => isValid && copy(index + 1, batchY, 'subject'))}
+      {count === validCount ? (
+        scanned.map(({ isValid }, index) => isValid && copy(index + 1, batchY, 'subject'))
+      ) : (
+        // A job publishes only its count, so the records behind a wrong count are unknown.
+        <>
+          <Cell {...box(1, batchY)} width={Math.max(0, cutoff * pitch - 2)} tone="subject" />
+          <Label x={axisLeftPx + 8} y={batchY + 20} isBold>
+            {t('tapeFigure.layers.otherCount', { count, validCount })}
+          </Label>
+        </>
+      )}
       {cutoff > 0 && (
         <Cutoff
           x={getX(cutoff)}
