@@ -6,7 +6,7 @@ import { buildDesignGraph } from '../whiteboard/model/design-graph.ts'
 import type { InterviewProps } from './interview-store.ts'
 
 /** Draws the board as the user left it. */
-export function FinalBoard({ material, record: { board, reached } }: InterviewProps) {
+export function FinalBoard({ material, record: { board, reached, copied } }: InterviewProps) {
   const { kit } = material.boards
   // Typing an answer must not lay out the drawing again.
   const drawing = useMemo(() => {
@@ -15,8 +15,10 @@ export function FinalBoard({ material, record: { board, reached } }: InterviewPr
     const lit = new Set(listLitKeys(graph, design.routes))
     return <Drawing scene={{ design, readings: null, lit }} graph={graph} />
   }, [kit, board, reached.design])
+  const stage = copied.at(-1)
   return (
-    <section className="board" aria-label={t('challenge.yourDesign')}>
+    <section className="board" aria-label={t('interview.finalBoard')}>
+      {stage && <p className="board-first-steps">{t('interview.copiedBoard', { stage })}</p>}
       {drawing}
     </section>
   )

@@ -5,6 +5,7 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { BriefText } from '../challenge/BriefText.tsx'
+import { HintList } from '../challenge/HintList.tsx'
 import { editBoard, endGesture } from '../whiteboard/model/board-store.ts'
 import { Fold } from '../whiteboard/panel/Fold.tsx'
 import { type InterviewProps, updateInterview } from './interview-store.ts'
@@ -39,9 +40,7 @@ export function StageHelp({ material, record, stage }: InterviewProps & { stage:
         </Fold>
       )}
       <div className="interview-help">
-        <div aria-live="polite">
-          <BriefText markdown={shown.map((hint, index) => `${index + 1}. ${hint}`).join('\n')} />
-        </div>
+        <HintList hints={shown} />
         <Button
           disabled={shown.length === hints.length}
           onClick={({ currentTarget }) => {

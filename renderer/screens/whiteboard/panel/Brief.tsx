@@ -20,6 +20,7 @@ import { UserNoteEditor } from '../../../panes/lesson/UserNoteEditor.tsx'
 import { BriefText, QuestionList } from '../../challenge/BriefText.tsx'
 import { challengeStore } from '../../challenge/challenge-store.ts'
 import { EstimateForm } from '../../challenge/EstimateForm.tsx'
+import { HintList } from '../../challenge/HintList.tsx'
 import { copyReference } from '../model/copy-reference.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import type { StageState } from '../model/use-stage-state.ts'
@@ -160,14 +161,7 @@ export function Hints({ state }: { state: StageState }) {
   const isLast = shown === hints.length
   return (
     <Fold title={t('board.hintOf', { shown, count: hints.length })}>
-      <div aria-live="polite">
-        <BriefText
-          markdown={hints
-            .slice(0, shown)
-            .map((hint, index) => `${index + 1}. ${hint}`)
-            .join('\n')}
-        />
-      </div>
+      <HintList hints={hints.slice(0, shown)} />
       {lab && shown > 1 && (
         <p>
           {t('challenge.remedyLab')} <a href={formatLabUrlHash({ lab: lab.id })}>{lab.title}</a>
