@@ -33,8 +33,10 @@ export function computeCriticalPath(
     const span =
       trace.time(cause) < trace.time(row) ? findWaitingSpan(trace, spans, cause, row) : undefined
     if (span !== undefined) {
-      const intervals = waits.get(span) ?? []
-      waits.set(span, [{ fromUs: trace.time(cause), toUs: trace.time(row) }, ...intervals])
+      const coreWait = spans.find(({ kind, endRow }) => kind === 'core-wait' && endRow === row)
+      if (coreWait) waits.set(coreWait, [{ fromUs: coreWait.fromUs, toUs: span.fromUs }])
+      const fromUs = coreWait ? span.fromUs : trace.time(cause)
+      waits.set(span, [{ fromUs, toUs: trace.time(row) }, ...(waits.get(span) ?? [])])
     }
     row = cause
   }

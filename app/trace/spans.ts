@@ -7,6 +7,7 @@
  *   stock      order.created            ▐████▌
  */
 
+import { findWorkStartUs } from './find-work-start.ts'
 import { EventKind } from './format.ts'
 import { readHttpResponse } from './http-rows.ts'
 import type { HandlerByRowIndex } from './indexes/handler-by-row.ts'
@@ -25,6 +26,7 @@ export type RequestSpanKind =
   | 'statement'
   | 'sleep'
   | 'work'
+  | 'core-wait'
 
 /** An interval of work on one lane. Times are in virtual microseconds. */
 export interface RequestSpan {
@@ -73,7 +75,25 @@ export function buildRequestSpans(
   builder.endCrashedSpans(outages)
   const spans: RequestSpan[] = []
   for (const root of builder.roots) appendSpans(trace, root, 0, spans)
-  return { spans, isTruncated: builder.isTruncated }
+  return {
+    spans: spans.flatMap((span) => separateCoreWait(trace, outages, span)),
+    isTruncated: builder.isTruncated,
+  }
+}
+
+/** Divides a CPU job into its wait for a core and its work. Both spans keep the job's rows. */
+function separateCoreWait(
+  trace: TraceReader,
+  outages: OutageIndex,
+  span: RequestSpan,
+): RequestSpan[] {
+  if (span.kind !== 'work' || span.endRow === 0 || span.failed) return [span]
+  const startUs = findWorkStartUs(trace, outages, span.endRow)
+  if (startUs === span.fromUs) return [span]
+  return [
+    { ...span, kind: 'core-wait', toUs: startUs },
+    { ...span, fromUs: startUs },
+  ]
 }
 
 /** Returns all rows of a request, starting with the request's own row. */

@@ -12,12 +12,23 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await expect(stage.locator('.figure-drawing')).toContainText('134 ms')
   expect(await findAxeViolations(page)).toEqual([])
 
+  await show('Trace')
+  const spans = stage.getByRole('listbox', { name: 'Spans of the request' })
+  await stage.getByRole('button', { name: 'Duration' }).click()
+  await stage.getByRole('listbox', { name: 'Client requests' }).press('Home')
+  await spans.getByText('queued', { exact: true }).click()
+  const selected = spans.getByRole('option', { selected: true })
+  await expect(selected).toContainText('queued')
+  // The handler starts at the same event as its wait.
+  await spans.press('ArrowUp')
+  await expect(selected).toContainText('handler')
+
   await show('Code')
   await expect(stage.locator('.monaco-editor.focused')).toContainText('startedMs')
   await page.keyboard.press('End')
   await page.keyboard.insertText(' - 50')
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(note).toContainText('reports 79 ms')
+  await expect(note).toContainText('reports 29 ms (79 ms with your code)')
   await page.keyboard.insertText("; throw new Error('broken')")
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(stage.locator('.changed-check[data-failed]').first()).toBeVisible()
@@ -28,7 +39,7 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await expect(position).not.toHaveText(before)
   await expect(page).toHaveURL(/performance\?section=response-time-distribution$/)
   await note.getByRole('link', { name: 'a busy server' }).click()
-  await expect(note).toContainText('reports 29 ms')
+  await expect(note).toContainText(/reports 29 ms(?! \()/)
 
   await note.getByRole('link', { name: 'Read this in the lesson' }).click()
   await page.getByRole('button', { name: 'Skip to the paragraph' }).click()

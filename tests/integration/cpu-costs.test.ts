@@ -1,7 +1,11 @@
 /** Tests the CPU costs that `lab.ts` declares, in both hosts. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Supervisor } from '../../app/supervisor/supervisor.ts'
+import { computeCriticalPath } from '../../app/trace/critical-path.ts'
 import { EventKind } from '../../app/trace/format.ts'
+import { HandlerByRowIndex } from '../../app/trace/indexes/handler-by-row.ts'
+import { OutageIndex } from '../../app/trace/indexes/outages.ts'
+import { buildRequestSpans } from '../../app/trace/spans.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 
@@ -70,6 +74,35 @@ handle('go', async () => { ${statement}; log(performance.now()) })`
   expect(declared.texts).toEqual(cores === 1 ? ['450', '700', '950'] : ['450', '550', '700'])
   expect(declared.metrics).toHaveProperty(['app.utilisation'])
   expect(declared).toEqual(await run('await work(250)', '{}'))
+})
+
+const slow = { kind: 'slow', target: 'app', factor: 2, fromMs: 250, untilMs: 550 } as const
+const pause = { kind: 'pause', target: 'app', fromMs: 800, untilMs: 1_000 } as const
+
+test.each([
+  [1, [], ['core-wait 400–700', 'work 700–950']],
+  [2, [], ['core-wait 400–450', 'work 450–700']],
+  [3, [], ['work 400–650']],
+  [1, [slow], ['core-wait 400–950', 'work 950–1200']],
+  [2, [slow], ['core-wait 400–450', 'work 450–950']],
+  [3, [slow], ['work 400–900']],
+  [1, [pause], ['core-wait 400–700', 'work 700–1000']],
+])('separates work from the wait for one of %i cores, with %j', async (cores, faults, expected) => {
+  const code = "import { handle, log } from 'orrery'\nhandle('go', () => log('done'))"
+  const spec = createProgramSpec(
+    { 'app.ts': code },
+    `{ app: { cores: ${cores}, cpuMs: { go: 250 } } }`,
+  )
+  const { trace, logs } = await runProgram(supervisor, { ...spec, faults })
+  const [handlers, outages] = [new HandlerByRowIndex(trace), new OutageIndex(trace)]
+  for (const index of [handlers, outages]) index.extend(trace.count)
+  const { spans } = buildRequestSpans(trace, handlers, outages, logs.at(-1)!.request)
+  const jobs = spans.filter(({ row }) => trace.kind(row) === EventKind.work)
+  expect(jobs.map((job) => `${job.kind} ${job.fromUs / 1000}–${job.toUs! / 1000}`)).toEqual(
+    expected,
+  )
+  const path = computeCriticalPath(trace, spans)
+  for (const job of jobs) expect(path.get(job)).toEqual([{ fromUs: job.fromUs, toUs: job.toUs }])
 })
 
 test.each([

@@ -17,6 +17,7 @@ import { getSliderValues, resolveLessonRun, sliderMeasurements } from './lesson-
 import type { RenderAfterNumber } from './MarkdownBlocks.tsx'
 import {
   describeRunDifference,
+  hasLessonKnobs,
   isExactLessonRun,
   type QueryableRun,
   useMatchingRun,
@@ -70,6 +71,25 @@ export function InlineRunMeasurement({
       <WithTooltip label={t('note.measured', { meant: formatResolvedRunReference(target) })}>
         <span className="run-number">{shown ?? part.text}</span>
       </WithTooltip>,
+    )
+  }
+  // A sentence explains the lesson's run, so another run's number could contradict it. After a
+  // change to a knob, however, the sentence can state that knob's new value.
+  if (hasLessonKnobs(run, resolveLessonRun(part.run, description, {})!)) {
+    const whose = describeRunDifference(run, target)
+    return (
+      <>
+        <span className="run-number">{part.text}</span>
+        {shown !== part.text && (
+          <>
+            {' '}
+            <span className="run-number compared">
+              {t('note.ownValue', { value: shown ?? t('note.noValue'), whose })}
+            </span>
+          </>
+        )}
+        {renderAfter(part.text)}
+      </>
     )
   }
   const label = describeVariation(part.text, shown, run, target)

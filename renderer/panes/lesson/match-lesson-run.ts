@@ -96,6 +96,12 @@ export function isExactLessonRun({ spec }: QueryableRun, target: ResolvedRunRefe
   return getKey(spec) === getKey(createRunRequest(spec.lab, target.variant, {}, settings))
 }
 
+export function hasLessonKnobs({ spec }: QueryableRun, target: ResolvedRunReference): boolean {
+  const own = omitDefaultKnobs(spec.scenario, spec.knobs)
+  const lesson = omitDefaultKnobs(target.scenario, target.knobs)
+  return Object.keys({ ...own, ...lesson }).every((id) => own[id] === lesson[id])
+}
+
 /**
  * In a variation, the learner may have changed the seed, the code, the faults, and any knob that
  * the lesson does not specify.

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useId, useMemo } from 'react'
+import { type KeyboardEvent, useId, useMemo, useState } from 'react'
 import {
   type CriticalPathInterval,
   computeCriticalPath,
@@ -159,7 +159,14 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
   const nowUs = useRun((run) => run.nowUs)
   const cursorRow = useRun((run) => run.cursorRow)
   const colours = useLaneColours()
-  const cursor = findOpenSpan(spans, cursorRow)
+  // Several spans can start at one row, so the row alone does not identify the chosen span.
+  const [chosen, setChosen] = useState(-1)
+  const cursor = spans[chosen]?.row === cursorRow ? chosen : findOpenSpan(spans, cursorRow)
+  const choose = (index: number) => {
+    setChosen(index)
+    store.pause()
+    store.seek(spans[index]!.row)
+  }
   const id = useId()
   const list = useVirtualList(spans.length, rowPx, cursor)
   const path = useMemo(() => computeCriticalPath(reader, spans), [reader, spans])
@@ -168,11 +175,9 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
     `${(Math.max(0, Math.min(1, (timeUs - fromUs) / (toUs - fromUs))) * 100).toFixed(3)}%`
   const handleKeyDown = (event: KeyboardEvent) => {
     const delta = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0
-    const next = spans[cursor + delta]
-    if (delta === 0 || next === undefined) return
+    if (delta === 0 || spans[cursor + delta] === undefined) return
     event.preventDefault()
-    store.pause()
-    store.seek(next.row)
+    choose(cursor + delta)
   }
   return (
     <div
@@ -207,8 +212,7 @@ function SpanList({ spans }: { spans: readonly RequestSpan[] }) {
                 share={toPercent}
                 onSeek={() => {
                   list.hold()
-                  store.pause()
-                  store.seek(span.row)
+                  choose(index)
                 }}
               />
             )
@@ -232,6 +236,7 @@ const getKindLabels = (): Partial<Record<RequestSpan['kind'], string>> => ({
   sleep: t('waterfall.sleep'),
   stored: t('waterfall.stored'),
   work: t('waterfall.work'),
+  'core-wait': t('waterfall.coreWait'),
 })
 
 function SpanLine(props: {
@@ -254,7 +259,7 @@ function SpanLine(props: {
   const name = getKindLabels()[span.kind] ?? formatSqlStatement(span.name, undefined, 80)
   const durationText =
     span.toUs === null ? t('waterfall.unfinished') : formatDuration(span.toUs - span.fromUs)
-  const isIdle = span.kind === 'queued' || span.kind === 'stored' || span.kind === 'sleep'
+  const isIdle = ['queued', 'stored', 'sleep', 'core-wait'].includes(span.kind)
   const criticalUs = criticalIntervals.reduce((sum, { fromUs, toUs }) => sum + toUs - fromUs, 0)
   return (
     <div
