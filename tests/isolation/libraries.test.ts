@@ -58,7 +58,9 @@ describe.each(['simulation', 'threads'] as const)('on the host %s', (host) => {
 
   test('each instance has its own modules, which consist of objects of the realm', async () => {
     const names = Object.keys(builtinModules).filter((name) => !findBuiltinModule(name)!.isInternal)
-    const specifiers = [...names, 'buffer', 'events', 'lru-cache']
+    // Real threads refuse a service that uses WebSockets.
+    const supported = names.filter((name) => name !== 'ws' || host === 'simulation')
+    const specifiers = [...supported, 'buffer', 'events', 'lru-cache']
     const service = `import { inspect } from './lib/inspect.ts'
       import { createHash, randomBytes } from 'node:crypto'
       import { setImmediate } from 'node:timers/promises'
