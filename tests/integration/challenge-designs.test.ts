@@ -283,7 +283,7 @@ test('the results of boards are explained, kept apart, and exported', async () =
   expect(failed).toMatchObject({
     usage: [{ trial: 'zone' }],
     cause: expect.stringContaining('never takes over'),
-    failure: { place: { type: 'machine', machine: { kind: 'database', name: 'main' } } },
+    failure: { places: [{ type: 'machine', machine: { kind: 'database', name: 'main' } }] },
   })
   const { scenario, seed } = failed.requirements.find(({ moment }) => moment)!.moment!
   const failing = { scenario, seed, knobs: { schedule: seed }, code: failed.files, history: true }

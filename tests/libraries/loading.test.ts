@@ -23,13 +23,15 @@ const run = (service: string, host: 'simulation' | 'threads' = 'simulation') => 
 }
 
 test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', async (host) => {
-  const lines = specifiers.map(
+  // Real threads refuse a service that uses WebSockets.
+  const supported = specifiers.filter((name) => name !== 'ws' || host === 'simulation')
+  const lines = supported.map(
     (specifier, i) => `import * as module${i} from '${specifier}'
       if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0) log('${specifier}')`,
   )
   const { result, texts } = await run(lines.join('\n'), host)
   expect(result).toMatchObject({ error: null, uncaught: [] })
-  expect(texts).toEqual(specifiers)
+  expect(texts).toEqual(supported)
 })
 
 test('runs timers, ticks, hashes, and random values of libraries on threads', async () => {
