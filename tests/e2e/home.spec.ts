@@ -64,9 +64,17 @@ test('leads along the path and resumes each lab, also after an import', async ({
   })
 
   await test.step('a lesson resumes, and the breadcrumb returns to the same place', async () => {
+    // The page can close before it receives the scroll event.
     await link(/^Retry/)
       .first()
-      .click()
+      .evaluate((tile: HTMLElement) => {
+        addEventListener('scroll', (event) => event.stopPropagation(), {
+          capture: true,
+          once: true,
+        })
+        tile.scrollIntoView()
+        tile.click()
+      })
     await expectMoment('2')
     await page
       .getByRole('navigation', { name: 'Breadcrumb' })

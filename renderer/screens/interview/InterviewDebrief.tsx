@@ -1,7 +1,8 @@
-import { useEffect, useRef } from 'react'
+import { useEffect } from 'react'
 import { phases, plannedMinutes, sumPhases } from '../../../app/interview/interview-progress.ts'
 import { formatInterviewUrlHash } from '../../../app/interview/interview-url.ts'
 import { summarizeInterview } from '../../../app/interview/summarize-interview.ts'
+import { useScrollMemory } from '../../base/controls/use-scroll-memory.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'
 import { FinalBoard } from './FinalBoard.tsx'
@@ -17,9 +18,6 @@ const findings = {
   discuss: DiscussFindings,
 }
 
-/** The user returns to the same place after following a link to a lab. */
-const scrollOffsets = new Map<string, number>()
-
 export function InterviewDebrief({ material, record }: InterviewProps) {
   const { interview, challenge, contents } = material
   const { elapsedMs, reached, startedAt } = record
@@ -28,11 +26,10 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
     ...phases.flatMap((phase) => [plannedMinutes[phase], elapsedMs[phase] / 60_000]),
   )
   const toWidth = (minutes: number) => ({ width: `${(100 * minutes) / longest}%` })
-  const report = useRef<HTMLDivElement>(null)
+  const report = useScrollMemory(startedAt)
   useEffect(() => {
     report.current?.focus()
-    report.current?.scrollTo(0, scrollOffsets.get(startedAt) ?? 0)
-  }, [startedAt])
+  }, [report])
   return (
     <div className="interview">
       <div className="interview-side">
@@ -73,7 +70,6 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
         className="interview-sheet interview-report"
         tabIndex={-1}
         data-chords="Space Home End"
-        onScroll={({ currentTarget }) => scrollOffsets.set(startedAt, currentTarget.scrollTop)}
       >
         {phases.map((phase) => {
           const Findings = findings[phase]
