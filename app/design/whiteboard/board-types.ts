@@ -15,6 +15,19 @@ export interface Board {
   readonly shardKeys: Readonly<Record<string, string>>
   /** The ID of a route is the name of its step, or `step:class` for the branch of a fork. */
   readonly routes: Readonly<Record<string, readonly Hop[]>>
+  readonly drawing?: BoardDrawing
+}
+
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+/** What the learner has arranged on the overview. Each point is a center, in pixels. */
+export interface BoardDrawing {
+  /** A key names a box, such as `service/api` or `database/main/standby`. */
+  readonly positions?: Readonly<Record<string, Point>>
+  readonly notes?: readonly (Point & { readonly text: string })[]
 }
 
 export interface TablePlacement {

@@ -81,6 +81,12 @@ export function renameMachine(board: Board, machine: SystemPart, to: string): Bo
   for (const [table, { at }] of Object.entries(board.tables))
     if (['service', 'cache'].includes(kind) && at === name)
       edits.push([['tables', table, 'at'], to])
+  for (const [key, point] of Object.entries(board.drawing?.positions ?? {})) {
+    if (!`${key}/`.startsWith(`${kind}/${name}/`)) continue
+    const renamed = [kind, to, ...key.split('/').slice(2)].join('/')
+    edits.push([['drawing', 'positions', key], undefined])
+    edits.push([['drawing', 'positions', renamed], { ...point }])
+  }
   return mapHops(
     edits.reduce((result, [path, value]) => setBoardValue(result, path, value), board),
     (hop) =>

@@ -4,6 +4,7 @@ import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import { DesignError } from '../challenge/design-error.ts'
 import { getLineAt } from '../challenge/parse-literal.ts'
 import { challengePlatform } from '../challenge/platform.ts'
+import { drawingLimits } from './board-drawing.ts'
 import type { Board, DecisionName } from './board-types.ts'
 import type { Kit } from './kit-types.ts'
 import { inMemory, listDecisions, maxHops, partKinds } from './part-catalog.ts'
@@ -65,6 +66,14 @@ const decisions = optional({
 const hop = z.strictObject({ part: z.enum(partKinds), ...decisions.shape })
 const indexes = z.array(names).max(16).optional()
 
+const coordinate = number.min(-drawingLimits.coordinatePx).max(drawingLimits.coordinatePx)
+const point = z.strictObject({ x: coordinate, y: coordinate })
+const note = point.extend({ text: z.string().max(drawingLimits.noteLength) })
+const drawing = optional({
+  positions: z.record(z.string(), point),
+  notes: z.array(note).max(drawingLimits.notes),
+})
+
 export const boardSchema: z.ZodType<Board, Board> = z.strictObject({
   version: z.literal(1),
   challenge: name,
@@ -73,6 +82,7 @@ export const boardSchema: z.ZodType<Board, Board> = z.strictObject({
   tables: byName(z.strictObject({ at: name, unique: indexes, indexes })),
   shardKeys: byName(name),
   routes: byName(z.array(hop).max(maxHops)),
+  drawing: drawing.optional(),
 })
 
 export const formatBoard = (board: Board): string => `${JSON.stringify(board, null, 2)}\n`

@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { ApiParams, LabContents } from '../../../app/contract/api.ts'
+import { omitDrawing } from '../../../app/design/whiteboard/board-drawing.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -52,7 +53,7 @@ function toPreviewRequest({
   const request = { challenge: challenge.id, stage, load, ...(hasMachine && { crash }) }
   if (isJudging) return null
   if (design.mode === 'board')
-    return design.problems.length > 0 ? null : { ...request, board: design.board }
+    return design.problems.length > 0 ? null : { ...request, board: omitDrawing(design.board) }
   return design.problem || contents.needsConsent ? null : { ...request, code: { ...design.files } }
 }
 

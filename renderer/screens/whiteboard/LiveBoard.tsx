@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react'
 import { findEstimatedTrial } from '../../../app/design/challenge/design-workspace.ts'
 import { describeStreams } from '../../../app/design/challenge/format-brief.ts'
 import type { DesignMeasurements } from '../../../app/design/diagnosis/measurement-types.ts'
+import { omitDrawing } from '../../../app/design/whiteboard/board-drawing.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
@@ -57,7 +58,8 @@ export function LiveBoard({ state, preview }: { state: StageState; preview: Prev
   const { load, crash, isOpen } = useStore(viewStore, (view) => view)
   const { frames, index, seek } = useFrame(measurements)
   const start = useStore(boardStore, ({ opened }) => opened?.start)
-  const isUntouched = design.mode === 'board' && stage === 1 && isSameData(design.board, start)
+  const isUntouched =
+    design.mode === 'board' && stage === 1 && isSameData(omitDrawing(design.board), start)
   const frame = frames[index]
   const trial = spec.trials[findEstimatedTrial(spec, stage)]!
   const error = (design.mode === 'code' && design.problem) || preview.error

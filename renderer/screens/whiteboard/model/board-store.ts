@@ -1,6 +1,7 @@
 /** Holds the board of the open challenge, and saves each edit. */
 import type { ApiResult } from '../../../../app/contract/api.ts'
 import { toApiFailure } from '../../../../app/contract/errors.ts'
+import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import type { Board } from '../../../../app/design/whiteboard/board-types.ts'
 import { resolveBoard } from '../../../../app/design/whiteboard/resolve-board.ts'
 import { t } from '../../../base/i18n/translate.ts'
@@ -10,6 +11,7 @@ import { getRpcClient, showError, showNotice } from '../../../base/store/rpc-cli
 import { createStore } from '../../../create-store.ts'
 import { saveTypedCode } from '../../../workspace/backups/code-backups.ts'
 import { type BoardHistory, recordEdit, stepHistory } from './board-history.ts'
+import { isSameData } from './design.ts'
 import { leaveResult, resetView, viewStore } from './view-store.ts'
 
 export const boardStore = createStore<{
@@ -55,9 +57,12 @@ export async function loadBoard(challenge: string): Promise<void> {
 
 function saveHistory(history: BoardHistory): void {
   const { board, undo, redo } = history
+  const previous = boardStore.get().history!.board
   boardStore.set({ history })
-  viewStore.set({ crash: null })
-  leaveResult()
+  if (!isSameData(omitDrawing(board), omitDrawing(previous))) {
+    viewStore.set({ crash: null })
+    leaveResult()
+  }
   if (saveBorrowed) saveBorrowed(board)
   else
     saving = getRpcClient()

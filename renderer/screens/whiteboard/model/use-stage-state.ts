@@ -2,6 +2,7 @@ import { type ReactNode, useMemo } from 'react'
 import type { LabContents } from '../../../../app/contract/api.ts'
 import type { ChallengeContents, DesignResult } from '../../../../app/contract/challenges.ts'
 import type { DesignFiles } from '../../../../app/design/challenge/challenge-library.ts'
+import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { getDesignFiles } from '../../../base/store/design-files.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { useStore } from '../../../create-store.ts'
@@ -69,8 +70,10 @@ export function useStageState(
 
 export function toVerdict(result: DesignResult, current: Design): Verdict {
   if (current.mode === 'board') {
-    const design = result.board ? analyzeBoard(current.kit, result.board, result.stage) : null
-    return { result, design, isCurrent: isSameData(result.board, current.board) }
+    if (!result.board) return { result, design: null, isCurrent: false }
+    const isCurrent = isSameData(omitDrawing(result.board), omitDrawing(current.board))
+    const board = isCurrent ? current.board : result.board
+    return { result, design: analyzeBoard(current.kit, board, result.stage), isCurrent }
   }
   const files = findJudgedDesign(result, current.files)
   return {
