@@ -23,6 +23,7 @@ import { executeStepCommand } from './cli/commands/step.ts'
 import { executeSweepCommand } from './cli/commands/sweep.ts'
 import { executeTraceCommand } from './cli/commands/trace.ts'
 import { executeVerifyCommand } from './cli/commands/verify.ts'
+import { executeVerifyCoursesCommand } from './cli/commands/verify-courses.ts'
 import { executeVerifyNoteCommand } from './cli/commands/verify-note.ts'
 import { formatProblemLine } from './cli/output/run-report.ts'
 import { Terminal } from './cli/output/terminal.ts'
@@ -87,7 +88,9 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
     case 'grade':
       return executeGradeCommand(context, request)
     case 'note':
-      return executeVerifyNoteCommand(context, request)
+      return 'subjects' in request
+        ? executeVerifyCoursesCommand(context, request)
+        : executeVerifyNoteCommand(context, request)
     case 'verify':
       return executeVerifyCommand(context, request)
     case 'merge':

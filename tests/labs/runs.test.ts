@@ -3,8 +3,11 @@
  * function of its inputs, so every machine must produce the recorded fingerprints.
  */
 import { afterAll, test } from 'vitest'
+import { findNoteRun } from '../../app/content/course/find-lesson-block.ts'
 import { getSampleSeed } from '../../scripts/test-plan.mjs'
+import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
+import { createNoteVerifier, readLabCharts } from '../../workers/verify-course-notes.ts'
 import { describeFingerprintChanges } from '../determinism/runs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { isFullTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
@@ -16,6 +19,9 @@ import { closeLabSessions, withLabSession } from './verification/lab-session.ts'
 const seed = getSampleSeed()
 const records = readLabRecords()
 const labs = selectedLabIds.map((id) => readLabFiles(labsFolder, id))
+const courseNotes = isFullTestRun
+  ? readCourseChapters(labsFolder).flatMap(({ notes }) => notes)
+  : []
 
 afterAll(closeLabSessions)
 
@@ -34,5 +40,18 @@ for (const lab of labs) {
       const changes = describeFingerprintChanges(records, { [lab.id]: fingerprints })
       expect([...changes, ...problems].join('\n')).toBe('')
     },
+  )
+
+  const notes = courseNotes.filter((note) => note.lesson?.lab === lab.id && findNoteRun(note))
+  if (notes.length === 0 || !canRunLabOnThisMachine(lab)) continue
+  test(
+    `${lab.id}: shows what its course notes say`,
+    { concurrent: true, timeout: 600_000 },
+    ({ expect }) =>
+      withLabSession(lab, async ({ supervisor, description }) => {
+        const charts = readLabCharts(labsFolder, lab.id)
+        const verify = createNoteVerifier(supervisor, lab, description, charts)
+        for (const note of notes) expect.soft((await verify(note)).problems, note.title).toEqual([])
+      }),
   )
 }

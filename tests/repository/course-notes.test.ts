@@ -1,28 +1,28 @@
-/**
- * Verifies the course notes without any run. They reuse the links and numbers of the lessons, whose
- * records show that those match the runs.
- */
+/** Verifies the course notes without any run. `tests/labs/runs.test.ts` runs them. */
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { findLessonBlock, getLinkKey } from '../../app/content/course/find-lesson-block.ts'
+import { findLessonBlock, findNoteRun } from '../../app/content/course/find-lesson-block.ts'
 import { type CourseNote, parseChapter } from '../../app/content/course/parse-chapter.ts'
+import { locatePanes } from '../../app/content/course/verify-panes.ts'
 import { findGuideHeading } from '../../app/content/guide/parse-guide.ts'
-import { iterateLessonLinks } from '../../app/content/lesson/find-lesson-links.ts'
 import {
   type MarkdownBlock,
   parseMarkdownBlocks,
 } from '../../app/content/lesson/parse-markdown-blocks.ts'
-import { inlinesToPlainText } from '../../app/content/lesson/parse-markdown-inline.ts'
 import { blocksToPlainText } from '../../app/content/lesson/plain-text.ts'
+import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
 import { courses } from '../../patterns/courses.ts'
 import { parseMermaidDiagram } from '../../renderer/panes/lesson/diagram/parse.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { readLabCharts } from '../../workers/verify-course-notes.ts'
 
 const folder = path.join(import.meta.dirname, '../../patterns')
 const chapters = readCourseChapters(folder)
 const guides = readGuides(folder)
+const labs = new Map()
 const lessons = new Map<string, readonly MarkdownBlock[]>()
 
 function readLesson(lab: string): readonly MarkdownBlock[] {
@@ -36,7 +36,12 @@ function readLesson(lab: string): readonly MarkdownBlock[] {
 function* findProblems(note: CourseNote): Generator<string> {
   const blocks = parseMarkdownBlocks(note.markdown)
   if (blocksToPlainText(blocks).split(/\s+/).length < 30) yield 'The note has under 30 words.'
-  if (blocks.some((block) => block.kind === 'code' && !parseMermaidDiagram(block.text)))
+  if (
+    blocks.some(
+      (block) =>
+        block.kind === 'code' && block.language === 'mermaid' && !parseMermaidDiagram(block.text),
+    )
+  )
     yield 'The diagram cannot be drawn.'
   const guide = guides.find(({ id }) => id === note.guide?.guide)
   if (note.guide && (!guide || findGuideHeading(guide, note.guide.section) < 0))
@@ -44,10 +49,13 @@ function* findProblems(note: CourseNote): Generator<string> {
   const lesson = note.lesson ? readLesson(note.lesson.lab) : []
   const paragraph = note.lesson && findLessonBlock(note, lesson)
   if (typeof paragraph === 'string') yield paragraph
-  const verified = new Set([...iterateLessonLinks(lesson)].map(getLinkKey))
-  for (const link of iterateLessonLinks(blocks))
-    if (!verified.has(getLinkKey(link)))
-      yield `The lesson has no link like "${inlinesToPlainText([link])}". Copy a current one.`
+  const variant = findNoteRun(note)?.variant
+  if (variant === undefined || note.panes === null) return
+  const { lab } = note.lesson!
+  if (!labs.has(lab)) labs.set(lab, readLabFiles(folder, lab).files)
+  const files = resolveVariantFiles(labs.get(lab), variant) ?? {}
+  const located = locatePanes(note.panes, files, readLabCharts(folder, lab))
+  if (typeof located === 'string') yield located
 }
 
 test.each(courses)('has a note for every section of $id, in order', ({ id, outline }) => {

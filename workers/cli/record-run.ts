@@ -6,6 +6,7 @@ import type {
   StepQuestion,
   StepRefusal,
 } from '../../app/model/protocol/step-recording.ts'
+import type { TraceReader } from '../../app/model/trace/reader.ts'
 import { askAboutSteps } from '../../app/simulation/supervisor/ask-about-steps.ts'
 import type { Supervisor } from '../../app/simulation/supervisor/supervisor.ts'
 import { runWithProgress } from './commands/run.ts'
@@ -29,9 +30,19 @@ export async function recordRun(
     context.setActiveJob(job)
     return job
   }
+  return recordFinishedRun({ run: start }, spec, trace, done, row)
+}
+
+export async function recordFinishedRun(
+  supervisor: Pick<Supervisor, 'run'>,
+  spec: RunSpec,
+  trace: TraceReader,
+  done: RunDoneReport,
+  row: number,
+): Promise<RecordedCliRun> {
   let fromRow = 0
   const ask: RecordedCliRun['ask'] = (question) =>
-    askAboutSteps({ run: start }, spec, done.result, { ...question, fromRow })
+    askAboutSteps(supervisor, spec, done.result, { ...question, fromRow })
   let flow = await ask({ kind: 'flow' })
   if (
     flow.kind === 'flow' &&

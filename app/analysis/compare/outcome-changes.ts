@@ -45,6 +45,15 @@ const minLatencyChangeMs = 1
 export const isLatency = ({ measure }: ChangedTotal): boolean =>
   measure === 'p50' || measure === 'p99'
 
+/** Names a change by IDs, as in `no-lost-orders fails` or `shoppers.checkout p99 rises`. */
+export function nameChange(change: CheckResult | ChangedTotal): string {
+  if ('measure' in change) {
+    const direction = change.after > change.before ? 'rises' : 'falls'
+    return `${change.metric} ${change.measure} ${direction}`.trim()
+  }
+  return `${change.id} ${!change.judged ? 'is skipped' : change.held ? 'passes' : 'fails'}`
+}
+
 export function listOutcomeChanges(original: ComparedRun, edited: ComparedRun): OutcomeChanges {
   const checks = edited.result.checks.filter((check) => {
     const before = original.result.checks.find(({ name }) => name === check.name)

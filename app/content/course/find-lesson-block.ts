@@ -1,11 +1,18 @@
-/** Finds the paragraph of a lesson that a course note refers to. */
+/** Finds the run and the paragraph of a lesson that a course note refers to. */
 import { iterateLessonLinks, type LessonRunLink } from '../lesson/find-lesson-links.ts'
+import type { RunReference } from '../lesson/link-syntax.ts'
 import { type MarkdownBlock, parseMarkdownBlocks } from '../lesson/parse-markdown-blocks.ts'
 import { blocksToPlainText } from '../lesson/plain-text.ts'
 import type { CourseNote } from './parse-chapter.ts'
 
+/** The run of a note is the one that its first event link names. */
+export function findNoteRun({ markdown }: CourseNote): RunReference | null {
+  const links = [...iterateLessonLinks(parseMarkdownBlocks(markdown))]
+  return links.find((link) => link.kind === 'instant')?.at.run ?? null
+}
+
 /** Two links with the same key select the same event and view, or state the same number. */
-export function getLinkKey(link: LessonRunLink): string {
+function getLinkKey(link: LessonRunLink): string {
   const identity = link.kind === 'instant' ? link.at : [link.run, link.source, link.text]
   return JSON.stringify(identity, (key, value) => (key === 'sliderParagraph' ? undefined : value))
 }

@@ -16,8 +16,10 @@ export interface CourseNote {
   readonly title: string
   /** The headings of the course's outline that the note covers. */
   readonly covers: readonly string[]
-  /** The text without its heading and its closing link. */
+  /** The text without its heading, its `panes` block, and its closing link. */
   readonly markdown: string
+  /** The body of the block that chooses the note's code, request, charts, and edit. */
+  readonly panes: string | null
   /** The position of `markdown` in the chapter's file. */
   readonly offset: number
   readonly lesson: LessonTarget | null
@@ -32,6 +34,7 @@ export interface CourseChapter {
 
 const headingPattern = /^## (.+?)(?: \{#(\S+)\})? *$\s+(?:<!-- covers: (.+) -->\s+)?/gm
 const closingLinkPattern = /\[Read this in the (?:lesson|guide)\]\((#\S+)(?: "(.+)")?\)\s*$/
+const panesPattern = /```panes\r?\n((?:(?!```)[\s\S])*)```\s*$/
 
 export function parseChapter(id: string, text: string): CourseChapter {
   const headings = [...text.matchAll(headingPattern)]
@@ -41,11 +44,13 @@ export function parseChapter(id: string, text: string): CourseChapter {
     const body = text.slice(offset, headings[index + 1]?.index)
     const [, href = '', phrase] = closingLinkPattern.exec(body) ?? []
     const [lab, section] = href.slice(1).split('/')
+    const content = body.replace(closingLinkPattern, '')
     return {
       id: noteId,
       title,
       covers: covers.split(' | '),
-      markdown: body.replace(closingLinkPattern, '').trimEnd(),
+      markdown: content.replace(panesPattern, '').trimEnd(),
+      panes: panesPattern.exec(content)?.[1] ?? null,
       offset,
       lesson: lab ? { lab, section, phrase } : null,
       guide: parseGuideUrlHash(href),

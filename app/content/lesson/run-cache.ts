@@ -1,6 +1,6 @@
 /** Executes and caches the runs that a lesson refers to. */
 
-import type { LabFiles, RunResult, RunSpec } from '../../model/protocol/run-types.ts'
+import type { LabFiles, RunDoneReport, RunResult, RunSpec } from '../../model/protocol/run-types.ts'
 import type { SqlQueryResult } from '../../model/protocol/sql-query.ts'
 import { TraceReader } from '../../model/trace/reader.ts'
 import type { Supervisor } from '../../simulation/supervisor/supervisor.ts'
@@ -16,23 +16,29 @@ export type LessonRunner = (
   run: ResolvedRunReference & Pick<RunSpec, 'code'>,
 ) => Promise<SqlQueryableRun & TracedRun & { readonly result: RunResult }>
 
-/** Creates a runner for a lab. The runner throws if a run does not complete. */
+type ReportingRunner = (
+  run: Parameters<LessonRunner>[0],
+) => Promise<RunDoneReport & Awaited<ReturnType<LessonRunner>>>
+
+/** The runner throws if a run does not complete. With `history`, it records the changed rows. */
 export function createCachedLessonRunner(
   supervisor: Pick<Supervisor, 'run' | 'query'>,
   lab: LabFiles,
-): LessonRunner {
-  const cache = new Map<string, ReturnType<LessonRunner>>()
-  const execute: LessonRunner = async (resolvedRun) => {
-    const spec: RunSpec = { lab, ...resolvedRun }
+  history = false,
+): ReportingRunner {
+  const cache = new Map<string, ReturnType<ReportingRunner>>()
+  const execute: ReportingRunner = async (resolvedRun) => {
+    const spec: RunSpec = { lab, ...resolvedRun, ...(history && { history }) }
     const trace = new TraceReader()
     const job = supervisor.run(spec, (report) => {
       if (report.type === 'trace') trace.append(report)
     })
-    const { run, result } = await job.done
+    const done = await job.done
+    const { run, result } = done
     if (result.error !== null) throw new Error(result.error.message)
     const query = (sql: string): Promise<SqlQueryResult> =>
       supervisor.query(run, spec, { service: null, at: null, sql, rows: maxRows })
-    return { result, trace, query }
+    return { ...done, trace, query }
   }
   return (resolvedRun) => {
     const key = JSON.stringify([

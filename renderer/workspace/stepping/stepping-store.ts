@@ -1,5 +1,12 @@
 /** Records the displayed run on demand, and keeps the selected step at the playhead. */
 import { useEffect } from 'react'
+import {
+  chooseOrigin,
+  findEventOnRoute,
+  findOriginOfEvent,
+  findOriginOfRow,
+  findStepAtRow,
+} from '../../../app/analysis/stepping/choose-step.ts'
 import type { Route } from '../../../app/analysis/stepping/route.ts'
 import { StepVariables } from '../../../app/analysis/stepping/step-variables.ts'
 import { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
@@ -11,13 +18,6 @@ import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { showRunView } from '../../base/store/visible-panes.ts'
 import { createStore, useStore } from '../../create-store.ts'
 import { runStore } from '../current-run/run-store.ts'
-import {
-  chooseOrigin,
-  findEventOnRoute,
-  findOriginOfEvent,
-  findOriginOfRow,
-  findStepAtRow,
-} from './choose-step.ts'
 
 export interface Recording {
   readonly run: SteppedRun

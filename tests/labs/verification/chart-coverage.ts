@@ -1,14 +1,9 @@
 /** Verifies that each chosen chart of a lab has data, mostly in runs that are executed anyway. */
-import { existsSync, readFileSync } from 'node:fs'
-import path from 'node:path'
 import { buildChart, hasChartData } from '../../../app/analysis/charts/build-chart.ts'
-import {
-  type ChartDefinition,
-  type LabCharts,
-  labChartsSchema,
-} from '../../../app/analysis/charts/chart-definition.ts'
+import type { ChartDefinition, LabCharts } from '../../../app/analysis/charts/chart-definition.ts'
 import type { RunDoneReport, RunSpec } from '../../../app/model/protocol/run-types.ts'
 import { TraceReader } from '../../../app/model/trace/reader.ts'
+import { readLabCharts } from '../../../workers/verify-course-notes.ts'
 import { labsFolder } from '../../support/test-scope.ts'
 import type { LabSession } from './lab-session.ts'
 
@@ -19,10 +14,7 @@ export class ChartCoverage {
 
   constructor(session: LabSession) {
     this.#session = session
-    const file = path.join(labsFolder, '_charts', `${session.lab.id}.json`)
-    this.#file = existsSync(file)
-      ? labChartsSchema.parse(JSON.parse(readFileSync(file, 'utf8')))
-      : { charts: [] }
+    this.#file = readLabCharts(labsFolder, session.lab.id) ?? { charts: [] }
     this.#empty = this.#file.charts
   }
 

@@ -124,6 +124,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     json: jsonFlag,
   },
   note: {
+    courses: { help: 'Verify the course notes instead of a lesson.' },
     write: { help: 'Update outdated numbers and code excerpts.' },
     seeds: { value: 'N', help: 'Also report links to events that are missing on seeds 1 to N.' },
     json: jsonFlag,

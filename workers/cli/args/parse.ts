@@ -64,6 +64,11 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   const replayLab = has('lab') ? { lab: flagValues.get('lab')![0]! } : {}
   const strictness = has('fail-on-violation') ? ({ failOnViolation: true } as const) : {}
   const races = has('require-race-tests') ? ({ requireRaceTests: true } as const) : {}
+  if (known === 'note' && has('courses')) {
+    if (has('write') || has('seeds'))
+      throw new UsageError('--write and --seeds need one lab. Use note <lab> without --courses.')
+    return { command: 'note', subjects: positionals, json: has('json') }
+  }
   if (known === 'note') {
     const seeds = parseIntegerFlag('--seeds', flagValues.get('seeds')?.[0] ?? '0', 0, 1_000)
     const lab = parseLabArg(known, positionals)

@@ -42,6 +42,7 @@ export type CliRequest =
       readonly json: boolean
       readonly template?: 'basic' | 'http'
     }
+  | { readonly command: 'note'; readonly subjects: readonly string[]; readonly json: boolean }
   | {
       readonly command: 'note'
       readonly lab: string

@@ -36,7 +36,10 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   sql: {
     'sql <lab> "select …"': 'Run a lab and query its tables, such as events, messages, and calls.',
   },
-  note: { 'note <lab>': "Verify the links, numbers, and code in a lab's lesson and cards." },
+  note: {
+    'note <lab>': "Verify the links, numbers, and code in a lab's lesson and cards.",
+    'note --courses [<id> …]': 'Verify all course notes, or those of a lab, course, or chapter.',
+  },
   verify: { 'verify <lab>': 'Test the fault tolerance, grading, and lesson of a lab.' },
   merge: { 'merge FILE|DIR …': 'Combine the JSON results of the shards of a sweep or verify.' },
   postgres: { 'postgres install': 'Download the PostgreSQL server that some labs need.' },

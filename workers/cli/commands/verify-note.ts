@@ -37,7 +37,7 @@ import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
 import { type CliCommandContext, InvalidLabError } from '../resolve-run-arguments.ts'
 
-type NoteRequest = Extract<CliRequest, { command: 'note' }>
+type NoteRequest = Extract<CliRequest, { command: 'note'; lab: string }>
 
 /** A file of a lab that refers to runs. */
 interface LinkedFile {

@@ -1,8 +1,9 @@
 /** Decides which request and step show an event. */
-import { countLeading } from '../../../app/analysis/stepping/recorded-steps.ts'
-import type { Route } from '../../../app/analysis/stepping/route.ts'
-import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
-import { EventKind, terminatesInstance } from '../../../app/model/trace/format.ts'
+
+import { EventKind, terminatesInstance } from '../../model/trace/format.ts'
+import { countLeading } from './recorded-steps.ts'
+import type { Route } from './route.ts'
+import type { SteppedRun } from './stepped-run.ts'
 
 /** Each candidate costs the computation of a route. */
 const maxCandidates = 20

@@ -1,0 +1,91 @@
+/** Parses the `panes` block of a course note, which `docs/lessons.md` describes. */
+import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
+import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
+import type { CodeExcerptSettings } from '../lesson/code-excerpts.ts'
+
+export interface NoteEdit {
+  readonly file: string
+  readonly find: string
+  readonly put: string
+  /** Markdown that names the change and asks about its effect. */
+  readonly prompt: string
+  /** Markdown that explains the effect. It appears after the run. */
+  readonly result: string
+  /** The changes that `result` relies on, as `nameChange` writes them. */
+  readonly expected: readonly string[]
+}
+
+export interface NotePanes {
+  /** The name of the file within the variant. */
+  readonly file: string
+  /** Selects the highlighted lines. Trace stops at the line of `mark`. */
+  readonly excerpt: CodeExcerptSettings
+  /** An event selector, or `execution N` for an execution of the marked line. */
+  readonly request: string
+  /** Each is the ID of one of the lab's charts, or a chart of the note's own. */
+  readonly charts: readonly (string | ChartDefinition)[]
+  /** The variant or the `knob=value` that the charts overlay. */
+  readonly compare: string | undefined
+  /** A parameter, and a value at which it changes the run. */
+  readonly slider: { readonly knob: string; readonly value: string } | undefined
+  readonly edit: NoteEdit | undefined
+}
+
+const excerptKeys = ['file', 'from', 'to', 'lines', 'mark']
+const editKeys = ['try', 'in', '-', '+', 'result', 'expect']
+const keys = [...excerptKeys, 'request', 'chart', 'compare', 'slider', ...editKeys]
+const repeatableKeys = ['chart', '-', '+', 'expect']
+
+function readEntries(text: string): Map<string, string[]> | string {
+  const entries = new Map<string, string[]>()
+  // An indented line continues the previous one.
+  for (const line of text.replace(/\r?\n +/g, ' ').split(/\r?\n/)) {
+    if (line === '') continue
+    const [, sign, key = sign, value = ''] = /^(?:([-+])|(\w+):)(?: (.*))?$/.exec(line) ?? []
+    if (key === undefined) return `Write "${line}" as "name: value", or indent it.`
+    if (!keys.includes(key)) return `Unknown setting "${key}": ${suggestAlternatives(key, keys)}`
+    if (entries.has(key) && !repeatableKeys.includes(key)) return `"${key}" occurs twice.`
+    entries.set(key, [...(entries.get(key) ?? []), value])
+  }
+  return entries
+}
+
+/** Returns an error message if the block is invalid. */
+export function parseNotePanes(text: string): NotePanes | string {
+  const entries = readEntries(text)
+  if (typeof entries === 'string') return entries
+  const get = (key: string): string | undefined => entries.get(key)?.join('\n')
+  const hasEdit = editKeys.some((key) => entries.has(key))
+  const missing = ['file', 'from', 'mark', 'request']
+    .concat(hasEdit ? ['try', '-', 'result', 'expect'] : [])
+    .find((key) => !get(key))
+  if (missing !== undefined) return `The block needs a line that starts with "${missing}".`
+  const [knob, value = ''] = get('slider')?.split('=') ?? []
+  if (knob !== undefined && value === '')
+    return `Write the slider as "${knob}=VALUE", with a value that changes the run.`
+  let charts: NotePanes['charts']
+  try {
+    charts = (entries.get('chart') ?? []).map((chart, index) =>
+      chart.startsWith('{') ? { id: `note-${index + 1}`, ...JSON.parse(chart) } : chart,
+    )
+  } catch (error) {
+    return `A chart is not valid JSON: ${(error as Error).message}`
+  }
+  const edit = {
+    file: get('in') ?? get('file')!,
+    find: get('-')!,
+    put: get('+') ?? '',
+    prompt: get('try')!,
+    result: get('result')!,
+    expected: entries.get('expect')!,
+  }
+  return {
+    file: get('file')!,
+    excerpt: Object.fromEntries(excerptKeys.filter(get).map((key) => [key, get(key)!])),
+    request: get('request')!,
+    charts,
+    compare: get('compare'),
+    slider: knob === undefined ? undefined : { knob, value },
+    edit: hasEdit ? edit : undefined,
+  }
+}

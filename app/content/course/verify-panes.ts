@@ -1,0 +1,180 @@
+/** Verifies the lines, the request, the charts, the slider, and the edit of a course note. */
+import { buildChart, hasChartData } from '../../analysis/charts/build-chart.ts'
+import {
+  type ChartDefinition,
+  type LabCharts,
+  labChartsSchema,
+} from '../../analysis/charts/chart-definition.ts'
+import { findNewException } from '../../analysis/compare/edit-effects.ts'
+import { formatCostValue } from '../../analysis/compare/format-cost.ts'
+import { listOutcomeChanges, nameChange } from '../../analysis/compare/outcome-changes.ts'
+import type { SteppedRun } from '../../analysis/stepping/stepped-run.ts'
+import type { LabFileMap } from '../../model/lab/lab-files.ts'
+import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
+import type { LabDescription } from '../../model/protocol/lab-description.ts'
+import type { RunDoneReport, RunSpec } from '../../model/protocol/run-types.ts'
+import type { TraceReader } from '../../model/trace/reader.ts'
+import { formatTime } from '../../model/trace/text/format-value.ts'
+import { type CodeExcerpt, findCodeExcerpt } from '../lesson/code-excerpts.ts'
+import { applySuggestedEdit } from '../lesson/edit-blocks.ts'
+import { type ResolvedRunReference, resolveRunReference } from '../lesson/resolve-run-reference.ts'
+import { findNoteStep, resolveNoteRequest } from './find-note-step.ts'
+import { type NoteEdit, type NotePanes, parseNotePanes } from './note-panes.ts'
+
+export interface LocatedPanes {
+  readonly panes: NotePanes
+  readonly excerpt: CodeExcerpt
+  readonly charts: readonly ChartDefinition[]
+  /** The file with the suggested edit, if there is one. */
+  readonly code: LabFileMap
+}
+
+export interface PanesRunner {
+  /** Throws if the run does not complete. The report includes the changes of all rows. */
+  run(
+    run: ResolvedRunReference & Pick<RunSpec, 'code'>,
+  ): Promise<RunDoneReport & { trace: TraceReader }>
+  /** Records at least the request of the event at `row`. */
+  record(run: ResolvedRunReference, row: number): Promise<SteppedRun>
+}
+
+export interface PanesReport {
+  /** What the runs showed, for the author. */
+  readonly found: string[]
+  readonly problems: string[]
+}
+
+/** Does everything that needs no run. `files` are those of the note's variant. */
+export function locatePanes(
+  block: string | null,
+  files: LabFileMap,
+  labCharts: LabCharts | undefined,
+): LocatedPanes | string {
+  if (block === null) return 'A note with a run needs a panes block before its closing link.'
+  const panes = parseNotePanes(block)
+  if (typeof panes === 'string') return panes
+  const excerpt = findCodeExcerpt(panes.excerpt, files)
+  if (typeof excerpt === 'string') return excerpt
+  const ids = labCharts?.charts.map(({ id }) => id) ?? []
+  const unknown = panes.charts.find((chart) => typeof chart === 'string' && !ids.includes(chart))
+  if (typeof unknown === 'string')
+    return `Unknown chart "${unknown}": ${suggestAlternatives(unknown, ids)}`
+  const { data, error } = labChartsSchema.safeParse({
+    charts: panes.charts.map((chart) => labCharts?.charts.find(({ id }) => id === chart) ?? chart),
+  })
+  if (error) return `${error.issues[0]!.path.join('.')}: ${error.issues[0]!.message}`
+  const { edit } = panes
+  const edited = edit && applySuggestedEdit(files[edit.file] ?? '', edit)
+  if (typeof edited === 'string') return `In ${edit!.file}, ${edited}`
+  return { panes, excerpt, charts: data.charts, code: edited ? { [edit.file]: edited.text } : {} }
+}
+
+export async function verifyPanes(
+  located: LocatedPanes,
+  run: ResolvedRunReference,
+  lab: LabDescription,
+  runner: PanesRunner,
+): Promise<PanesReport> {
+  const verifier = new PanesVerifier(run, lab, runner)
+  const { slider, compare, edit } = located.panes
+  const steps = [
+    () => verifier.verifyRequest(located),
+    ...located.charts.map((chart) => () => verifier.verifyChart(chart, compare)),
+    async () => slider && verifier.verifySlider(`${slider.knob}=${slider.value}`),
+    async () => edit && verifier.verifyEdit(edit, located.code),
+  ]
+  const problems: string[] = []
+  for (const step of steps) await step().catch((error: Error) => problems.push(error.message))
+  return { found: verifier.found, problems }
+}
+
+function unwrap<Value extends object>(valueOrProblem: Value | string): Value {
+  if (typeof valueOrProblem === 'string') throw new Error(valueOrProblem)
+  return valueOrProblem
+}
+
+/** Each method throws the problem that it finds. */
+class PanesVerifier {
+  readonly found: string[] = []
+  readonly #run: ResolvedRunReference
+  readonly #lab: LabDescription
+  readonly #runner: PanesRunner
+
+  constructor(run: ResolvedRunReference, lab: LabDescription, runner: PanesRunner) {
+    this.#run = run
+    this.#lab = lab
+    this.#runner = runner
+  }
+
+  async verifyRequest({ panes, excerpt }: LocatedPanes): Promise<void> {
+    const original = await this.#runner.run(this.#run)
+    const request = unwrap(resolveNoteRequest(panes.request, this.#lab, original))
+    const stepped = await this.#runner.record(this.#run, request.event)
+    const place = { file: excerpt.file, line: excerpt.markedLines[0]! }
+    const { origin, step } = unwrap(findNoteStep(stepped, place, request))
+    const { steps } = stepped
+    const stops = stepped
+      .getRoute(origin)
+      .stops.map(({ kind, lane }) => (kind === 'code' ? steps.trace.lane(lane).name : kind))
+    const subject = `${stepped.origins.get(origin)!.kind} ${steps.trace.name(Math.abs(origin))}`
+    this.found.push(
+      `Trace: ${subject} at ${formatTime(steps.timeUs(step))}, through ${[...new Set(stops)].join(', ')}`,
+      `Values: ${[...steps.values(step).values()].reverse().join(' · ').slice(0, 200)}`,
+    )
+  }
+
+  /** `change` is a variant or `knob=value`. */
+  #vary(change: string): ResolvedRunReference {
+    const [name = '', value] = change.split('=')
+    const reference = value ? { knobs: { [name]: value } } : { knobs: {}, variant: name }
+    const varied = unwrap(resolveRunReference({ ...this.#run, ...reference }, this.#lab))
+    return { ...varied, knobs: { ...this.#run.knobs, ...varied.knobs } }
+  }
+
+  async verifyChart(definition: ChartDefinition, compare: string | undefined): Promise<void> {
+    const runs = []
+    for (const run of compare ? [this.#run, this.#vary(compare)] : [this.#run]) {
+      const done = await this.#runner.run(run)
+      runs.push({ ...done, lastRow: done.trace.count, endMs: done.result.virtualMs })
+    }
+    const chart = buildChart(definition, runs)
+    if (!hasChartData(chart)) throw new Error(`The chart "${definition.title}" has no data.`)
+    const lines = chart.lines.slice(0, 8).map(({ name, run, steps, dots }) => {
+      const points = [...steps, ...dots]
+      const highest = points.reduce((most, { value }) => (value > most ? value : most), 0)
+      return `${name}${run ? ` (${compare})` : ''} has ${points.length} points up to ${formatCostValue(highest)}`
+    })
+    this.found.push(`Chart "${definition.title}": ${lines.join('; ')}`)
+  }
+
+  async verifySlider(setting: string): Promise<void> {
+    const original = await this.#runner.run(this.#run)
+    const { checks, totals } = listOutcomeChanges(
+      original,
+      await this.#runner.run(this.#vary(setting)),
+    )
+    if (checks.length + totals.length === 0)
+      throw new Error(`${setting} changes no check and no total. Remove the slider.`)
+  }
+
+  async verifyEdit({ expected }: NoteEdit, code: LabFileMap): Promise<void> {
+    const original = await this.#runner.run(this.#run)
+    const edited = await this.#runner.run({ ...this.#run, code })
+    const exception = findNewException(original.trace, edited.trace, undefined, [])
+    if (exception) this.found.push(`New exception: ${exception.message}`)
+    if (original.result.uncaught.length === 0 && edited.result.uncaught.length > 0)
+      throw new Error(`The edited code throws an error: ${edited.result.uncaught[0]!.message}`)
+    const { checks, totals } = listOutcomeChanges(original, edited)
+    const changes = [
+      ...checks.map(nameChange),
+      ...totals.map(
+        (total) =>
+          `${nameChange(total)} (${formatCostValue(total.before)} → ${formatCostValue(total.after)})`,
+      ),
+    ]
+    this.found.push(`Edit: ${changes.join('; ') || 'nothing changes'}`)
+    const names = [...checks, ...totals].map(nameChange)
+    const missing = expected.find((name) => !names.includes(name))
+    if (missing) throw new Error(`The edit does not cause "${missing}". Correct the note.`)
+  }
+}
