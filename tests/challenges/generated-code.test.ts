@@ -15,6 +15,7 @@ import {
 } from '../../app/design/whiteboard/kit-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { repositoryRoot as root } from '../support/source-files.ts'
+import { changeBoard } from './board-changes.ts'
 import { createCaseJudge } from './design-cases.ts'
 import { sampleBoards } from './random-boards.ts'
 
@@ -51,6 +52,11 @@ test('generated code is strictly typed and formatted, and has no unused declarat
       for (const [file, text] of Object.entries({ ...files, ...hash }))
         write(`designs/${challenge.id}-${index}/${file}`, text)
     }
+    const board = references[3]!
+    if (board.system.caches?.cache === undefined) continue
+    const [sharded] = generate(challenge, [changeBoard(board, { 'system.caches.cache.shards': 2 })])
+    for (const [file, text] of Object.entries({ ...sharded, ...hash }))
+      write(`designs/${challenge.id}-cache-shards/${file}`, text)
   }
   const project = {
     extends: path.join(root, 'patterns/tsconfig.json'),

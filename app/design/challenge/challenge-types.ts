@@ -120,6 +120,10 @@ export interface SystemDeclaration {
 export interface CacheDeclaration {
   readonly zone: string
   readonly size?: string
+  /** The zone of each shard's standby. */
+  readonly standby?: string
+  /** The shards of `cache` are the machines `cache-0`, `cache-1`, and so on. */
+  readonly shards?: number
 }
 
 export interface ServiceDeclaration {

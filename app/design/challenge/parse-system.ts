@@ -102,15 +102,14 @@ class SystemValidator {
   }
 
   #cache(name: string, node: LiteralNode): void {
-    const fields = this.#object(node, `Cache '${name}'`, ['zone', 'size'])
+    const fields = this.#object(node, `Cache '${name}'`, ['zone', 'size', 'standby', 'shards'])
     if (!fields.has('zone')) this.#fail(node, `Cache '${name}' needs a zone, as in zone: 'a'.`)
-    const { zones, cacheSizes } = challengePlatform
-    for (const [key, field] of fields)
-      this.#choice(
-        field,
-        `The ${key} of '${name}'`,
-        key === 'zone' ? zones : Object.keys(cacheSizes),
-      )
+    const { zones, cacheSizes, limits } = challengePlatform
+    for (const [key, field] of fields) {
+      const subject = `The ${key} of '${name}'`
+      if (key === 'shards') this.#count(field, subject, limits.caches)
+      else this.#choice(field, subject, key === 'size' ? Object.keys(cacheSizes) : zones)
+    }
   }
 
   #log(name: string, node: LiteralNode): void {

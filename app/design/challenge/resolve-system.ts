@@ -5,6 +5,7 @@ import {
   listInitialInstanceNames,
 } from '../../model/trace/fault-target-names.ts'
 import type {
+  ChallengePlatform,
   ChallengeSpec,
   Machine,
   MachineKind,
@@ -24,6 +25,10 @@ export function resolveSystem(
   { externalServices = [], callCpuMs = {} }: ChallengeSpec,
   platform = challengePlatform,
 ): ResolvedSystem {
+  if (platform.version === 1 && (declared.caches || declared.logs || declared.objectStore)) {
+    const reason = 'Revision 1 has no caches, logs, or object store. Use a later revision.'
+    throw new DesignError(systemFile, undefined, reason)
+  }
   const services: Record<string, ServiceSpec> = {}
   const files: Record<string, string> = {}
   const machines = new Map<string, Machine>()
@@ -32,8 +37,7 @@ export function resolveSystem(
     const { replicas = 1, size = 'small', zones = ['a'], disk = false, shards } = service
     const { cores, memoryKb, price } = platform.sizes[size]!
     const database = service.database === undefined ? null : declared.databases![service.database]!
-    const suffixes = shards === undefined ? [''] : Array.from({ length: shards }, (_, i) => `-${i}`)
-    for (const suffix of suffixes) {
+    for (const suffix of listShardSuffixes(shards)) {
       const name = declaredAs + suffix
       files[name] = `${declaredAs}.ts`
       services[name] = {
@@ -84,7 +88,7 @@ export function resolveSystem(
       }
     }
   }
-  const list = [...machines.values(), ...listComponents(declared)]
+  const list = [...machines.values(), ...listComponents(declared, platform)]
   const { instances, databases, caches } = challengePlatform.limits
   requireAtMost(instances, 'instances', list.filter(({ kind }) => kind === 'instance').length)
   const storeCount = list.filter(
@@ -95,7 +99,7 @@ export function resolveSystem(
   const bill = list.reduce((sum, { price }) => sum + price, 0)
   return {
     entry: declared.entry,
-    services: { ...services, ...declareComponents(declared) },
+    services: { ...services, ...declareComponents(declared, platform) },
     files,
     machines: list,
     logs: declared.logs,
@@ -103,16 +107,21 @@ export function resolveSystem(
   }
 }
 
+const listShardSuffixes = (shards: number | undefined): string[] =>
+  shards === undefined ? [''] : Array.from({ length: shards }, (_, i) => `-${i}`)
+
 /** Returns the services that run the shared caches, the object store, and the CDN. */
-function declareComponents({
-  caches = {},
-  objectStore,
-}: SystemDeclaration): Record<string, ServiceSpec> {
-  const platform = challengePlatform
+function declareComponents(
+  { caches = {}, objectStore }: SystemDeclaration,
+  platform: ChallengePlatform,
+): Record<string, ServiceSpec> {
   const services: Record<string, ServiceSpec> = {}
-  for (const [name, { zone, size = 'small' }] of Object.entries(caches)) {
+  for (const [name, { zone, size = 'small', standby, shards }] of Object.entries(caches)) {
     const { memoryKb } = platform.cacheSizes[size]!
-    services[name] = { places: [zone], component: { kind: 'cache', memoryKb, ...platform.cache } }
+    const failover = standby !== undefined && { failoverMs: platform.recoveryMs }
+    const component = { kind: 'cache', memoryKb, ...platform.cache, ...failover } as const
+    for (const suffix of listShardSuffixes(shards))
+      services[name + suffix] = { places: [zone], component }
   }
   if (objectStore)
     services[objectStoreName] = { component: { kind: 'object-store', ...platform.objectStore } }
@@ -122,13 +131,10 @@ function declareComponents({
 }
 
 /** Returns the machines that run none of the design's code and store none of its tables. */
-function listComponents({
-  broker,
-  logs = {},
-  caches = {},
-  objectStore,
-}: SystemDeclaration): Machine[] {
-  const { prices, cacheSizes } = challengePlatform
+function listComponents(
+  { broker, logs = {}, caches = {}, objectStore }: SystemDeclaration,
+  { prices, cacheSizes }: ChallengePlatform,
+): Machine[] {
   const machines: Machine[] = []
   const add = (
     kind: MachineKind,
@@ -137,8 +143,11 @@ function listComponents({
     zones: readonly string[],
     price: number,
   ) => machines.push({ name, kind, declaredAs, zones, price })
-  for (const [name, { zone, size = 'small' }] of Object.entries(caches))
-    add('cache', name, name, [zone], cacheSizes[size]!.price)
+  for (const [name, { zone, size = 'small', standby, shards }] of Object.entries(caches)) {
+    const zones = [zone, standby ?? []].flat()
+    for (const suffix of listShardSuffixes(shards))
+      add('cache', name + suffix, name, zones, cacheSizes[size]!.price * zones.length)
+  }
   if (broker !== undefined) {
     const zones = broker.zones ?? [broker.zone!]
     add('broker', 'broker', 'broker', zones, prices.broker * zones.length)

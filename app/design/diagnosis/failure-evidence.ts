@@ -122,8 +122,10 @@ export const getCommitTable = (commit: string): string => /\w+/.exec(commit)![0]
 /** Returns the first write of a statement, or else its first read or its first word. */
 export function summarizeStatement({ input }: Step): { verb: string; table: string } {
   const [, verb = '', table = ''] =
-    /\b(insert(?= into)|delete(?= from)|(?<!for )update)(?: into| from)? (\w+)/i.exec(input) ??
-    /\b(select)\b.*?\bfrom (\w+)/is.exec(input) ??
+    /\b(insert(?= into)|delete(?= from)|(?<!for )update)(?: into| from)? (?:"[\w-]+"\.)?(\w+)/i.exec(
+      input,
+    ) ??
+    /\b(select)\b.*?\bfrom (?:"[\w-]+"\.)?(\w+)/is.exec(input) ??
     /(\w+)/.exec(input) ??
     []
   return { verb: verb.toLowerCase(), table }

@@ -308,11 +308,12 @@ export const observeMissedPush: Rule = (evidence) => {
 /** An eviction loses data only if the cache is where a table is stored. */
 export const observeEviction: Rule = (evidence) => {
   const { run, trace, harmEvent, routes, drawn } = evidence
-  const name = findFullCache(
+  const full = findFullCache(
     run.report.series,
     run.design.system,
     trace.time(harmEvent) / 1000,
   )?.cache
+  const name = run.design.system.machines.find((machine) => machine.name === full)?.declaredAs
   if (name === undefined || (drawn && !routes.some(({ store }) => store?.name === name))) return
   return {
     ...followSubject(evidence),

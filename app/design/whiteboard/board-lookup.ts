@@ -32,6 +32,30 @@ export function findStore(
   return isObjectStore ? { kind: 'objectStore', name: 'objectStore' } : null
 }
 
+export const ownsTables = ({ tables }: Board, service: string): boolean =>
+  Object.values(tables).some(({ at }) => at === service)
+
+/**
+ * Returns the service whose tables a service queries directly. A service without tables shares
+ * those in the database that it names, unless either service has shards.
+ */
+export function findTableOwner(board: Board, service: string): string | undefined {
+  if (ownsTables(board, service)) return service
+  const { services } = board.system
+  const { database, shards } = getOwn(services, service) ?? {}
+  if (database === undefined || shards !== undefined) return undefined
+  return Object.keys(services).find(
+    (name) =>
+      services[name]!.database === database && !services[name]!.shards && ownsTables(board, name),
+  )
+}
+
+/** Returns the other services that query the tables of `owner` directly. */
+export const listSharingServices = (board: Board, owner: string): string[] =>
+  Object.keys(board.system.services).filter(
+    (name) => name !== owner && findTableOwner(board, name) === owner,
+  )
+
 /** Returns the keys by which a service's tables can be sharded. */
 export function listShardKeys(kit: Kit, board: Board, service: string): string[] {
   const tables = kit.tables.filter(({ name }) => board.tables[name]?.at === service)

@@ -8,7 +8,7 @@ import {
   type SystemPart,
 } from '../challenge/edit-system.ts'
 import { objectStoreName } from '../challenge/parse-system.ts'
-import { findStore, getOwn } from './board-lookup.ts'
+import { findStore, findTableOwner, getOwn } from './board-lookup.ts'
 import type { Board, Hop } from './board-types.ts'
 
 function setPath(target: unknown, [key, ...rest]: readonly string[], value: unknown): unknown {
@@ -103,7 +103,11 @@ export function placeTable(board: Board, table: string, machine: SystemPart | nu
   const { system } = board
   const { kind, name } = machine
   const place = (at: string, ...edits: SystemEdit[]) =>
-    setBoardValue(editMachines(board, edits), ['tables', table, 'at'], at)
+    setBoardValue(
+      editMachines(board, edits),
+      ['tables', table, 'at'],
+      findTableOwner(board, at) ?? at,
+    )
   if (kind === 'database') {
     const services = Object.keys(system.services)
     const isIdle = (service: string) =>

@@ -3,7 +3,12 @@
 import { replaceRanges, type SourceReplacement } from '../../model/lab/source-tokens.ts'
 import type { DesignFiles } from '../challenge/challenge-library.ts'
 import { systemFile } from '../challenge/parse-system.ts'
-import { findStep, getOperationCode, selectDeclaration } from './board-lookup.ts'
+import {
+  findStep,
+  getOperationCode,
+  listSharingServices,
+  selectDeclaration,
+} from './board-lookup.ts'
 import type { BoardProblem } from './board-problems.ts'
 import type { Board, BoardPlace, CodeSpan, PartKind, TablePlacement } from './board-types.ts'
 import { listHopStops } from './check-route.ts'
@@ -21,6 +26,7 @@ import { type FunctionPlan, type PlannedFunction, planFunctions } from './plan-f
 import { flattenRoutes, resolveBoard } from './resolve-board.ts'
 import type { ResolvedBoard, ResolvedRoute } from './route-types.ts'
 import { StopWriter } from './stop-writer.ts'
+import { findShardedCacheTable, writeCacheRouter } from './write-cache-shards.ts'
 import { writeCall } from './write-call.ts'
 import {
   writeAfterCommit,
@@ -34,6 +40,7 @@ import {
 import { writeLog, writeOutbox, writeQueue } from './write-message-parts.ts'
 import { writePubSub, writeSocketServer } from './write-push.ts'
 import { writeCache, writeCdn, writeEvict, writeReplica } from './write-read-parts.ts'
+import { qualifyTables, writeGrants } from './write-shared-tables.ts'
 import { supportImports, writeSupport } from './write-support.ts'
 import { writeSystem } from './write-system.ts'
 
@@ -107,6 +114,10 @@ class DesignWriter {
       if (placement && this.#services.has(placement.at))
         this.#emit(placement.at, writeTable(table, placement))
     }
+    for (const owner of this.#services.keys()) {
+      for (const service of listSharingServices(this.#board, owner))
+        this.#emit(owner, writeGrants(owner, service))
+    }
     for (const { name, calls } of this.#resolved.operations) {
       const { text } = this.#copy(getOperationCode(this.#kit, name), system.entry)
       this.#emit(system.entry, { text, places: [{ type: 'operation', operation: name }] })
@@ -115,7 +126,7 @@ class DesignWriter {
     const scheduled = this.#resolved.jobs.filter((job) => hasPart(job, 'timer'))
     for (const route of flattenRoutes(scheduled)) this.#writeRoute(route)
     const pushes = this.#resolved.routes.filter(({ step }) => step.isPush)
-    if (pushes.length > 0) this.#emit(system.entry, writeSocketServer(pushes))
+    if (pushes.length > 0) this.#emit(system.entry, writeSocketServer(this.#board, pushes))
     return this.#link()
   }
 
@@ -134,8 +145,22 @@ class DesignWriter {
     if (hasPart(route, 'cdn')) return
     const step = route.step.name
     const declaration = selectDeclaration(kit, board, step)!
-    const { text, places } = this.#copy(declaration, route.service, plan.get(route)!.at(-1))
-    this.#emit(route.service, { text, places: [{ type: 'step', step }, ...places], isEntry: true })
+    const planned = plan.get(route)!.at(-1)!
+    const own = this.#copy(declaration, route.service, planned)
+    const places: BoardPlace[] = [{ type: 'step', step }, ...own.places]
+    const table = findShardedCacheTable(context)
+    const target = `${step}OnShard`
+    const text = table ? writeCacheRouter(context, table, { name: planned.name, target }) : own.text
+    this.#emit(route.service, { text, places, isEntry: true })
+    if (table === undefined) return
+    // The client of one shard takes the place of the kit's constant.
+    const parameters = [
+      declaration.signature!.parameters[0]!,
+      `${table.name}Cache: RedisClientType`,
+    ]
+    const signature = { ...declaration.signature!, parameters }
+    const onShard = this.#copy({ ...declaration, name: target, signature }, route.service)
+    this.#emit(route.service, { ...onShard, places })
   }
 
   /** Copies code of the kit. A step that gets no transaction uses `db` instead of `tx`. */
@@ -153,7 +178,7 @@ class DesignWriter {
       else if (txArgument && !(hasTx && this.#plan.get(route)![0]!.takesTx))
         edits.push({ ...txArgument, text: '' })
     }
-    let code = replaceRanges(declaration.code, edits)
+    let code = qualifyTables(this.#board, service, replaceRanges(declaration.code, edits))
     if (signature !== undefined) {
       const parameters = signature.parameters.slice(0, hasTx ? undefined : 1)
       code = formatFunction(planned?.name ?? name, { ...signature, parameters }, code)

@@ -30,11 +30,13 @@ const service = optional({
   shards: count,
 })
 
+const cache = optional({ size: z.enum(Object.keys(cacheSizes)), standby: name, shards: count })
+
 const system = optional({
   databases: byName(
     z.strictObject({ zone: name, standby: name.optional(), readReplicas: names.optional() }),
   ),
-  caches: byName(z.strictObject({ zone: name, size: z.enum(Object.keys(cacheSizes)).optional() })),
+  caches: byName(z.strictObject({ zone: name, ...cache.shape })),
   broker: optional({ zone: name, zones: names }),
   logs: byName(z.strictObject({ partitions: count })),
   objectStore: optional({ cdn: z.boolean() }),

@@ -1,6 +1,13 @@
 /** Follows each operation through a board. This also works for an unfinished or invalid board. */
 import { hasPart, type SystemPart } from '../challenge/edit-system.ts'
-import { findStep, findStore, getOperationCode, getOwn, selectDeclaration } from './board-lookup.ts'
+import {
+  findStep,
+  findStore,
+  findTableOwner,
+  getOperationCode,
+  getOwn,
+  selectDeclaration,
+} from './board-lookup.ts'
 import type { Board, Hop } from './board-types.ts'
 import { checkBoard } from './check-board.ts'
 import type { Kit, KitDeclaration, KitStep } from './kit-types.ts'
@@ -134,7 +141,8 @@ class RouteResolver {
     const boundary = hops.findLastIndex(([, { part }]) => !partCatalog[part].isAtDatabase) + 1
     hops.slice(0, boundary).forEach(addHop)
     if (store?.kind === 'database') {
-      const to = places[0]!
+      const owner = places[0]!
+      const to = findTableOwner(this.#board, position.service) === owner ? position.service : owner
       const shards = this.#selectShards(step, to)
       const isLocal = to === position.service
       if (!isLocal || shards !== null) stops.push({ type: 'call', ...position, to, shards })

@@ -58,7 +58,7 @@ function writeShardedCall(writer: StopWriter<CallStop>): void {
   }
 }
 
-function writeGather({ resultType, merge }: KitStep): string[] {
+export function writeGather({ resultType, merge }: KitStep): string[] {
   if (resultType === 'void') return ['await Promise.all(calls)']
   if (merge === undefined) return ['return (await Promise.all(calls)).flat()']
   const [first, second] = merge.order === 'descending' ? 'ba' : 'ab'

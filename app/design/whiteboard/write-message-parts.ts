@@ -1,5 +1,5 @@
 /** The code of the parts that store work durably and deliver it at least once. */
-import { capitalize, separateWords } from './code-snippets.ts'
+import { capitalize, formatList, indent, separateWords } from './code-snippets.ts'
 import { noPartitionKey } from './part-catalog.ts'
 import type { RouteStop } from './route-types.ts'
 import type { StopWriter } from './stop-writer.ts'
@@ -21,6 +21,7 @@ export function writeOutbox(writer: StopWriter): void {
   writer.addTable(table, [
     'id bigserial primary key',
     'items jsonb not null',
+    'attempts int not null default 0',
     "leased_until timestamptz not null default '-infinity'",
   ])
   const commit = own.takesTx ? "with the caller's transaction" : 'by itself'
@@ -29,23 +30,31 @@ export function writeOutbox(writer: StopWriter): void {
     `await ${own.takesTx ? 'tx' : 'db'}.query(sql, [JSON.stringify(items)])`,
   ])
   const comment = `Delivers each row separately and at least once. The lease keeps other instances
-    from sending the same rows. After a failure, it expires, and the row is sent again.`
+    from sending the same rows. After a failure, it expires, and the row is sent again. Each lease
+    is longer than the last. After its last attempt, a row stays in the table as a dead letter.`
   writer.addCode(comment, [
     `async function ${relay}(): Promise<void> {`,
-    `  const { rows } = await db.query<{ id: number; items: ${step.inputType} }>(`,
+    `  const { rows } = await db.query<{ id: number; items: ${step.inputType}; attempts: number }>(`,
     `    \`update ${table}`,
-    `     set leased_until = now() + interval '${leaseMs} ms'${writer.mark('leaseMs')}`,
+    '     set attempts = attempts + 1,',
+    `       leased_until = now() + interval '${leaseMs} ms' * least(1.5 ^ attempts, 60)${writer.mark('leaseMs')}`,
     '     where id = any(array(',
-    `       select id from ${table} where leased_until <= now()`,
+    `       select id from ${table}`,
+    '       where leased_until <= now() and attempts < $1',
     `       order by id limit ${limit} for update skip locked))${writer.mark('limit')}`,
-    '     returning id, items`,',
+    '     returning id, items, attempts`,',
+    '    [maxAttempts],',
     '  )',
     '  const delivered: number[] = []',
-    '  const deliveries = rows.map(async ({ id, items }) => {',
-    `    await ${next.name}(items${hasId ? `, \`\${self.service}:\${id}\`` : ''})`,
-    '    delivered.push(id)',
+    '  const deliveries = rows.map(async ({ id, items, attempts }) => {',
+    '    try {',
+    `      await ${next.name}(items${hasId ? `, \`\${self.service}:\${id}\`` : ''})`,
+    '      delivered.push(id)',
+    '    } catch (error) {',
+    `      log(\`Attempt \${attempts} of outbox row \${id} failed. \${error}\`)`,
+    '    }',
     '  })',
-    '  await Promise.all(deliveries.map((sent) => sent.catch(logError)))',
+    '  await Promise.all(deliveries)',
     '  if (delivered.length === 0) return',
     `  await db.query('delete from ${table} where id = any($1)', [delivered])`,
     '}',
@@ -73,8 +82,8 @@ export function writeQueue(writer: StopWriter): void {
     `await enqueue('${queue}', items, ${formatOptions(writer)})`,
   ])
   const comment = `A job is acknowledged when its handler returns. After an error or a crash, the
-    broker delivers it again.`
-  const start = `consume('${queue}', { concurrency: ${hop.concurrency} }, ${handler})`
+    broker delivers it again. After the last attempt, the job moves to ${queue}.dead.`
+  const start = `consume('${queue}', { concurrency: ${hop.concurrency}, maxAttempts }, ${handler})`
   writer.addCode(comment, [start + writer.mark('concurrency') + writer.mark('service')], to)
   writeConsumer(writer, handler)
 }
@@ -103,8 +112,9 @@ export function writeLog(writer: StopWriter): void {
     )
   }
   const comment = `The instances divide the partitions, and each handles one record at a time.
-    After an error or a crash, a record is delivered again.`
-  const start = `subscribe('${hop.log}', { group: '${to}', from: 'start' }, ${handler})`
+    After an error or a crash, a record is delivered again. After the last attempt, it moves to a
+    dead-letter queue, and the later records of its partition continue without it.`
+  const start = `subscribe('${hop.log}', { group: '${to}', from: 'start', maxAttempts }, ${handler})`
   writer.addCode(comment, [start + writer.mark('service')], to)
   writeConsumer(writer, handler)
 }
@@ -112,10 +122,24 @@ export function writeLog(writer: StopWriter): void {
 function writeConsumer(writer: StopWriter, name: string): void {
   const { step, stop, next } = writer
   const mark = writer.mark('onDuplicate')
-  const start = `async function ${name}(items: ${step.inputType}`
+  const parameters = [`items: ${step.inputType}`, 'message: Message']
+  function define(comment: string, work: string[]): void {
+    const lines = [
+      formatList(`async function ${name}(`, parameters, ') {'),
+      '  try {',
+      ...work.map(indent),
+      '  } catch (error) {',
+      '    await backOff(message, error)',
+      '    throw error',
+      '  }',
+      '}',
+    ]
+    writer.addCode(comment, lines, stop.to)
+  }
   if (stop.hop.onDuplicate === 'apply') {
-    const lines = [`${start}) {`, `  await ${next.name}(items)${mark}`, '}']
-    writer.addCode('Every delivery is processed, including a repeated one.', lines, stop.to)
+    define('Every delivery is processed, including a repeated one.', [
+      `  await ${next.name}(items)${mark}`,
+    ])
     return
   }
   const usesOffsets = stop.hop.part === 'log' && !carriesRowId(writer, stop)
@@ -137,19 +161,13 @@ function writeConsumer(writer: StopWriter, name: string): void {
         '      [message.id],',
       ]
   const lines = [
-    `${start}, message: Message) {`,
     `  await ${selectTransaction(writer)}(async (tx) => {`,
     '    const { rowCount } = await tx.query(',
     ...insert,
     '    )',
     `    if (rowCount > 0) await ${next.name}(items, tx)${mark}`,
     '  })',
-    '}',
   ]
   const subject = usesOffsets ? 'The offset' : "The message's ID"
-  writer.addCode(
-    `${subject} commits with the work, so a repeated delivery is skipped.`,
-    lines,
-    stop.to,
-  )
+  define(`${subject} commits with the work, so a repeated delivery is skipped.`, lines)
 }

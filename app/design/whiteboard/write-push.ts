@@ -1,9 +1,19 @@
 /** The code that holds the connections of devices, and that reaches them from another instance. */
+import type { Board } from './board-types.ts'
 import { listHopStops } from './check-route.ts'
-import { addComment, capitalize, joinLines, type Snippet, separateWords } from './code-snippets.ts'
+import {
+  addComment,
+  capitalize,
+  formatList,
+  indent,
+  joinLines,
+  type Snippet,
+  separateWords,
+} from './code-snippets.ts'
 import { getNamePrefix } from './plan-functions.ts'
 import type { ResolvedRoute } from './route-types.ts'
 import type { StopWriter } from './stop-writer.ts'
+import { formatCacheClient } from './write-support.ts'
 
 function getNames(prefix: string, isPerUser: boolean) {
   const topic = separateWords(prefix, '-')
@@ -19,21 +29,31 @@ export function writePubSub(writer: StopWriter): void {
   const { hop, to } = writer.stop
   const isPerUser = hop.channels === 'perUser'
   const { publisher, subscriber, listener, channel } = getNames(writer.prefix, isPerUser)
-  const connect = `connectPubSub('redis://${hop.store}')${writer.mark('store')}`
+  const { board } = writer.context
+  const { shards } = board.system.caches![hop.store!]!
+  const sender = formatCacheClient(board, hop.store!, channel, publisher)
+  const clients = shards
+    ? joinLines(
+        `listShards('${hop.store}', ${shards}).map((shard) => {`,
+        `  return connectPubSub(\`redis://\${shard}\`)`,
+        '})',
+      )
+    : `connectPubSub('redis://${hop.store}')`
+  const connect = clients + writer.mark('store')
   writer.addCode('', [`const ${publisher} = ${connect}`])
   if (isPerUser) {
     writer.define('Publishes a copy for each recipient, which only its instances receive.', [
       'const copies = items.flatMap((item) => {',
       '  return item.recipients.map((user) => {',
       '    const text = JSON.stringify([{ ...item, recipients: [user] }])',
-      `    return ${publisher}.publish(${channel}, text)${writer.mark('channels')}`,
+      `    return ${sender}.publish(${channel}, text)${writer.mark('channels')}`,
       '  })',
       '})',
       'await Promise.all(copies)',
     ])
   } else {
     writer.define('Publishes the items once, and every subscribed instance receives them.', [
-      `await ${publisher}.publish(${channel}, JSON.stringify(items))${writer.mark('channels')}`,
+      `await ${sender}.publish(${channel}, JSON.stringify(items))${writer.mark('channels')}`,
     ])
   }
   const mark = writer.mark('onResubscribe')
@@ -41,11 +61,14 @@ export function writePubSub(writer: StopWriter): void {
     published in between.`
   writer.addCode(comment, [`const ${subscriber} = ${connect}${mark}`], to)
   if (hop.onResubscribe === 'sync') {
-    const lines = [
-      `${subscriber}.on('ready', () => {`,
+    const listen = [
+      `${shards ? 'shard' : subscriber}.on('ready', () => {`,
       `  for (const user of connections.keys()) sendToUser(user, { type: 'sync' })${mark}`,
       '})',
     ]
+    const lines = shards
+      ? [`for (const shard of ${subscriber}) {`, ...listen.map(indent), '}']
+      : listen
     writer.addCode('The subscriptions are active again, so the devices can catch up.', lines, to)
   }
   const proceed = `  ${writer.next.name}(JSON.parse(text)).catch(logError)`
@@ -53,14 +76,20 @@ export function writePubSub(writer: StopWriter): void {
 }
 
 /** Returns the server of the entry service, given the routes of all steps that push. */
-export function writeSocketServer(routes: readonly ResolvedRoute[]): Snippet {
+export function writeSocketServer(board: Board, routes: readonly ResolvedRoute[]): Snippet {
   const [subscriptions, cancellations] = [new Set<string>(), new Set<string>()]
   for (const route of routes) {
     for (const stop of listHopStops(route).filter(({ hop }) => hop.part === 'pubsub')) {
       const isPerUser = stop.hop.channels === 'perUser'
       const { subscriber, listener, channel } = getNames(getNamePrefix(route, stop), isPerUser)
-      subscriptions.add(`    await ${subscriber}.subscribe(${channel}, ${listener})`)
-      if (isPerUser) cancellations.add(`    ${subscriber}.unsubscribe(${channel}).catch(logError)`)
+      const client = formatCacheClient(board, stop.hop.store!, channel, subscriber)
+      subscriptions.add(
+        formatList(`    await ${client}.subscribe(`, [channel, listener], ')').replaceAll(
+          '\n',
+          '\n    ',
+        ),
+      )
+      if (isPerUser) cancellations.add(`    ${client}.unsubscribe(${channel}).catch(logError)`)
     }
   }
   const sync = "  socket.send(JSON.stringify({ type: 'sync' }))"

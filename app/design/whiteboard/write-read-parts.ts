@@ -2,10 +2,11 @@
 import { findKeyExpression } from './board-lookup.ts'
 import type { Hop } from './board-types.ts'
 import { listEvictedCaches } from './check-route.ts'
+import { indent } from './code-snippets.ts'
 import type { KitStep } from './kit-types.ts'
 import { inMemory } from './part-catalog.ts'
 import type { StopWriter } from './stop-writer.ts'
-import { getCacheVariable } from './write-support.ts'
+import { formatCacheClient } from './write-support.ts'
 
 /** Returns the template literal that builds a cache's key from the input of `step`. */
 function formatKey(read: string, { key }: Hop, step: KitStep): string {
@@ -21,27 +22,41 @@ export function writeCache(writer: StopWriter): void {
   else writeSharedCache(writer)
 }
 
+/** A write, or a read within a transaction, cannot use the result of another request. */
+function writeMiss(writer: StopWriter, lines: string[]): string[] {
+  const { step, prefix, stop, own } = writer
+  if (step.kind !== 'read' || own.takesTx) return lines
+  const reads = `${prefix}${stop.hop.store === inMemory ? 'Memory' : ''}Misses`
+  writer.addCode('', [`const ${reads} = new Map<string, Promise<${step.resultType}>>()`])
+  return [`return combineMisses(${reads}, key, async () => {`, ...lines.map(indent), '})']
+}
+
 function writeSharedCache(writer: StopWriter): void {
   const { step, stop, context } = writer
   const { hop } = stop
-  const cache = getCacheVariable(context.board, hop.store!)
+  const client = formatCacheClient(context.board, hop.store!, 'key')
+  const isSharded = context.board.system.caches![hop.store!]!.shards !== undefined
+  const cache = isSharded ? 'shard' : client
   const [fallback, outcome] =
     hop.onOutage === 'skip' ? ['.catch(() => null)', 'continues without it'] : ['', 'fails']
   writer.define(`Cache-aside. If the cache is down, the request ${outcome}.`, [
     `const key = ${formatKey(step.name, hop, step)}${writer.mark('key')}`,
+    isSharded && `const shard = ${client}`,
     `const cached = await ${cache}.get(key)${fallback}${writer.mark('onOutage')}`,
     'if (cached !== null) return JSON.parse(cached)',
     '',
-    '// The TTL starts before the read, so a delayed write to',
-    '// the cache cannot extend the life of an old value.',
-    `const expiresAt = Date.now() + ${hop.ttlMs}${writer.mark('ttlMs')}`,
-    `const rows = await ${writer.proceed()}`,
-    'if (rows.length > 0) {',
-    '  const value = JSON.stringify(rows)',
-    "  const expiration = { type: 'PXAT', value: expiresAt } as const",
-    `  ${cache}.set(key, value, { expiration }).catch(logError)${writer.mark('store')}`,
-    '}',
-    'return rows',
+    ...writeMiss(writer, [
+      '// The TTL starts before the read, so a delayed write to',
+      '// the cache cannot extend the life of an old value.',
+      `const expiresAt = Date.now() + ${hop.ttlMs}${writer.mark('ttlMs')}`,
+      `const rows = await ${writer.proceed()}`,
+      'if (rows.length > 0) {',
+      '  const value = JSON.stringify(rows)',
+      "  const expiration = { type: 'PXAT', value: expiresAt } as const",
+      `  ${cache}.set(key, value, { expiration }).catch(logError)${writer.mark('store')}`,
+      '}',
+      'return rows',
+    ]),
   ])
 }
 
@@ -55,20 +70,25 @@ function writeMemoryCache(writer: StopWriter): void {
   ])
   writer.define('An LRU cache. Each instance has its own, and loses it in a crash.', [
     `const key = ${formatKey(step.name, hop, step)}${writer.mark('key')}`,
-    `let entry = ${memory}.get(key)`,
-    'if (entry === undefined || entry.expiresAt <= Date.now()) {',
-    '  // The TTL starts before the read, because the data can',
-    '  // change at any time after that.',
-    `  const expiresAt = Date.now() + ${hop.ttlMs}${writer.mark('ttlMs')}`,
-    `  entry = { rows: await ${writer.proceed()}, expiresAt }`,
-    '}',
+    `const entry = ${memory}.get(key)`,
     `${memory}.delete(key)`,
-    `if (entry.rows.length > 0) ${memory}.set(key, entry)`,
-    `if (${memory}.size > ${hop.maxEntries}) {${writer.mark('maxEntries')}`,
-    `  const [oldest] = ${memory}.keys()`,
-    `  ${memory}.delete(oldest!)`,
+    'if (entry !== undefined && entry.expiresAt > Date.now()) {',
+    `  ${memory}.set(key, entry)`,
+    '  return entry.rows',
     '}',
-    'return entry.rows',
+    '',
+    ...writeMiss(writer, [
+      '// The TTL starts before the read, because the data can',
+      '// change at any time after that.',
+      `const expiresAt = Date.now() + ${hop.ttlMs}${writer.mark('ttlMs')}`,
+      `const rows = await ${writer.proceed()}`,
+      `if (rows.length > 0) ${memory}.set(key, { rows, expiresAt })`,
+      `if (${memory}.size > ${hop.maxEntries}) {${writer.mark('maxEntries')}`,
+      `  const [oldest] = ${memory}.keys()`,
+      `  ${memory}.delete(oldest!)`,
+      '}',
+      'return rows',
+    ]),
   ])
 }
 
@@ -81,7 +101,7 @@ export function writeEvict(writer: StopWriter): void {
     const deletion =
       hop.store === inMemory
         ? `${read}Memory.delete(${key})`
-        : `await ${getCacheVariable(context.board, hop.store!)}.del(${key}).catch(logError)`
+        : `await ${formatCacheClient(context.board, hop.store!, key)}.del(${key}).catch(logError)`
     return `${isEffect ? '  ' : ''}${deletion}${writer.mark('read')}`
   })
   writer.define(`Deletes the cached result of ${read} afterward.`, [
@@ -100,7 +120,8 @@ export function writeReplica(writer: StopWriter): void {
   const comment = `Reads from a replica, and from the primary if the replica
     fails${isLimited ? ' or lags' : ''}. An empty result is
     ${confirms ? 'checked on the primary, because the row may be new' : 'final'}.`
-  const lag = writer.mark('maxLagMs')
+  const [lag, miss] = [writer.mark('maxLagMs'), writer.mark('onMiss')]
+  const read = `${next.name}(input, replica)`
   const query = isLimited
     ? [
         '  async query(sql, params) {',
@@ -114,9 +135,14 @@ export function writeReplica(writer: StopWriter): void {
     'const replica: Queryable = {',
     ...query,
     '}',
-    `const rows = await ${next.name}(input, replica).catch(() => null)`,
-    `if (rows !== null${confirms ? ' && rows.length > 0' : ''}) return rows${writer.mark('onMiss')}`,
-    `return ${writer.proceed()}`,
+    'try {',
+    ...(confirms
+      ? [`  const rows = await ${read}`, `  if (rows.length > 0) return rows${miss}`]
+      : [`  return await ${read}${miss}`]),
+    '} catch (error) {',
+    `  return fallBackToPrimary(error, () => ${writer.proceed()})`,
+    '}',
+    confirms && `return ${writer.proceed()}`,
   ])
 }
 

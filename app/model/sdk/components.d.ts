@@ -20,6 +20,11 @@ export interface CacheSpec {
    * Defaults to one fiftieth of `commandMs`.
    */
   elementMs?: ComponentAmount
+  /**
+   * Gives the cache a standby. If a crash lasts at least this long, the standby takes over with all
+   * keys. A cache that restarts sooner is empty. Defaults to no standby.
+   */
+  failoverMs?: ComponentAmount
 }
 /** The costs of an object store or a CDN. */
 export interface TransferCosts {

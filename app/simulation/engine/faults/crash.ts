@@ -140,6 +140,7 @@ export function crashInstance(
 ): void {
   if (!instance.alive) return
   instance.alive = false
+  instance.crashedUs = sim.now
   const { lane, service, replica } = instance
   const row = sim.record(EventKind.crash, lane, 0, 0, line, sim.span, sim.request, 0)
   sim.payload(because)

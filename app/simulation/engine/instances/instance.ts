@@ -170,6 +170,8 @@ export class ServiceInstance {
   /** Whether the instance is connected to a database. */
   connected = false
   alive = true
+  /** Null unless the instance has crashed. */
+  crashedUs: number | null = null
   /** The time at which the process started, which is the origin of `performance.now()`. */
   startedUs = 0
   /** What the machine's wall clock showed at that time, relative to the start of the run. */

@@ -7,7 +7,7 @@ import { resolveServiceReplicas } from '../service-resources.ts'
 
 const transfer = { requestMs: 0.1, kilobyteMs: 0, latencyMs: 0, kilobytesPerSecond: 50_000 }
 const defaults = {
-  cache: { memoryKb: 1_024, commandMs: 0.1, elementMs: 0 },
+  cache: { memoryKb: 1_024, commandMs: 0.1, elementMs: 0, failoverMs: Infinity },
   'object-store': { ...transfer, latencyMs: 10 },
   cdn: { ...transfer, ttlMs: 60_000, origin: '' },
 }

@@ -1,12 +1,14 @@
 import { useState } from 'react'
 import type { SystemEdit, SystemPart } from '../../../../app/design/challenge/edit-system.ts'
 import { findNameProblem, objectStoreName } from '../../../../app/design/challenge/parse-system.ts'
+import { findTableOwner, ownsTables } from '../../../../app/design/whiteboard/board-lookup.ts'
 import {
   editMachines,
   findFreeName,
   renameMachine,
 } from '../../../../app/design/whiteboard/edit-machines.ts'
 import { Button } from '../../../base/controls/Button.tsx'
+import { Select } from '../../../base/controls/Select.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { HighlightedCode } from '../../../panes/lesson/CodeBlock.tsx'
 import { editBoard } from '../model/board-store.ts'
@@ -52,7 +54,14 @@ export function MachineSettings({ design, machine }: { design: Design; machine: 
       <div className="part-fields">
         <Fields name={name} system={system} isCode={design.mode === 'code'} onChange={change} />
       </div>
-      {design.mode === 'board' && owner && <ShardSettings design={design} service={owner} />}
+      {design.mode === 'board' && owner && (
+        <ShardSettings design={design} service={findTableOwner(design.board, owner) ?? owner} />
+      )}
+      {design.mode === 'board' && kind === 'service' && (
+        <SharedDatabaseField design={design} service={name} />
+      )}
+      {kind === 'cache' && system.caches![name]!.shards && <p>{t('board.cacheShardsHelp')}</p>}
+      {kind === 'cache' && system.caches![name]!.standby && <p>{t('board.cacheStandbyHelp')}</p>}
       {design.mode === 'code' && name !== system.entry && (
         <pre className="part-example">
           <HighlightedCode
@@ -83,6 +92,43 @@ export function MachineSettings({ design, machine }: { design: Design; machine: 
         ))}
       </div>
     </>
+  )
+}
+
+/** Connects a service without tables to the database of another service. */
+function SharedDatabaseField({
+  design: { board },
+  service,
+}: {
+  design: BoardDesign
+  service: string
+}) {
+  const { services, databases = {} } = board.system
+  const none = ':none'
+  const { database = none } = services[service]!
+  const connect = (name: string) =>
+    editMachines(board, [[['services', service, 'database'], name === none ? undefined : name]])
+  const names = Object.keys(databases).filter(
+    (name) => name === database || findTableOwner(connect(name), service),
+  )
+  if (names.length === 0 || ownsTables(board, service)) return null
+  const owner = findTableOwner(board, service)
+  return (
+    <div className="board-sentence">
+      <span>{t('board.shareDatabase')}</span>
+      <Select
+        label={t('board.shareDatabase')}
+        value={database}
+        options={[
+          { value: none, label: t('challenge.none') },
+          ...names.map((value) => ({ value, label: value })),
+        ]}
+        onChange={(value) => editBoard(connect(value))}
+      />
+      <p>
+        {owner ? t('board.sharedHelp', { service, owner }) : t('board.unsharedHelp', { service })}
+      </p>
+    </div>
   )
 }
 

@@ -30,6 +30,12 @@ const withPrice = (label: string, amount: number): string =>
   `${label} (${t('challenge.dollars', { amount })})`
 const listSizeOptions = (sizes: Readonly<Record<string, { price: number }>>) =>
   Object.entries(sizes).map(([value, { price }]) => ({ value, label: withPrice(value, price) }))
+const listCopyOptions = (price: number) => [
+  { value: none, label: t('challenge.none') },
+  ...platform.zones.map((value) => {
+    return { value, label: withPrice(t('challenge.inZones', { count: 1, zones: value }), price) }
+  }),
+]
 
 export const fieldsByKind = {
   service: ServiceFields,
@@ -142,12 +148,6 @@ function DatabaseFields({ name, system, onChange }: FieldsProps) {
   const { zone, standby = none, readReplicas = [] } = system.databases![name]!
   const { database, readReplica } = platform.prices
   const set = (key: string, value: unknown) => onChange([['databases', name, key], value])
-  const listOptions = (price: number) => [
-    { value: none, label: t('challenge.none') },
-    ...platform.zones.map((value) => {
-      return { value, label: withPrice(t('challenge.inZones', { count: 1, zones: value }), price) }
-    }),
-  ]
   const setReplica = (index: number, value: string) => {
     const added = value === none ? [] : [value]
     const zones = [...readReplicas.slice(0, index), ...added, ...readReplicas.slice(index + 1)]
@@ -159,7 +159,7 @@ function DatabaseFields({ name, system, onChange }: FieldsProps) {
       <SelectField
         label={t('challenge.standby')}
         value={standby}
-        options={listOptions(database)}
+        options={listCopyOptions(database)}
         onChange={(value) => set('standby', value === none ? undefined : value)}
       />
       {[...readReplicas, none].map((replica, index) => (
@@ -167,7 +167,7 @@ function DatabaseFields({ name, system, onChange }: FieldsProps) {
           key={index}
           label={t('challenge.readReplica', { index: index + 1 })}
           value={replica}
-          options={listOptions(readReplica)}
+          options={listCopyOptions(readReplica)}
           onChange={(value) => setReplica(index, value)}
         />
       ))}
@@ -203,8 +203,8 @@ function ZoneField({ zone, onChange }: { zone: string; onChange: (zone: string) 
 }
 
 function CacheFields({ name, system, onChange }: FieldsProps) {
-  const { zone, size = 'small' } = system.caches![name]!
-  const set = (key: string, value: string) => onChange([['caches', name, key], value])
+  const { zone, size = 'small', standby = none, shards = 1 } = system.caches![name]!
+  const set = (key: string, value: unknown) => onChange([['caches', name, key], value])
   return (
     <>
       <ZoneField zone={zone} onChange={(value) => set('zone', value)} />
@@ -213,6 +213,21 @@ function CacheFields({ name, system, onChange }: FieldsProps) {
         value={size}
         options={listSizeOptions(platform.cacheSizes)}
         onChange={(value) => set('size', value)}
+      />
+      <SelectField
+        label={t('challenge.shards')}
+        value={String(shards)}
+        options={[
+          { value: '1', label: t('challenge.none') },
+          ...countOptions.slice(1, platform.limits.caches),
+        ]}
+        onChange={(value) => set('shards', value === '1' ? undefined : Number(value))}
+      />
+      <SelectField
+        label={t('challenge.standby')}
+        value={standby}
+        options={listCopyOptions(platform.cacheSizes[size]!.price * shards)}
+        onChange={(value) => set('standby', value === none ? undefined : value)}
       />
     </>
   )

@@ -1,5 +1,9 @@
 /** The edits that combine several changes to a board. */
-import { findStore, getOwn } from '../../../../app/design/whiteboard/board-lookup.ts'
+import {
+  findStore,
+  getOwn,
+  listSharingServices,
+} from '../../../../app/design/whiteboard/board-lookup.ts'
 import type { Board } from '../../../../app/design/whiteboard/board-types.ts'
 import {
   editMachines,
@@ -64,6 +68,12 @@ export function setShards(
   key = getOwn(board.shardKeys, service),
 ): Board {
   const { system } = board
+  // Only the service of a shard can query it.
+  const [sharing] = count > 1 ? listSharingServices(board, service) : []
+  if (sharing !== undefined) {
+    const separated = editMachines(board, [[['services', sharing, 'database'], undefined]])
+    return setShards(separated, service, count, key)
+  }
   if (service === system.entry && count > 1) {
     const owner = findFreeName(system, 'store')
     const { size: _, ...settings } = system.services[service]!

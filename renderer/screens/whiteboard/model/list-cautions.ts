@@ -53,7 +53,8 @@ function listScans({ kit, board }: BoardDesign, table: KitTable, steps: string[]
 }
 
 /** These apply from the first stage in which every machine crashes. */
-function listOutageCautions({ spec, system, machines }: Design, stage: number): string[] {
+function listOutageCautions(design: Design, stage: number): string[] {
+  const { spec, system, machines } = design
   const faults = listStageTrials(spec, stage).flatMap((id) => spec.trials[id]!.faults ?? [])
   if (!faults.includes('each-machine')) return []
   const single = Object.entries(system.databases ?? {}).flatMap(([name, { standby }]) =>
@@ -64,6 +65,20 @@ function listOutageCautions({ spec, system, machines }: Design, stage: number): 
   const cautions: string[] = []
   if (single.length > 0)
     cautions.push(t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }))
+  for (const [name, { standby }] of Object.entries(system.caches ?? {})) {
+    if (!standby && design.mode === 'board' && requiresCache(design, name))
+      cautions.push(t('board.cautionCacheStandby', { name }))
+  }
   if (zone && !otherZone) cautions.push(t('board.cautionZone', { zone }))
   return cautions
 }
+
+/** A request can skip a cache of results, but not one that stores a table or carries pushes. */
+const requiresCache = ({ routes }: BoardDesign, name: string): boolean =>
+  routes.some(
+    ({ store, stops }) =>
+      (store?.kind === 'cache' && store.name === name) ||
+      stops.some(
+        (stop) => stop.type === 'hop' && stop.hop.part === 'pubsub' && stop.hop.store === name,
+      ),
+  )

@@ -1,5 +1,5 @@
 /** The server of a shared cache. It executes one command at a time and wakes blocked clients. */
-import type { RpcCall } from '../../../engine/instances/instance.ts'
+import type { Replica, RpcCall, ServiceInstance } from '../../../engine/instances/instance.ts'
 import type { ConnectionEnd } from '../../../engine/network/connection-types.ts'
 import { pushOverConnection } from '../../../engine/rpc/connection-calls.ts'
 import { ScheduledActionCode } from '../../../engine/scheduler/event-action-codes.ts'
@@ -30,6 +30,24 @@ interface Client {
 const countCommands = ({ method, payload }: RpcCall): number =>
   method === transactionMethod && Array.isArray(payload) ? payload.length : 1
 
+/** The keys of each standby, and the instance that it follows. */
+const standbys = new WeakMap<Replica, { primary: ServiceInstance; keys: Keyspace }>()
+
+/** As in Redis, a primary that restarts before the failover also empties its standby. */
+function openKeyspace(
+  { sim, instance, warn }: ComponentHost,
+  { memoryKb, failoverMs }: ComponentConfig<'cache'>,
+): Keyspace {
+  const standby = standbys.get(instance.replica)
+  const downUs = sim.now - (standby?.primary.crashedUs ?? sim.now)
+  const keys =
+    standby && downUs >= failoverMs * 1000
+      ? standby.keys
+      : new Keyspace(memoryKb * 1000, instance.random, warn)
+  if (Number.isFinite(failoverMs)) standbys.set(instance.replica, { primary: instance, keys })
+  return keys
+}
+
 class CacheServer {
   readonly #host: ComponentHost
   readonly #config: ComponentConfig<'cache'>
@@ -52,7 +70,7 @@ class CacheServer {
     const drawSeed = () => random.below(2 ** 30)
     this.#host = host
     this.#config = config
-    this.#db = new Keyspace(config.memoryKb * 1000, random, host.warn)
+    this.#db = openKeyspace(host, config)
     this.#executor = new CommandExecutor(this.#db, { ...getHostFunctions(), drawSeed })
     this.#output = new OutputBuffer(host)
     this.#recordMemory()
