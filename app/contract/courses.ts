@@ -20,6 +20,8 @@ export const courseSummarySchema = createTitledObjectSchema('CourseSummary', {
       readSections: z.array(z.string()),
     }),
   ),
+  /** The lessons, their sections, and the guides of the chapters that are completely read. */
+  taught: z.array(z.object({ subject: z.string(), section: z.string().optional() })).optional(),
   /** The section that the learner viewed last. */
   position: z.object(place).nullable(),
 })

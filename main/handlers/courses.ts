@@ -33,9 +33,18 @@ function summarizeCourse(
       .filter((note) => read.some(({ section }) => section === note))
     return { id, title, sections: notes.length, read: readSections.length, readSections }
   }
+  const own = chapters.filter((chapter) => chapter.course === course)
+  const summaries = own.map(summarizeChapter)
+  const taught = own
+    .flatMap(({ notes }, index) => (summaries[index]!.read === notes.length ? notes : []))
+    .flatMap(({ lesson, guide }) => {
+      const [subject, section] = [lesson?.lab ?? guide?.guide, (lesson ?? guide)?.section]
+      return subject === undefined ? [] : { subject, ...(section && { section }) }
+    })
   return {
     id: course,
-    chapters: chapters.filter((chapter) => chapter.course === course).map(summarizeChapter),
+    chapters: summaries,
+    ...(taught.length > 0 && { taught }),
     position: last ? { chapter: last.chapter, section: last.section, at: last.at } : null,
   }
 }

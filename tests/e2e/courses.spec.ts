@@ -27,7 +27,7 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await expect(selected).toContainText('handler')
 
   await show('Code')
-  await expect(stage.locator('.monaco-editor.focused')).toContainText('startedMs')
+  await stage.locator('.view-line', { hasText: /const\sstartedMs/ }).click()
   await page.keyboard.press('End')
   await page.keyboard.insertText(' - 50')
   await page.keyboard.press('ControlOrMeta+Enter')
@@ -60,8 +60,50 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await page.getByRole('dialog').getByRole('combobox').fill('riders join paid drivers')
   await page.getByRole('option', { name: /Clarifying questions/ }).click()
   await expect(stage).toContainText('Which five questions')
-  // This worksheet has an option J, which must not take the key from the notes.
+  // This worksheet has ten options, which must not take the key from the notes.
   await note.focus()
   await page.keyboard.press('j')
   await expect(note).toContainText('Why requirements matter')
+})
+
+test('opens the lines and the request of a note, and applies and undoes its edit', async ({
+  orrery,
+}) => {
+  const page = await orrery.open(
+    '#/courses/large-scale-systems/reliability?section=circuit-breakers',
+  )
+  const note = page.locator('.course-note.current')
+  const getButton = (name: string) =>
+    page.locator('.course-stage').getByRole('button', { name, exact: true })
+  const apply = note.getByRole('button', { name: 'Apply and run' })
+  const undo = note.getByRole('button', { name: 'Undo the edit' })
+  const editor = page.locator('.monaco-editor').first()
+  await getButton('Trace').click()
+  await expect(page.locator('.trace-line[aria-current]')).toContainText("transitionTo('open')")
+  await apply.click()
+  await expect(editor).toContainText('>= 500')
+  await expect(page.locator('.changed-totals')).toContainText('Calls that timed out')
+  await undo.click()
+  await expect(getButton('Reset')).toBeDisabled()
+
+  // Reading on keeps the tab, and undoes an edit that the learner has not added to.
+  await apply.click()
+  await expect(page.locator('.changed-totals')).toBeVisible()
+  await page.keyboard.press('j')
+  await expect(note).toContainText('Dead-letter queues')
+  await expect(editor).not.toContainText('recordFailure')
+  await expect(getButton('Code')).toHaveAttribute('aria-pressed', 'true')
+  await page.keyboard.press('Shift+J')
+  await expect(editor).toContainText('>= this.options.failureThreshold')
+
+  await apply.click()
+  await expect(page.locator('.changed-totals')).toBeVisible()
+  await page.locator('.view-line', { hasText: /\[1\]\sConsecutive/ }).click()
+  await page.keyboard.press('End')
+  await page.keyboard.insertText(' (mine)')
+  await undo.click()
+  await expect(editor).toContainText('>= this.options.failureThreshold')
+  await expect(editor).toContainText('(mine)')
+  await getButton('Open in Explore').click()
+  await expect(page).toHaveURL(/#circuit-breaker\?.*scenario=outage/)
 })

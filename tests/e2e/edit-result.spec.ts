@@ -17,7 +17,7 @@ test('an edit shows its effect, or says that it has none', async ({ orrery }) =>
   }
   await expect(caption).not.toBeEmpty()
   await press('Code')
-  await expect(page.locator('.monaco-editor.focused')).toBeVisible()
+  await expect(page.locator('.mark-subject').first()).toBeVisible()
   await press('Show the figure instead')
   const written = await caption.innerText()
 

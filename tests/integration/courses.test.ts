@@ -4,6 +4,7 @@ import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { createApiClient } from '../../app/contract/client.ts'
 import { connectInMemory } from '../../app/contract/memory-transport.ts'
+import { selectScheduledCards } from '../../app/progress/study/study-progress.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 
@@ -47,4 +48,18 @@ test('an import combines the sections that were read and keeps the later positio
     position: { section: 'key-terms' },
   })
   await expect(target.openCourse({ course: 'cooking' })).rejects.toThrow('no course named cooking')
+})
+
+test('schedules the cards of a chapter when its last note has been read', async () => {
+  const app = openApp()
+  const { chapters } = await app.openCourse({ course: 'database-patterns' })
+  const [{ cards }, { labs }] = [await app.study(), await app.catalogue()]
+  let scheduled: string[] = []
+  for (const { id } of chapters[0]!.notes) {
+    expect(scheduled).toEqual([])
+    const course = await app.saveCourseRecord(createRecord('read', id, 1))
+    scheduled = selectScheduledCards(cards, [], labs, {}, [], [course]).map(({ lab }) => lab)
+  }
+  expect(scheduled).toContain('cqrs')
+  expect(scheduled).not.toContain('retry')
 })

@@ -15,6 +15,7 @@ import { resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
 import { courses } from '../../patterns/courses.ts'
 import { parseMermaidDiagram } from '../../renderer/panes/lesson/diagram/parse.ts'
+import { parseMessageSequence } from '../../renderer/panes/lesson/diagram/parse-sequence.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { readLabCharts } from '../../workers/verify-course-notes.ts'
@@ -39,7 +40,10 @@ function* findProblems(note: CourseNote): Generator<string> {
   if (
     blocks.some(
       (block) =>
-        block.kind === 'code' && block.language === 'mermaid' && !parseMermaidDiagram(block.text),
+        block.kind === 'code' &&
+        block.language.startsWith('mermaid') &&
+        !parseMessageSequence(block.text) &&
+        !parseMermaidDiagram(block.text),
     )
   )
     yield 'The diagram cannot be drawn.'

@@ -1,5 +1,6 @@
 /** Determines which labs the learner has worked through and which cards are scheduled. */
 import type { LabSummary } from '../../contract/api.ts'
+import type { CourseSummary } from '../../contract/courses.ts'
 import type { GuideSummary } from '../../contract/guides.ts'
 import type { StudyCard } from '../../contract/study.ts'
 import { type FlashcardReview, getStudyCardKey } from './spaced-repetition.ts'
@@ -31,8 +32,8 @@ export function findWorkedThroughLabs(
 
 /**
  * Returns the cards that can become due: those whose section has been read, custom cards, and cards
- * that have been reviewed. The core of a lab that is worked through counts as read. A card whose
- * lab no longer exists cannot be shown.
+ * that have been reviewed. The core of a lab that is worked through counts as read, and so does
+ * what a finished chapter of a course links to. A card whose lab no longer exists cannot be shown.
  */
 export function selectScheduledCards(
   cards: readonly StudyCard[],
@@ -40,13 +41,23 @@ export function selectScheduledCards(
   labs: readonly LabSummary[],
   marks: WorkedThroughMarks,
   guides: readonly GuideSummary[] = [],
+  courses: readonly CourseSummary[] = [],
 ): readonly StudyCard[] {
   const existing = new Set([...labs.map(({ id }) => id), ...guides.map(({ lab }) => lab)])
   const doneGuides = guides.filter(({ isDone }) => isDone).map(({ lab }) => lab)
   const workedThrough = new Set([...findWorkedThroughLabs(labs, marks), ...doneGuides])
   const reviewed = new Set(reviews.map(getStudyCardKey))
+  const inCourses = new Set(
+    courses
+      .flatMap(({ taught = [] }) => taught)
+      .flatMap(({ subject, section = coreEndSection }) => {
+        const lab = guides.find(({ id }) => id === subject)?.lab ?? subject
+        return [getSectionMarkKey(lab, coreEndSection), getSectionMarkKey(lab, section)]
+      }),
+  )
   const isTaught = ({ lab, section }: StudyCard): boolean =>
     marks[getSectionMarkKey(lab, section ?? coreEndSection)] === true ||
+    inCourses.has(getSectionMarkKey(lab, section ?? coreEndSection)) ||
     (section === undefined && workedThrough.has(lab))
   return cards.filter(
     (card) =>

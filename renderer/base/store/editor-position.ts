@@ -2,6 +2,7 @@
 
 import { createStore } from '../../create-store.ts'
 import { showLabFile, showVariant } from './displayed-code.ts'
+import type { LineRange } from './lab-layout.ts'
 import { showWindowView } from './window-view.ts'
 
 export interface EditorPositionState {
@@ -15,6 +16,8 @@ export interface EditorPositionState {
     readonly line: number
     readonly focus: boolean
     readonly keepsCaret?: boolean
+    /** The lines to center, if there are more than the cursor's. */
+    readonly range?: LineRange
   } | null
   /** True until the editor has taken the focus that another pane asked it to take. */
   wantsFocus: boolean
@@ -39,11 +42,12 @@ export function focusCodeEditor(): void {
 
 /** Reveals a line of a file, switching to `variant` if it is specified. */
 export function revealSourceLocation(
-  location: { variant?: string; file: string; line: number },
+  location: { variant?: string; file: string; line: number; range?: LineRange | undefined },
   focus = false,
 ): void {
   if (location.variant) showVariant(location.variant)
   showLabFile(location.file)
   showWindowView('code')
-  editorPositionStore.set({ revealRequest: { file: location.file, line: location.line, focus } })
+  const { file, line, range } = location
+  editorPositionStore.set({ revealRequest: { file, line, focus, ...(range && { range }) } })
 }

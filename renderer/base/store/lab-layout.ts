@@ -6,12 +6,21 @@ import { createStore } from '../../create-store.ts'
 export const labLayoutIds = ['read', 'solve', 'explore', 'cards'] as const
 export type LabLayoutId = (typeof labLayoutIds)[number]
 
+export interface LineRange {
+  readonly first: number
+  readonly last: number
+}
+
 /** A place in the lab's code. */
 export interface CodeExcerptTarget {
   /** The path relative to the lab, such as `naive/lib/rate-limiter.ts`. */
   readonly file: string
   readonly line: number
   readonly suggestion?: SuggestedEdit
+  /** The lines that a course note is about. */
+  readonly highlight?: LineRange
+  /** The changes that the result lists first. */
+  readonly expected?: readonly string[] | undefined
 }
 
 export const labLayoutStore = createStore<{

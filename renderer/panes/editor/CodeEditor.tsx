@@ -57,6 +57,7 @@ function useRevealRequest(view: MonacoCodeView | null, file: string): void {
   useEffect(() => {
     if (!view || revealRequest?.file !== file) return
     view.reveal(revealRequest.line, revealRequest.focus, revealRequest.keepsCaret)
+    if (revealRequest.range) view.center(revealRequest.range.first, revealRequest.range.last)
     // The request must not move the cursor again when the user returns to this file.
     editorPositionStore.set({ revealRequest: null })
   }, [view, revealRequest, file])

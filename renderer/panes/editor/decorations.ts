@@ -25,6 +25,7 @@ export interface EditorLineMark {
     | 'executing'
     | 'ran'
     | 'changed'
+    | 'subject'
     | 'step'
     | 'value'
     | 'count'

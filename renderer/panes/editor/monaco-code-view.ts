@@ -120,6 +120,10 @@ export class MonacoCodeView {
     this.#editor.revealLineInCenterIfOutsideViewport(lineNumber)
   }
 
+  center(firstLine: number, lastLine: number): void {
+    this.#editor.revealLinesInCenter(firstLine, lastLine)
+  }
+
   /** Formats the file if it is editable. */
   format(): void {
     void this.#editor.getAction('editor.action.formatDocument')?.run()
@@ -252,6 +256,12 @@ export function toMonacoDecorations({
   if (kind === 'changed')
     return toDecorations({ isWholeLine: true, marginClassName: 'mark-changed' })
   if (kind === 'count') return []
+  if (kind === 'subject')
+    return toDecorations({
+      isWholeLine: true,
+      className: 'mark-subject',
+      marginClassName: 'mark-subject',
+    })
   if (kind === 'step')
     return toDecorations({
       isWholeLine: true,

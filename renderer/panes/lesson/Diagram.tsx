@@ -8,11 +8,13 @@ import {
   type PositionedDiagramNode,
 } from './diagram/layout.ts'
 import { parseMermaidDiagram } from './diagram/parse.ts'
+import { parseMessageSequence } from './diagram/parse-sequence.ts'
+import { SequenceDrawing } from './SequenceDrawing.tsx'
 
 /** At a smaller scale, the 11.5 px labels would be hard to read. */
 const minScale = 0.96
 
-/** Renders a static Mermaid flowchart or state diagram. Unsupported source is shown as code. */
+/** Renders a Mermaid flowchart, state diagram, or sequence. Unsupported source is shown as code. */
 export function MermaidDiagram(props: { source: string; widthPx?: number }) {
   const { source, widthPx = narrowLessonColumnWidthPx } = props
   const graph = useMemo(() => {
@@ -23,6 +25,8 @@ export function MermaidDiagram(props: { source: string; widthPx?: number }) {
   // A wide diagram scrolls, so it must be focusable.
   const isWide = graph !== null && graph.width > widthPx
   if (!graph) {
+    const sequence = parseMessageSequence(source)
+    if (sequence) return <SequenceDrawing {...sequence} />
     return (
       <pre>
         <code>{source}</code>

@@ -132,7 +132,7 @@ function renderBlock(block: MarkdownBlock, context: LessonContext): ReactNode {
         return context.excerpt(block.excerpt, block.text, block.suggestion)
       if (canHighlight(block.language))
         return <CodeBlock text={block.text} language={block.language} />
-      return block.language === 'mermaid' ? (
+      return block.language.startsWith('mermaid') ? (
         <LazyDiagram source={block.text} />
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard

@@ -112,7 +112,7 @@ function createLinkedCardController(
   const target = last.run && resolveRunReference(last.run, lab)
   return {
     showQuestion: (isCovered, chosen) =>
-      seekToLessonRunAnchor({ eventLinks }, isCovered ? { eventLinks } : null, lab, chosen),
+      void seekToLessonRunAnchor({ eventLinks }, isCovered ? { eventLinks } : null, lab, chosen),
     showAnswer: () => {
       if (target === null || typeof target === 'string') return
       void withLessonRunForAnswer(target, lab, (run) =>

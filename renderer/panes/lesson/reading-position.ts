@@ -272,14 +272,21 @@ function showMoment(at: number, chosen?: EventLink, cause?: SeekCause): void {
   const isInMoment = chosen === undefined || moment?.eventLinks.includes(chosen)
   if (moment === undefined || !isInMoment) {
     if (chosen !== undefined)
-      seekToLessonRunAnchor({ eventLinks: [chosen] }, null, lab, chosen, cause)
+      void seekToLessonRunAnchor({ eventLinks: [chosen] }, null, lab, chosen, cause)
     return
   }
   coveredQuestion = findUpcomingQuestion(moments, at, (question) =>
     isQuestionUnanswered(lab.id, question),
   )
-  if (chosen !== undefined) seekToLessonRunAnchor(moment, coveredQuestion, lab, chosen, cause)
-  else seekToLessonRunAnchor(moment, coveredQuestion, lab, findQuestionLink(moment, lab), 'reading')
+  if (chosen !== undefined) void seekToLessonRunAnchor(moment, coveredQuestion, lab, chosen, cause)
+  else
+    void seekToLessonRunAnchor(
+      moment,
+      coveredQuestion,
+      lab,
+      findQuestionLink(moment, lab),
+      'reading',
+    )
 }
 
 /** In Read, a question shows the last event before its outcome, or the outcome once answered. */

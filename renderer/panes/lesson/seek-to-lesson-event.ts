@@ -96,17 +96,17 @@ export type SeekCause = 'reading' | 'link' | 'slider'
  * Seeks to `chosen`, or to the moment's first event that occurs. Events that would answer the
  * question `ahead` stay hidden.
  */
-export function seekToLessonRunAnchor(
+export async function seekToLessonRunAnchor(
   moment: MomentLinks,
   ahead: MomentLinks | null,
   lab: LabDescription,
   chosen?: EventLink,
   cause: SeekCause = chosen === undefined ? 'reading' : 'link',
-): void {
+): Promise<void> {
   if (pendingAnswers > 0 && cause === 'reading') return
   const target = resolveLessonRun(moment.eventLinks[0]?.run ?? null, lab)
   if (target === null) return
-  void withLessonRun(target, lab, (run) => {
+  await withLessonRun(target, lab, (run) => {
     const candidates = [...(chosen ? [chosen] : []), ...(cause === 'link' ? [] : moment.eventLinks)]
     const shown = candidates.find((link) => typeof findEventLinkRow(run, link, lab) === 'number')
     // In the user's variation, none of the events may occur. The view is then left unchanged.

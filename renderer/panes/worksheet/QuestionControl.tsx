@@ -59,8 +59,6 @@ function useOptionKeys(panel: RefObject<HTMLElement | null>): void {
       const [element, focused] = [panel.current, document.activeElement]
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return
       if (!element?.checkVisibility() || focused?.closest(typingSelector)) return
-      // In the notes of a course, J moves to the next note.
-      if (event.key.toLowerCase() === 'j' && focused?.closest('.course-notes')) return
       const isAddressed = focused?.closest('.ws-question')
         ? element.contains(focused)
         : preferencesStore.get().singleKeys

@@ -44,7 +44,8 @@ interface OptionProps extends ComponentProps<'button'> {
 }
 
 export function OptionButton({ index, text, hint, isCorrect, ...rest }: OptionProps) {
-  const letter = String.fromCharCode(65 + index)
+  // No option has the letter J, which moves to the next paragraph or note.
+  const letter = 'ABCDEFGHIKLMNOPQRSTUVWXYZ'.charAt(index)
   return (
     <button type="button" className="ws-option" aria-keyshortcuts={letter} {...rest}>
       <kbd>{letter}</kbd>

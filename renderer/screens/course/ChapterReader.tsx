@@ -7,13 +7,14 @@ import { useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { ErrorBoundary } from '../../base/controls/ErrorBoundary.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
 import { useStore } from '../../create-store.ts'
 import { CourseCredit, CourseOutline } from './CourseOutline.tsx'
 import { saveCourseProgress } from './course-progress.ts'
 import { NoteSection } from './NoteSection.tsx'
 import { NoteStage } from './NoteStage.tsx'
-import { type NoteCue, useNoteRun, useStageView } from './note-run.ts'
+import { type NoteCue, useNoteRun } from './note-run.ts'
 import { parseNoteText } from './parse-note-text.ts'
 import { useNoteScroll } from './use-note-scroll.ts'
 
@@ -35,7 +36,6 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
   const note = notes[current]!
   const [cue, setCue] = useState<NoteCue>({ note })
   const area = useRef<HTMLElement>(null)
-  const view = useStageView()
   const showsReference = useStore(sdkReferenceStore, ({ request }) => request !== null)
   const place = { course: course.id, chapter: chapter.id }
   const position = course.chapters.findIndex(({ id }) => id === chapter.id)
@@ -47,9 +47,12 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
       if (!course.chapters[position]!.readSections.includes(id))
         saveCourseProgress({ kind: 'read', ...place, section: id })
   }
-  const holdNote = useNoteScroll(area, current, (index, isJump) => {
+  const holdNote = useNoteScroll(area, current, (index, isJump, isCurrentVisible) => {
+    // Scrolling must not take away the code that the learner is changing.
+    if ((editorPositionStore.get().focused || cue.appliesEdit) && isCurrentVisible) return
     markRead(isJump ? current + 1 : index)
     setCurrent(index)
+    setCue({ note: notes[index]! })
   })
   const select = (index: number, scrolls: boolean, link?: EventLink) => {
     const chosen = notes[index]
@@ -69,12 +72,8 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
     'previous-step': () => select(current - 1, true),
     'follow-text': () => setCue({ note }),
   })
-  useNoteRun(cue)
+  const isReady = useNoteRun(cue)
   useEffect(() => holdNote(current, true), [])
-  // Scrolling must not take away the code, the charts, or the trace.
-  useEffect(() => {
-    if (view === 'figure' && cue.note !== note) setCue({ note })
-  }, [view, cue, note])
   useEffect(() => {
     if (parseCourseUrlHash(location.hash) === null) return
     history.replaceState(null, '', formatCourseUrlHash({ ...place, section: note.id }))
@@ -110,6 +109,10 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
                 isCurrent={index === current}
                 shownLink={cue.link ?? cue.note.links[0]}
                 onSelect={(link) => select(index, false, link)}
+                onShowEdit={(appliesEdit) => {
+                  select(index, false)
+                  setCue({ note: other, appliesEdit })
+                }}
               />
             ))}
             <a className="btn primary" href={nextHash} onClick={() => markRead(notes.length)}>
@@ -122,7 +125,7 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
       </div>
       <div className="course-stage">
         <ErrorBoundary name={t('app.simulationViewName')} resetKey={cue.note}>
-          <NoteStage note={cue.note} />
+          <NoteStage cue={cue} isReady={isReady} />
         </ErrorBoundary>
       </div>
     </div>

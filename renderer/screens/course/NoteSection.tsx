@@ -15,15 +15,23 @@ import {
 } from '../../panes/lesson/MarkdownBlocks.tsx'
 import { openNoteInLesson } from './lesson-places.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
+import { TryEdit } from './TryEdit.tsx'
 
 interface NoteSectionProps {
   readonly note: DisplayedNote
   readonly isCurrent: boolean
   readonly shownLink: EventLink | undefined
   readonly onSelect: (link?: EventLink) => void
+  readonly onShowEdit: (appliesEdit: boolean) => void
 }
 
-export function NoteSection({ note, isCurrent, shownLink, onSelect }: NoteSectionProps) {
+export function NoteSection({
+  note,
+  isCurrent,
+  shownLink,
+  onSelect,
+  onShowEdit,
+}: NoteSectionProps) {
   const { guide, lesson } = note
   const lab = lesson?.lab ?? null
   const contents = useStore(labStore, (state) => (state.id === lab ? state.contents : null))
@@ -62,12 +70,13 @@ export function NoteSection({ note, isCurrent, shownLink, onSelect }: NoteSectio
       className={isCurrent ? 'course-note current' : 'course-note'}
       aria-label={note.title}
       tabIndex={-1}
-      onClick={({ target }) => (target as Element).closest('a') ?? onSelect()}
+      onClick={({ target }) => (target as Element).closest('a, button') ?? onSelect()}
     >
       <div lang="en">
         <h2 title={t('course.covers', { headings: note.covers.join('; ') })}>{note.title}</h2>
         <MarkdownBlocks blocks={note.blocks} context={context} />
       </div>
+      {note.pairing?.edit && <TryEdit note={note} edit={note.pairing.edit} onShow={onShowEdit} />}
       {(guide || lesson) && (
         <a href={guide ? formatGuideUrlHash(guide) : formatLabUrlHash({ lab })} onClick={readMore}>
           {t(guide ? 'course.readGuide' : 'course.readLesson')}

@@ -3,7 +3,7 @@ import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { FigurePlaceholder } from '../../panes/figure/FigurePlaceholder.tsx'
 import { LazyDiagram } from '../../panes/lesson/MarkdownBlocks.tsx'
-import type { DisplayedNote } from './parse-note-text.ts'
+import type { NoteCue } from './note-run.ts'
 
 const LabStage = createLazyComponent(async () => (await import('./LabStage.tsx')).LabStage)
 const Worksheet = createLazyComponent(
@@ -11,9 +11,9 @@ const Worksheet = createLazyComponent(
 )
 
 /** Shows the run, the diagram, or the worksheet that belongs to a note. */
-export function NoteStage({ note }: { note: DisplayedNote }) {
-  const { links, diagram, guide, title } = note
-  if (links.length > 0) return <LabStage note={note} fallback={<FigurePlaceholder />} />
+export function NoteStage(props: { cue: NoteCue; isReady: boolean }) {
+  const { links, diagram, guide, title } = props.cue.note
+  if (links.length > 0) return <LabStage {...props} fallback={<FigurePlaceholder />} />
   if (diagram !== null) {
     return (
       <section className="course-diagram" aria-label={t('course.diagram')}>

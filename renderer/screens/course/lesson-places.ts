@@ -1,8 +1,7 @@
-/** Leads from a course note to its paragraph of the lesson, and to the code near it. */
+/** Leads from a course note to its paragraph of the lesson. */
 
 import { findLessonBlock } from '../../../app/content/course/find-lesson-block.ts'
 import type { CourseNote } from '../../../app/content/course/parse-chapter.ts'
-import { findCodeExcerpt } from '../../../app/content/lesson/code-excerpts.ts'
 import { listHidingQuestions } from '../../../app/content/lesson/lesson-outline.ts'
 import {
   type MarkdownBlock,
@@ -11,13 +10,9 @@ import {
 import { inlinesToPlainText } from '../../../app/content/lesson/parse-markdown-inline.ts'
 import { listTextLines } from '../../../app/content/lesson/plain-text.ts'
 import { t } from '../../base/i18n/translate.ts'
-import { editorPositionStore } from '../../base/store/editor-position.ts'
-import { labNoticeTopic, labStore, type OpenLabState } from '../../base/store/lab.ts'
-import type { CodeExcerptTarget } from '../../base/store/lab-layout.ts'
+import { labNoticeTopic, labStore } from '../../base/store/lab.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { userVariant } from '../../base/store/variant-files.ts'
-import { getEditedVariant } from '../../base/store/workspaces.ts'
 import { showLessonTab } from '../../panes/lesson/note-navigation.ts'
 import { isQuestionUnanswered } from '../../panes/lesson/quiz-answers.ts'
 
@@ -49,30 +44,4 @@ function showBlock(block: MarkdownBlock, phrase = ''): void {
     .filter((line) => line.replace(/\s+/g, ' ').includes(phrase))
     .sort((a, b) => b.length - a.length)
   showLessonTab('lesson', text ? { text, showsRun: true } : null)
-}
-
-/**
- * Returns the lesson's excerpt that is closest to the note's paragraph. It stays within the
- * displayed variant, so that opening the code does not change the run.
- */
-export function findNoteExcerpt(note: CourseNote, state: OpenLabState): CodeExcerptTarget {
-  const { contents, file, isFilePinned } = state
-  const variant = state.variant === userVariant ? getEditedVariant(state) : state.variant
-  if (isFilePinned) return { file: `${variant}/${file}`, line: editorPositionStore.get().line }
-  const blocks = parseMarkdownBlocks(contents.note.markdown)
-  const paragraph = findLessonBlock(note, blocks)
-  const start = typeof paragraph === 'string' ? 0 : blocks.indexOf(paragraph)
-  const candidates = blocks.flatMap((block, index) => {
-    if (block.kind !== 'code' || !block.excerpt?.file) return []
-    const name = block.excerpt.file.replace(/^[^/]+\//, '')
-    const source = contents.variants[variant]?.[name]
-    if (source === undefined) return []
-    const found = findCodeExcerpt(block.excerpt, { [block.excerpt.file]: source })
-    const isMissing = typeof found === 'string'
-    const line = isMissing ? 1 : (found.markedLines[0] ?? found.firstLine)
-    const distance = Math.abs(index - start) + (isMissing ? blocks.length : 0)
-    return { file: `${variant}/${name}`, line, distance }
-  })
-  candidates.sort((a, b) => a.distance - b.distance)
-  return candidates[0] ?? { file: `${variant}/${file}`, line: 1 }
 }

@@ -1,15 +1,17 @@
-/** Opens the lab of the selected note, and shows the event that the note links to. */
-import { useEffect } from 'react'
+/** Opens the lab of the selected note, and shows its run in the tab that the learner chose. */
+import { useEffect, useState } from 'react'
 import type { EventLink } from '../../../app/content/lesson/resolve-event-link.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { labLayoutStore, showLabLayout } from '../../base/store/lab-layout.ts'
 import { openLab } from '../../base/store/open-lab.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
-import { panesStore, type RunView } from '../../base/store/visible-panes.ts'
+import { panesStore } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
 import { seekToLessonRunAnchor } from '../../panes/lesson/seek-to-lesson-event.ts'
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { applyNoteEdit, undoUntouchedEdit } from './note-edit.ts'
+import { chosenTabStore, showNoteTab } from './note-tabs.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 /** What the stage shows. Setting a new object plays the link again. */
@@ -17,23 +19,22 @@ export interface NoteCue {
   readonly note: DisplayedNote
   /** The link that the learner clicked, if any. */
   readonly link?: EventLink | undefined
+  readonly appliesEdit?: boolean
 }
 
-export type StageView = RunView | 'figure'
-
-export function useStageView(): StageView {
-  const hasLab = useStore(labStore, ({ isEmbedded }) => isEmbedded)
-  const instrument = useStore(panesStore, (state) => state.instrument?.view)
-  const isEditing = useStore(labLayoutStore, ({ editedExcerpt }) => editedExcerpt !== null)
-  return hasLab ? (instrument ?? (isEditing ? 'code' : 'figure')) : 'figure'
-}
-
-export function useNoteRun(cue: NoteCue): void {
-  const lab = (cue.note.links[0] && cue.note.lesson?.lab) ?? null
+/** Returns whether the cue's run is displayed. */
+export function useNoteRun(cue: NoteCue): boolean {
+  const { note } = cue
+  const lab = (note.links[0] && note.lesson?.lab) ?? null
   useEffect(() => {
     const host = new AbortController()
     const leave = () => host.abort()
-    openLab({ lab, layout: 'read', revision: 'current' }, host.signal).catch(showError)
+    const open = async () => {
+      await undoUntouchedEdit()
+      if (!host.signal.aborted)
+        await openLab({ lab, layout: 'read', revision: 'current' }, host.signal)
+    }
+    open().catch(showError)
     // A command that needs Solve or Explore continues on the lab's own page.
     const unsubscribe = labLayoutStore.subscribe(() => {
       if (labLayoutStore.get().layout !== 'read') labStore.set({ isEmbedded: false })
@@ -45,15 +46,32 @@ export function useNoteRun(cue: NoteCue): void {
     }
   }, [lab])
 
+  const [shown, setShown] = useState<NoteCue | null>(null)
   const isOpen = useStore(labStore, ({ contents }) => contents?.summary.description?.id === lab)
   useEffect(() => {
     const description = labStore.get().contents?.summary.description
-    const link = cue.link ?? cue.note.links[0]
+    const link = cue.link ?? note.links[0]
     if (!isOpen || !description || !link) return
-    showLabLayout('read')
-    // A note describes the shipped code and settings, so the learner's own run does not stay.
-    if (!lessonFollowModeStore.get().isLeading) runStore.clear()
-    lessonFollowModeStore.set({ isLeading: true })
-    seekToLessonRunAnchor({ eventLinks: [link] }, null, description, cue.link)
+    let isWanted = true
+    const show = async () => {
+      await undoUntouchedEdit()
+      if (!isWanted) return
+      showLabLayout('read')
+      // A note describes the shipped code and settings, so the learner's own run does not stay.
+      if (!lessonFollowModeStore.get().isLeading) runStore.clear()
+      lessonFollowModeStore.set({ isLeading: true })
+      await seekToLessonRunAnchor({ eventLinks: [link] }, null, description, cue.link)
+      if (!isWanted) return
+      if (cue.appliesEdit) chosenTabStore.set({ tab: 'code' })
+      if (!panesStore.get().instrument?.isLinked) showNoteTab(note)
+      if (cue.appliesEdit) applyNoteEdit(note)
+      setShown(cue)
+    }
+    show().catch(showError)
+    return () => {
+      isWanted = false
+      setShown(null)
+    }
   }, [cue, isOpen])
+  return isOpen && shown === cue
 }

@@ -15,7 +15,7 @@ const queryNotes = (area: HTMLElement) => [...area.querySelectorAll<HTMLElement>
 export function useNoteScroll(
   area: RefObject<HTMLElement | null>,
   current: number,
-  onReach: (index: number, isJump: boolean) => void,
+  onReach: (index: number, isJump: boolean, isCurrentVisible: boolean) => void,
 ): (index: number, scrolls: boolean) => void {
   const restingPx = useRef(0)
   const latest = useRef({ current, onReach })
@@ -38,7 +38,10 @@ export function useNoteScroll(
       const at = scrollTop === 0 || scrollTop >= rangePx - 1 ? -1 : latest.current.current
       const linePx = computeReadingLinePx(scrollTop, rangePx, heightPx)
       const index = chooseReadingStep(steps, { at, distancePx, linePx, heightPx })
-      if (index !== latest.current.current) latest.current.onReach(index, distancePx > heightPx)
+      const { topPx, bottomPx } = steps[latest.current.current]!
+      const isVisible = bottomPx > 0 && topPx < heightPx
+      if (index !== latest.current.current)
+        latest.current.onReach(index, distancePx > heightPx, isVisible)
     }
     const schedule = () => {
       clearTimeout(timer)

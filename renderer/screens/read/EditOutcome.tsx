@@ -127,6 +127,8 @@ function Changes(props: OutcomeProps & { comparison: EditComparison }) {
     [original, edited, steps, changed],
   )
   const limit = showsAll ? undefined : briefCount
+  // The title of a check can take two lines, and the totals must stay in view.
+  const briefChecks = totals.length > 0 ? 1 : briefCount
   const isIdentical = original.result.fingerprint === edited.result.fingerprint
   const summary =
     totals.length > 0
@@ -145,7 +147,7 @@ function Changes(props: OutcomeProps & { comparison: EditComparison }) {
           {steps && totals.length === 0 && describeExecutions(changed)}
         </p>
       )}
-      {checks.slice(0, limit).map((check) => (
+      {checks.slice(0, showsAll ? undefined : briefChecks).map((check) => (
         <ChangedCheck
           key={check.name}
           check={check}
@@ -155,7 +157,7 @@ function Changes(props: OutcomeProps & { comparison: EditComparison }) {
         />
       ))}
       {totals.length > 0 && <TotalTable totals={totals.slice(0, limit)} />}
-      {Math.max(checks.length, totals.length) > briefCount && (
+      {(checks.length > briefChecks || totals.length > briefCount) && (
         <Button weight="quiet" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           {showsAll
             ? t('editOutcome.showLess')

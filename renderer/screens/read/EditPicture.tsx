@@ -1,6 +1,8 @@
+import { useContext } from 'react'
 import { Button } from '../../base/controls/Button.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { t } from '../../base/i18n/translate.ts'
+import { ChartChoiceContext } from '../../panes/instruments/charts/chart-choice.ts'
 import { InteractiveFigure } from '../explore/InteractiveFigure.tsx'
 
 const Chart = createLazyComponent(
@@ -15,6 +17,8 @@ export function EditPicture({
   showsFigure: boolean
   onToggle: () => void
 }) {
+  const hasChart = useContext(ChartChoiceContext)?.charts.length !== 0
+  if (!hasChart) return null
   return (
     <div className="edit-picture col">
       <Button weight="quiet" onClick={onToggle}>

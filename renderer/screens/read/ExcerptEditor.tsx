@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useCallback, useEffect, useState } from 'react'
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { type SplitPaneConfig, SplitPanes } from '../../base/controls/SplitPanes.tsx'
@@ -18,7 +18,7 @@ import { useRun } from '../../workspace/current-run/use-run.ts'
 import { EditOutcome } from './EditOutcome.tsx'
 import { EditPicture } from './EditPicture.tsx'
 import { EditSuggestion } from './EditSuggestion.tsx'
-import { locateExcerpt, openExcerpt, resetFileToOrigin } from './edit-excerpt.ts'
+import { findHighlight, locateExcerpt, openExcerpt, resetFileToOrigin } from './edit-excerpt.ts'
 import { FigureStatusRow } from './FigureStatusRow.tsx'
 import { showRunOfControls } from './rerun.ts'
 import { useEditComparison } from './use-edit-comparison.ts'
@@ -71,22 +71,38 @@ export function ExcerptEditor({ excerpt, isCompact = false }: ExcerptEditorProps
       </div>
       <EditingNote state={state} isCompact={isCompact} excerpt={excerpt} />
       <div className="rest">
-        <CodeAndResult state={state} hasPicture={isCompact} />
+        <CodeAndResult state={state} excerpt={excerpt} hasPicture={isCompact} />
       </div>
     </div>
   )
 }
 
 /** `hasPicture` adds a chart or the figure to the result, if no other pane shows the run. */
-function CodeAndResult({ state, hasPicture }: { state: OpenLabState; hasPicture: boolean }) {
-  const comparison = useEditComparison(state)
+function CodeAndResult(props: {
+  state: OpenLabState
+  excerpt: CodeExcerptTarget
+  hasPicture: boolean
+}) {
+  const { state, excerpt, hasPicture } = props
+  const comparison = useEditComparison(state, excerpt.expected)
   const recording = useEditRecording(state, comparison)
   const hasRunEdit = useRun((run) => (run.refused ?? run).spec?.variant === userVariant)
   const [showsFigure, setShowsFigure] = useState(false)
   const [explained, setExplained] = useState<string | null>(null)
   const result = useRun((run) => run.result)
   useEffect(() => setExplained(null), [result])
-  const code = <CodePane hasFileTabs={false} getMarks={recording.getMarks} />
+  const getMarks = useCallback<typeof recording.getMarks>(
+    (file, text, usual) => {
+      const range = findHighlight(state.contents, excerpt, text)
+      if (!range || file !== locateExcerpt(state.contents, excerpt).file)
+        return recording.getMarks(file, text, usual)
+      const marks = [...recording.getMarks(file, text, [])]
+      for (let line = range.first; line <= range.last; line++) marks.push({ line, kind: 'subject' })
+      return marks
+    },
+    [state.contents, excerpt, recording.getMarks],
+  )
+  const code = <CodePane hasFileTabs={false} getMarks={getMarks} />
   const panes: SplitPaneConfig[] = [{ id: 'code', label: t('app.code'), min: 80, content: code }]
   if (hasPicture || hasRunEdit || comparison) {
     const content = (

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react'
+import { useState } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { inflectUnit } from '../../../app/model/trace/text/format-value.ts'
 import { useCommandHandlers } from '../../base/commands/command-registry.ts'
@@ -27,18 +27,20 @@ import { chooseKnob, chooseVariants } from './figure-choices.ts'
 import { showRunOfControls } from './rerun.ts'
 
 /**
- * The bar below the figure: the variant switch, one parameter, and the instruments. With
- * `viewSwitch`, it has room only for the parameter or the variants beside that control.
+ * The bar below the figure: the variant switch, one parameter, and the instruments. A course note
+ * has its own tabs, and passes its parameter or null as `noteKnob`.
  */
-export function FigureControls({ viewSwitch }: { viewSwitch?: ReactNode }) {
+export function FigureControls({ noteKnob }: { noteKnob?: string | null }) {
   const contents = useStore(labStore, (state) => state.contents)
   const isCovered = useRun(({ cover }) => cover !== null && !cover.isRevealing)
   const view = useDisplayedView()
-  const knob = chooseKnob(contents?.summary.description?.knobs ?? [], view?.knob)
+  const isInLesson = noteKnob === undefined
+  const knobs = contents?.summary.description?.knobs ?? []
+  const knob = chooseKnob(knobs, isInLesson ? view?.knob : noteKnob)
   return (
     <div className="figure-controls">
       {isCovered && <p className="dim">{t('layouts.continuesAfterAnswer')}</p>}
-      {!isCovered && contents && !(viewSwitch && knob) && (
+      {!isCovered && contents && (
         <VariantSwitch contents={contents} labels={view?.variants ?? {}} />
       )}
       {!isCovered && knob && (
@@ -48,7 +50,7 @@ export function FigureControls({ viewSwitch }: { viewSwitch?: ReactNode }) {
           label={view?.knob === knob.id ? view.knobLabel : undefined}
         />
       )}
-      {viewSwitch ?? <InstrumentButtons />}
+      {isInLesson && <InstrumentButtons />}
     </div>
   )
 }

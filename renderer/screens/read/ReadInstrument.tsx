@@ -19,6 +19,8 @@ export function ReadInstrumentView({ id, back }: { id: RunView; back: ReactNode 
       </div>
     )
   }
+  // A course note has its own bars around the charts.
+  if (id === 'charts' && back === null) return <RunViewContent id={id} />
   return (
     <div className="stage col">
       <div className="tabbar read-head">

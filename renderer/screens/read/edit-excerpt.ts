@@ -5,7 +5,7 @@ import { showVariant } from '../../base/store/displayed-code.ts'
 import { replaceUserFiles } from '../../base/store/edit-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
-import type { CodeExcerptTarget } from '../../base/store/lab-layout.ts'
+import type { CodeExcerptTarget, LineRange } from '../../base/store/lab-layout.ts'
 import { resetUserEdits } from '../../base/store/reset-edits.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import {
@@ -22,6 +22,7 @@ import {
 import { seekFigure } from '../../panes/figure/figure-playback.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
+import { mapLineToEdit } from './map-lines.ts'
 
 /** Splits a path such as `naive/lib/limiter.ts` into the variant and its file. */
 export function locateExcerpt(
@@ -38,11 +39,16 @@ export function locateExcerpt(
     : { variant: patternVariantName, file: path }
 }
 
-/** Returns the line of `edited` that is closest to `line` and has the same text in `original`. */
-function findMovedLine(original: string, edited: string, line: number): number {
-  const text = original.split('\n')[line - 1]
-  const matches = edited.split('\n').flatMap((other, index) => (other === text ? [index + 1] : []))
-  return matches.sort((a, b) => Math.abs(a - line) - Math.abs(b - line))[0] ?? line
+/** Returns the highlighted lines in `text`, which is the excerpt's file with any edits. */
+export function findHighlight(
+  contents: LabContents,
+  excerpt: CodeExcerptTarget,
+  text: string,
+): LineRange | undefined {
+  if (excerpt.highlight === undefined) return undefined
+  const { variant, file } = locateExcerpt(contents, excerpt)
+  const map = mapLineToEdit(contents.variants[variant]?.[file] ?? '', text)
+  return { first: map(excerpt.highlight.first).first, last: map(excerpt.highlight.last).last }
 }
 
 /**
@@ -64,8 +70,10 @@ export function openExcerpt(excerpt: CodeExcerptTarget): void {
   const { edits } = labStore.get()
   const shown = workspace === undefined ? variant : userVariant
   const getText = (name: string) => getVariantFileText(contents, edits, name, file) ?? ''
-  const line = findMovedLine(getText(variant), getText(shown), excerpt.line)
-  revealSourceLocation({ variant: shown, file, line }, true)
+  const line = mapLineToEdit(getText(variant), getText(shown))(excerpt.line).first
+  const range = findHighlight(contents, excerpt, getText(shown))
+  // Beside a note, the keys must keep moving through the chapter.
+  revealSourceLocation({ variant: shown, file, line, range }, range === undefined)
 }
 
 /** Restores the displayed file as it is in the variant that the user's code started from. */

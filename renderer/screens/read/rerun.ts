@@ -22,6 +22,12 @@ function getCuedRow(): number | undefined {
   return cue === null ? undefined : resolveCue(cue, runStore.state)?.row
 }
 
+/** Moves the playhead back to the event that the text describes. */
+export function returnToCuedMoment(): void {
+  const row = getCuedRow()
+  if (row !== undefined) runStore.seek(row)
+}
+
 /**
  * Returns a function that moves the playhead of the next run to the current moment. An edit can
  * shift the event that the lesson stopped at, so the playhead then follows that event.

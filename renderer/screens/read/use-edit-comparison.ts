@@ -4,6 +4,7 @@ import { useEffect, useMemo } from 'react'
 import { findFirstEffect } from '../../../app/analysis/compare/edit-effects.ts'
 import {
   listOutcomeChanges,
+  nameChange,
   type OutcomeChanges,
 } from '../../../app/analysis/compare/outcome-changes.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
@@ -25,8 +26,14 @@ export interface EditComparison extends OutcomeChanges {
 const withCode = ({ spec }: RunRecord, variant: string, code: OpenLabState['edits'] = {}) =>
   createRunRequest(spec.lab, variant, code, { withoutScenarioFaults: false, ...spec })
 
-/** Returns null unless both runs have ended and one of them is displayed. */
-export function useEditComparison(state: OpenLabState): EditComparison | null {
+/**
+ * Returns null unless both runs have ended and one of them is displayed. The `expected` changes
+ * come first.
+ */
+export function useEditComparison(
+  state: OpenLabState,
+  expected?: readonly string[],
+): EditComparison | null {
   const { contents, edits } = state
   const { runs, displayedId } = useStore(finishedRunCache.store, (state) => state)
   const displayed = runs.find(({ id }) => id === displayedId)
@@ -56,8 +63,12 @@ export function useEditComparison(state: OpenLabState): EditComparison | null {
     if (!original || !edited || (edited.problem && edited.problem.code !== 'uncaught')) return null
     const toRun = ({ indexes, result }: RunRecord) => ({ trace: indexes.trace, result })
     const firstEffect = findFirstEffect(original.indexes.trace, edited.indexes.trace)
-    return { original, edited, firstEffect, ...listOutcomeChanges(toRun(original), toRun(edited)) }
-  }, [original, edited])
+    const { checks, totals } = listOutcomeChanges(toRun(original), toRun(edited))
+    const order = <Change extends Parameters<typeof nameChange>[0]>(all: readonly Change[]) => [
+      ...new Set([...all.filter((change) => expected?.includes(nameChange(change))), ...all]),
+    ]
+    return { original, edited, firstEffect, checks: order(checks), totals: order(totals) }
+  }, [original, edited, expected])
   if (changes === null || (displayed !== original && displayed !== edited)) return null
   return { ...changes, showsEdited: displayed === edited }
 }

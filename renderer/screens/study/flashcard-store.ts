@@ -62,11 +62,16 @@ export function getCardsDueNow(
   nowMs = Date.now(),
 ): readonly StudyCard[] {
   const { cards, reviews } = flashcardStore.get()
-  const { labs = [], guides } = catalogueStore.get().catalogue ?? {}
+  const { labs = [], guides, courses } = catalogueStore.get().catalogue ?? {}
   const { workedThrough, cardsADay, interviewDate } = preferencesStore.get()
-  const eligible = selectScheduledCards(cards ?? [], reviews, labs, workedThrough, guides).filter(
-    (card) => card.lab === (lab ?? card.lab),
-  )
+  const eligible = selectScheduledCards(
+    cards ?? [],
+    reviews,
+    labs,
+    workedThrough,
+    guides,
+    courses,
+  ).filter((card) => card.lab === (lab ?? card.lab))
   return selectDueCards(eligible, reviews, { nowMs, limit: cardsADay, interviewDate })
 }
 

@@ -17,6 +17,7 @@ import { useRun } from '../../../workspace/current-run/use-run.ts'
 import { findCachedRun } from '../../../workspace/run-history/background-runs.ts'
 import { getComparedRunNames } from '../../compare/run-labels.ts'
 import { useRunDiff } from '../../compare/use-run-diff.ts'
+import type { ChartChoice } from './chart-choice.ts'
 
 type RunRequest = ApiParams<'startRun'>
 
@@ -43,11 +44,21 @@ const overlayRuns = new RunStore({ client: getRpcClient, frames: browserFrameSch
 /** The wait keeps a moving slider from starting a second run at each of its positions. */
 const restMs = 150
 
+/** If the learner has switched to the contrast, the overlay is the note's own variant. */
+function listNoteContrasts(note: ChartChoice | null, { variant }: RunRequest): Contrast[] {
+  if (note === null || variant === userVariant) return []
+  if (variant !== note.variant) return [{ variant: note.variant }]
+  const [name, text] = note.compare?.split('=') ?? []
+  if (text === undefined) return name ? [{ variant: name }] : []
+  return [{ knob: name!, variant, value: Number.isNaN(Number(text)) ? text : Number(text) }]
+}
+
 function listOptions(
   contents: LabContents,
   charts: LabCharts | undefined,
   spec: RunRequest,
   result: RunResult,
+  note: ChartChoice | null,
 ): OverlayOption[] {
   const { description } = contents.summary
   // In an exercise, another variant could give away the solution.
@@ -81,7 +92,10 @@ function listOptions(
     const request = { ...spec, knobs }
     return { value: 'knob', label: format(value), ownLabel: format(result.knobs[knob]), request }
   }
-  const options = listContrasts(description, charts, { ...spec, knobs: result.knobs }).map(toOption)
+  const options = listNoteContrasts(note, spec)
+    .concat(listContrasts(description, charts, { ...spec, knobs: result.knobs }))
+    .map(toOption)
+    .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index)
   if (spec.variant !== userVariant) return options
   const original = toOption({ variant: base ?? inferBaseVariant(contents, code ?? {}) })
   return [
@@ -91,23 +105,30 @@ function listOptions(
 }
 
 /** A run that a prediction covers has no result, and so it has no overlay. */
-export function useOverlay(contents: LabContents | null, charts: LabCharts | undefined): Overlay {
+export function useOverlay(
+  contents: LabContents | null,
+  charts: LabCharts | undefined,
+  note: ChartChoice | null,
+): Overlay {
   const spec = useRun((run) => run.runRequest)
   const result = useRun((run) => run.result)
   const diff = useRunDiff()
   const options = useMemo((): OverlayOption[] => {
     const names = diff && getComparedRunNames(diff)
-    const others = contents && spec && result ? listOptions(contents, charts, spec, result) : []
+    const others =
+      contents && spec && result ? listOptions(contents, charts, spec, result, note) : []
     if (names === null) return others
     return [
       { value: 'compared', label: names.b, ownLabel: names.a },
       ...others.filter(({ label }) => label !== names.b),
     ]
-  }, [contents, charts, spec, result, diff])
+  }, [contents, charts, spec, result, diff, note])
   const subject = [spec?.lab, spec?.scenario, spec?.variant, diff !== null].join()
   const [choice, setChoice] = useState({ subject: '', value: '' })
+  const isAlone = note !== null && note.compare === undefined && spec?.variant === note.variant
+  const preferred = isAlone ? undefined : options[0]
   const selected =
-    choice.subject === subject ? options.find(({ value }) => value === choice.value) : options[0]
+    choice.subject === subject ? options.find(({ value }) => value === choice.value) : preferred
   const request = selected?.request
   const key = useMemo(() => request && getRunCacheKey(request), [request])
   const cached = request && findCachedRun(request)

@@ -1,5 +1,5 @@
 /** Connects the displayed run and its overlay to their charts. */
-import { useMemo, useState } from 'react'
+import { useContext, useMemo, useState } from 'react'
 import type { Chart } from '../../../../app/analysis/charts/build-chart.ts'
 import type {
   ChartDefinition,
@@ -14,6 +14,7 @@ import { finishedRunCache } from '../../../workspace/run-history/finished-runs.t
 import { showCachedRun } from '../../../workspace/run-history/select-run.ts'
 import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
 import { getRunEndUs } from '../timeline/use-time-window.ts'
+import { ChartChoiceContext } from './chart-choice.ts'
 import { type FaultSpan, listFaultSpans } from './fault-spans.ts'
 import { buildOpeningCharts, findChart, listMetricCharts } from './list-charts.ts'
 import { type Overlay, useOverlay } from './use-overlay.ts'
@@ -89,7 +90,8 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
   const file = !contents?.revisions?.archived
     ? chartFiles[`../../../../patterns/_charts/${spec?.lab}.json`]
     : undefined
-  const overlay = useOverlay(contents, file)
+  const choice = useContext(ChartChoiceContext)
+  const overlay = useOverlay(contents, file, choice)
   const runs = useMemo(
     () => [toChartRun(store.state, coveredRow), ...(overlay.run ? [toChartRun(overlay.run)] : [])],
     [store, series, result, coveredRow, overlay.run?.result],
@@ -107,10 +109,13 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
       ...defaults.filter(({ title }) => !chosen.some((one) => one.title === title)),
     ]
     const requested = requestedName === undefined ? undefined : findChart(all, requestedName)
-    const opening = buildOpeningCharts(runs, chosen, defaults, requested)
+    const ofNote = choice?.charts.flatMap((chart) =>
+      typeof chart === 'string' ? (findChart(file?.charts ?? [], chart) ?? []) : chart,
+    )
+    const opening = buildOpeningCharts(runs, ofNote ?? chosen, ofNote ? [] : defaults, requested)
     const others = all.filter((one) => !opening.some(({ definition }) => definition === one))
     return { opening, others, requested }
-  }, [runs, file, declared, isChallenge, requestedName])
+  }, [runs, file, declared, isChallenge, requestedName, choice])
   const faults = useMemo(() => runs.map(listFaultSpans), [runs])
   const endMs = Math.max(useRun(getRunEndUs) / 1_000, runs[1]?.endMs ?? 0)
   const subject = [spec?.lab, spec?.scenario, endMs].join()

@@ -1,0 +1,43 @@
+import { useEffect, useRef } from 'react'
+import { findNoteStep, resolveNoteRequest } from '../../../app/content/course/find-note-step.ts'
+import { isLabOpen, labStore } from '../../base/store/lab.ts'
+import { resolveLessonRun } from '../../panes/lesson/lesson-sliders.ts'
+import { getMatchingRun } from '../../panes/lesson/match-lesson-run.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import {
+  selectEvent,
+  selectStep,
+  steppingStore,
+  useStepping,
+} from '../../workspace/stepping/stepping-store.ts'
+import { locateExcerpt } from '../read/edit-excerpt.ts'
+import { mapLineToEdit } from '../read/map-lines.ts'
+import { findNoteExcerpt } from './note-tabs.ts'
+import type { DisplayedNote } from './parse-note-text.ts'
+
+/** Moves Trace to the note's request and line, once, when the run has been recorded. */
+export function NoteRequest({ note }: { note: DisplayedNote }): null {
+  const { recording } = useStepping()
+  const isDone = useRef(false)
+  useEffect(() => {
+    const state = labStore.get()
+    const lab = state.contents?.summary.description
+    if (isDone.current || !recording || !lab || !note.pairing || !isLabOpen(state)) return
+    const target = resolveLessonRun(note.links[0]!.run, lab)
+    const run = target && getMatchingRun(runStore.state, target, lab.id)
+    isDone.current = true
+    // After an edit, the request may not exist. Trace then stays at the playhead.
+    const request = run && resolveNoteRequest(note.pairing.request, lab, run)
+    if (!request || typeof request === 'string') return
+    if (request.event > 0) selectEvent(request.event)
+    // A long run is recorded again from that event.
+    isDone.current = steppingStore.get().recording === recording
+    const excerpt = findNoteExcerpt(note, state)
+    const { variant, file } = locateExcerpt(state.contents, excerpt)
+    const original = state.contents.variants[variant]![file]!
+    const line = mapLineToEdit(original, recording.run.steps.source(file) ?? '')(excerpt.line).first
+    const found = findNoteStep(recording.run, { file, line }, request)
+    if (typeof found !== 'string') selectStep(found.step, found.origin)
+  }, [recording, note])
+  return null
+}

@@ -1,0 +1,61 @@
+/** Makes an author's mistakes in the `panes` block of a course note. */
+import { afterAll, expect, test } from 'vitest'
+import { parseChapter } from '../../app/content/course/parse-chapter.ts'
+import { readLabFiles } from '../../workers/read-labs.ts'
+import { createNoteVerifier, readLabCharts } from '../../workers/verify-course-notes.ts'
+import { labsFolder } from '../support/test-scope.ts'
+import { closeLabSessions, withLabSession } from './verification/lab-session.ts'
+
+const text = `## Breakers
+
+The breaker [opens](@outage/pattern/breaker=open).
+
+~~~panes
+file: lib/circuit-breaker.ts
+from: private recordFailure
+mark: transitionTo
+request: breaker=open
+chart: latency
+try: Wait for 500 failures.
+- this.options.failureThreshold
++ 500
+result: More calls
+  time out.
+expect: timeouts rises
+~~~
+
+[Read this in the lesson](#circuit-breaker)
+`.replaceAll('~', '`')
+
+const emptyChart = { title: 'Refunds', as: 'total', lines: [{ calls: '*>*.refund' }] }
+const mistakes = [
+  ['mark:', 'marks:', 'Unknown setting "marks"'],
+  ['private recordF', 'private noteF', 'No line of lib/circuit-breaker.ts starts with'],
+  ['/pattern/breaker=open', '/naive/end', 'does not occur'],
+  ['request: breaker=open', 'request: call:charge', 'does not pass through line'],
+  ['request: breaker=open', 'request: execution 900', 'The number of executions'],
+  ['chart: latency', 'chart: latencies', 'Unknown chart'],
+  ['chart: latency', `chart: ${JSON.stringify(emptyChart)}`, 'has no data'],
+  ['timeouts rises', 'timeouts falls', 'does not cause "timeouts falls"'],
+  ['expect: timeouts rises', '', 'a line that starts with "expect"'],
+] as const
+
+afterAll(closeLabSessions)
+
+test('accepts a correct note and names each mistake', { timeout: 120_000 }, async () => {
+  const lab = readLabFiles(labsFolder, 'circuit-breaker')
+  await withLabSession(lab, async ({ supervisor, description }) => {
+    const charts = readLabCharts(labsFolder, lab.id)
+    const verifyNote = createNoteVerifier(supervisor, lab, description, charts)
+    const verify = (note: string) => verifyNote(parseChapter('', note).notes[0]!)
+    const { problems, file, line } = await verify(text)
+    expect(problems).toEqual([])
+    expect(lab.files[`services/${file}`]!.split('\n')[line! - 1]).toContain("transitionTo('open')")
+    for (const [right, wrong, message] of mistakes)
+      expect.soft((await verify(text.replace(right, wrong))).problems[0]).toContain(message)
+    const unused = text
+      .replace('/pattern/breaker=open', '/naive/end')
+      .replace('breaker=open', 'execution 1')
+    expect((await verify(unused)).problems[0]).toContain('never executes')
+  })
+})
