@@ -4,6 +4,7 @@ import {
   checkLinearizability,
   compare,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -258,25 +259,38 @@ export function findWrongWaits(run: Run): Witness[] {
   })
 }
 
-function findSlowP95(run: Run, calls: CallView[], limitMs: number): Witness | undefined {
+function findSlowP95(
+  run: Run,
+  kind: string,
+  calls: CallView[],
+  limitMs: number,
+): Witness | undefined {
   const p95 = measureP95(run, calls)
   if (p95 <= limitMs) return undefined
   return {
     event: calls.find(({ latencyMs = Infinity }) => latencyMs > limitMs)?.event,
+    ...evidence.latency(`Latency of ${kind}`, calls, {
+      statistic: 0.95,
+      atMost: limitMs,
+    }),
     because: `P95 latency is ${Math.ceil(p95)} ms; expected at most ${limitMs} ms`,
   }
 }
 
 export default [
-  always('P95 command latency is at most 50 ms', (run) => findSlowP95(run, listCommands(run), 50), {
-    id: 'whoever-writes-waits-30',
-    role: 'performance',
-    when: hasNoFaults,
-  }),
+  always(
+    'P95 command latency is at most 50 ms',
+    (run) => findSlowP95(run, 'commands', listCommands(run), 50),
+    {
+      id: 'whoever-writes-waits-30',
+      role: 'performance',
+      when: hasNoFaults,
+    },
+  ),
 
   always(
     'P95 page latency is at most 80 ms at up to 50 pages per second per instance',
-    (run) => findSlowP95(run, [...run.calls('products', 'page')], 80),
+    (run) => findSlowP95(run, 'pages', [...run.calls('products', 'page')], 80),
     {
       id: 'readers-get-page-within',
       role: 'performance',
@@ -292,7 +306,13 @@ export default [
       const calls = run.calls('reviews').filter(({ from }) => from.startsWith('products'))
       const because = `the number of calls from products to reviews is ${calls.length}; expected 0`
       const last = calls.at(-1)
-      return last && { event: last.event, because }
+      return (
+        last && {
+          event: last.event,
+          because,
+          ...evidence.count('Calls from products to reviews', calls, { atMost: 0 }),
+        }
+      )
     },
     { id: 'readers-not-touch-write', role: 'invariant', scenarios: ['sale', 'copies'] },
   ),
