@@ -3,6 +3,7 @@ import {
   type CallView,
   compare,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -225,6 +226,10 @@ export default [
       const slow = listSearches(run).find(({ latencyMs = Infinity }) => latencyMs >= p95)
       return {
         event: slow?.event,
+        ...evidence.latency('Latency of searches', listSearches(run), {
+          statistic: 0.95,
+          atMost: 20,
+        }),
         because: `P95 latency is ${Math.ceil(p95)} ms; expected at most 20 ms`,
       }
     },
