@@ -3,6 +3,7 @@ import {
   type CallView,
   compare,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -126,7 +127,16 @@ export default [
       if (p95Ms <= limits.p95Ms) return undefined
       const slow = listPurchases(run).find(({ latencyMs = run.endMs }) => latencyMs > p95Ms - 1)
       const because = `checkout's P95 latency is ${p95Ms} ms; expected at most ${limits.p95Ms} ms`
-      return { event: slow?.event, because }
+      return {
+        event: slow?.event,
+        because,
+        ...evidence.values(
+          'Latency of purchases',
+          listPurchases(run),
+          ({ latencyMs }) => latencyMs ?? run.endMs,
+          { statistic: 0.95, atMost: limits.p95Ms, unit: 'ms' },
+        ),
+      }
     },
     { id: 'checkout-p95-latency', role: 'performance', when: hasNoFaults },
   ),
