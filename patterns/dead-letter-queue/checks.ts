@@ -3,6 +3,7 @@ import {
   type CallView,
   compare,
   eventually,
+  evidence,
   type MessageView,
   type Run,
   sometimes,
@@ -189,7 +190,12 @@ function findExcessiveRetries(run: Run): Witness[] {
     const calls = listCarrierCalls(run, id)
     if (calls.length <= limit) return []
     const because = `the carrier was called ${calls.length} times for ${id}; expected at most ${limit}`
-    return { event: calls[limit]?.event, because }
+    return {
+      event: calls[limit]?.event,
+      because,
+      subject: id,
+      ...evidence.count(`Calls to the carrier for ${id}`, calls, { atMost: limit }),
+    }
   })
 }
 
