@@ -134,6 +134,17 @@ export const suites: readonly Suite[] = [
     ],
   },
   {
+    name: 'saving',
+    rows: [
+      {
+        id: 'save',
+        title: 'Saving 600 reviews and interviews, with 50,000 reviews and 300 interviews stored',
+        unit: cpu,
+        baseline: { id: 'save-usual', name: 'a tenth of that history' },
+      },
+    ],
+  },
+  {
     name: 'large',
     rows: [
       {

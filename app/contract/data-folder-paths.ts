@@ -27,6 +27,14 @@ export const jsonLinesFiles: readonly string[] = [
   'reviews.jsonl',
 ]
 
+/** Merely opening a lab changes these files, so they are no reason to ask the user anything. */
+export const incidentalFiles: readonly string[] = [
+  'history.jsonl',
+  'preferences.json',
+  'progress.json',
+  'revisions.json',
+]
+
 /** The folders that hold the user's files. */
 export const dataFolders: readonly string[] = [
   'answers',

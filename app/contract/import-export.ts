@@ -44,9 +44,14 @@ const importedFile = createTitledObjectSchema('FileChange', {
   action: z.enum(['added', 'merged', 'replaced', 'unchanged']),
   /** The import brings code into this file. */
   hasCode: z.boolean(),
+  /** Both sides have their own version of a text, and no time shows which one is newer. */
+  hasConflict: z.boolean().optional(),
 })
 /** What an import does, or would do, to one file. */
 export type ImportedFileChange = z.infer<typeof importedFile>
+
+const conflictChoice = z.enum(['keep', 'replace'])
+export type ImportConflictChoice = z.infer<typeof conflictChoice>
 
 const importSummary = { files: z.array(importedFile), rejected: z.array(skippedFile) }
 export type ImportSummary = z.infer<z.ZodObject<typeof importSummary>>
@@ -99,13 +104,13 @@ export const importExportMethods = {
     says: 'Validates the uploaded export and reports what importing it would do, without writing anything.',
   },
   applyImport: {
-    params: z.strictObject({}),
+    params: z.strictObject({ onConflict: conflictChoice.optional() }),
     result: z.object({
       ...importSummary,
       remaining: z.int(),
       backupFolder: z.string().nullable(),
     }),
-    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain.',
+    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain. A conflict takes the imported version unless the first call passes `keep`.',
   },
   closeImport: {
     params: z.strictObject({}),

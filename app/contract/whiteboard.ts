@@ -40,7 +40,7 @@ export const whiteboardMethods = {
   saveBoard: {
     params: z.strictObject({ challenge, board, history }),
     result: nothing,
-    says: 'Saves a board, which can be unfinished, and up to 100 steps to undo and to redo. It never overwrites a damaged `board.json`.',
+    says: 'Saves a board, which can be unfinished, and up to 100 steps to undo and to redo. It first backs up a damaged `board.json`.',
   },
   resetBoard: {
     params: z.strictObject({ challenge }),

@@ -1,23 +1,10 @@
 /** Asks before the window closes with work that the disk has rejected. */
-import { setTimeout } from 'node:timers/promises'
 import { type BrowserWindow, dialog } from 'electron'
-import { findDataPathProblem } from '../../app/contract/data-folder-paths.ts'
 import type { DesktopLabels } from '../../app/contract/desktop.ts'
-import { flushAllWriters, listUnsavedChanges } from '../storage/atomic-writer.ts'
 import { createEventSender } from './api-bridge.ts'
 
-/** Merely opening a lab changes these files, so they are no reason to ask. */
-const incidentalFiles = ['history.jsonl', 'preferences.json', 'progress.json', 'revisions.json']
 const maxListedFiles = 8
 const choices = ['export', 'cancel', 'discard'] as const
-
-/** Tries every pending write again, and returns the user's files that are still not saved. */
-export async function findUnsavedWork(dataFolder: string, timeoutMs: number): Promise<string[]> {
-  await Promise.race([flushAllWriters(), setTimeout(timeoutMs)])
-  return [...listUnsavedChanges(dataFolder).keys()].filter(
-    (file) => findDataPathProblem(file) === null && !incidentalFiles.includes(file),
-  )
-}
 
 /** Returns whether the window may close. It stays open for an export, which can fail too. */
 export async function confirmQuit(

@@ -2,8 +2,9 @@
 import { app, type BrowserWindow } from 'electron'
 import type { DesktopLabels } from '../../app/contract/desktop.ts'
 import type { OrreryBackend } from '../start-backend.ts'
+import { findUnsavedWork, listUnsavedWork } from '../storage/unsaved-work.ts'
 import { createEventSender } from './api-bridge.ts'
-import { confirmQuit, findUnsavedWork } from './confirm-quit.ts'
+import { confirmQuit } from './confirm-quit.ts'
 
 /** A page that does not respond within this time cannot keep its window open. */
 const pageTimeoutMs = 5_000
@@ -31,12 +32,13 @@ export function saveBeforeClosing(
     isFinishing = false
   }
   window.on('close', (event) => {
-    if (webContents.isDestroyed() || webContents.isCrashed() || webContents.isLoadingMainFrame())
-      return
+    if (webContents.isDestroyed()) return
+    const hasPage = !webContents.isCrashed() && !webContents.isLoadingMainFrame()
+    if (!hasPage && listUnsavedWork(dataFolder).length === 0) return
     event.preventDefault()
     if (isFinishing) return
-    timer ??= setTimeout(finish, pageTimeoutMs)
-    requestSave()
+    timer ??= setTimeout(finish, hasPage ? pageTimeoutMs : 0)
+    if (hasPage) requestSave()
   })
   // Windows announces a logout or shutdown, which another program can still cancel.
   window.on('query-session-end', requestSave)

@@ -49,9 +49,6 @@ function summarizeCourse(
   }
 }
 
-const getRecordKey = ({ kind, course, chapter, section }: CourseRecord): string =>
-  kind === 'read' ? `${course} ${chapter} ${section}` : course
-
 export function createCourseHandlers(
   catalogue: LabRepository,
   file: JsonLinesFile<CourseRecord>,
@@ -67,7 +64,7 @@ export function createCourseHandlers(
     }),
     saveCourseRecord: async ({ record }) => {
       const chapters = findChapters(record.course)
-      await file.put(record, (other) => getRecordKey(other) === getRecordKey(record))
+      await file.add(record)
       return summarizeCourse(record.course, chapters, file.all())
     },
   }

@@ -58,9 +58,6 @@ function summarizeGuide(guide: LoadedGuide, all: readonly GuideRecord[]): GuideS
   }
 }
 
-const getRecordKey = ({ kind, guide, question }: GuideRecord): string =>
-  kind === 'answer' ? `${guide} ${question}` : guide
-
 /** A guide's database belongs to a run with one service, so its queries have the usual limits. */
 function createDatabaseRun(id: string, schema: string): RunSpec {
   const files = {
@@ -94,7 +91,7 @@ export function createGuideHandlers(
     }),
     saveGuideRecord: async ({ record }) => {
       const guide = findGuide(record.guide)
-      await file.put(record, (other) => getRecordKey(other) === getRecordKey(record))
+      await file.add(record)
       return summarizeGuide(guide, file.all())
     },
     queryGuide: async ({ guide, sql }) => {

@@ -138,10 +138,10 @@ function createImportHandlers(
       imports.set(caller, previewed)
       return previewed.preview
     },
-    applyImport: (_, caller) => {
+    applyImport: ({ onConflict }, caller) => {
       const previewed = imports.get(caller)
       if (!(previewed instanceof UserDataImportJob)) throw interrupted()
-      return previewed.writeBatch()
+      return previewed.writeBatch(onConflict)
     },
     closeImport: (_, caller) => {
       imports.delete(caller)

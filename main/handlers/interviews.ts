@@ -40,10 +40,7 @@ export function createInterviewHandlers(
     },
     saveInterview: async ({ record }) => {
       await validate(record)
-      await file.put(
-        record,
-        (other) => other.challenge === record.challenge && other.startedAt === record.startedAt,
-      )
+      await file.add(record)
       return {}
     },
   }

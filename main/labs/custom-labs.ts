@@ -74,10 +74,10 @@ export class CustomLabStore {
   ): Promise<void> {
     const target = path.join(this.#getLabFolder(id), file)
     // The editor shows a file that is not UTF-8 with replacement characters, which loses bytes.
-    if (this.#writer.unsaved(target) === undefined) backUpUnlessUtf8(target)
+    const isReplaceable = this.#writer.unsaved(target) !== undefined || backUpUnlessUtf8(target)
     const subject = { lab: id, file, kind: 'lab' } as const
     await this.#texts.save(target, text, {
-      baseHash,
+      baseHash: isReplaceable ? baseHash : null,
       // A copy inside the lab's folder would be reported as a file that does not belong there.
       copyPrefix: `${this.#getBinFolder(id)}.${file.replaceAll('/', '.')}`,
       onConflict: (copy) => this.#broadcast('fileConflict', { ...subject, copy }),

@@ -1,10 +1,11 @@
 /**
  * Writes files atomically, so that a crash leaves either the complete old version or the complete
- * new one.
+ * new one. A store passes every change to a writer, even if it cannot be written, because the
+ * pending changes are what an export rescues and what both hosts check before they quit.
  */
 
 import { closeSync, fsyncSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs'
-import { mkdir, open, rm } from 'node:fs/promises'
+import { mkdir, open, rm, truncate } from 'node:fs/promises'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import { systemClock } from '../../workers/fork-lab-process.ts'
@@ -27,10 +28,25 @@ export const temporaryFileSuffix = '.writing'
 /** Called right before a file is replaced or removed. If it throws, the write fails. */
 export type BeforeFileReplaceHook = (text: string | null) => void
 
+export interface PreparedWrite {
+  /** Null deletes the file. */
+  readonly text: string | null
+  /** The size of the file, if the text is appended. A crash can leave only a part of that text. */
+  readonly appendAt?: number
+  onSettled?(isWritten: boolean): void
+}
+
+/** Content that depends on the state of the file at the time of the write. */
+interface DeferredContent {
+  /** Returns the complete text. */
+  read(): string
+  /** Called before each attempt. If it throws, the write fails. */
+  prepare(): PreparedWrite
+}
+
 /** A change that is not on disk yet. */
 interface PendingWrite {
-  /** Null deletes the file. */
-  text: string | null
+  content: string | null | DeferredContent
   beforeReplace?: BeforeFileReplaceHook | undefined
   firstMs: number
   /** True if a write has failed and is being retried. */
@@ -50,7 +66,7 @@ const busyWriters = new Set<AtomicWriter>()
 
 /** Returns whether any writer in this process is still going to overwrite a file. */
 export function hasUnsavedChanges(file: string): boolean {
-  return [...busyWriters].some((writer) => writer.unsaved(file) !== undefined)
+  return [...busyWriters].some((writer) => writer.unsavedFiles().includes(file))
 }
 
 /**
@@ -84,13 +100,17 @@ export class AtomicWriter {
   }
 
   /**
-   * Schedules a write, or a deletion if `text` is null. Resolves when this text or a later one is
+   * Schedules a write, or a deletion for null. Resolves when this content or a later one is
    * on disk. If the write fails, rejects with `storage`, keeps the text, and continues to retry.
    */
-  save(file: string, text: string | null, beforeReplace?: BeforeFileReplaceHook): Promise<void> {
+  save(
+    file: string,
+    content: PendingWrite['content'],
+    beforeReplace?: BeforeFileReplaceHook,
+  ): Promise<void> {
     const now = this.#clock.now()
     const pending = this.#pending.get(file) ?? createPendingWrite(now)
-    pending.text = text
+    pending.content = content
     pending.beforeReplace = beforeReplace
     pending.cancel()
     const dueMs = Math.min(debounceMs, Math.max(0, pending.firstMs + maxDelayMs - now))
@@ -102,7 +122,8 @@ export class AtomicWriter {
 
   /** Returns the latest text that is not on disk yet, or undefined if there is none. */
   unsaved(file: string): string | null | undefined {
-    return this.#pending.get(file)?.text
+    const content = this.#pending.get(file)?.content
+    return isDeferred(content) ? content.read() : content
   }
 
   /** Returns whether a pending write of this file has failed. */
@@ -125,8 +146,7 @@ export class AtomicWriter {
     for (const [file, pending] of this.#pending) {
       pending.cancel()
       try {
-        pending.beforeReplace?.(pending.text)
-        replaceNow(file, pending.text)
+        writeContentNow(file, pending)
         this.#markSaved(file)
       } catch {
         // The next file may still succeed, and there is no window left to report the error to.
@@ -158,18 +178,18 @@ export class AtomicWriter {
       await before
       return this.#write(file)
     }
-    const { text } = pending
+    const { content } = pending
     const waiters = pending.waiting.splice(0)
     // Any change from now on is the first one that this write does not include.
     pending.firstMs = this.#clock.now()
-    const writing = replace(file, text, pending.beforeReplace).then(
+    const writing = writeContent(file, pending).then(
       () => {
         // The entry stays pending if the text changed during the write.
-        if (pending.text === text && pending.waiting.length === 0) this.#markSaved(file)
+        if (pending.content === content && pending.waiting.length === 0) this.#markSaved(file)
         for (const { resolve } of waiters) resolve()
       },
       (error: Error) => {
-        const message = `${path.basename(file)} could not be saved: ${describeFsError(error)}.`
+        const message = `${path.basename(file)} could not be saved: ${describeFsError(error).replace(/\.$/, '')}.`
         pending.refused = true
         for (const { reject } of waiters) reject(createOrreryError('storage', message, file))
         // A change that was made during the write has its own timer.
@@ -184,7 +204,53 @@ export class AtomicWriter {
 }
 
 function createPendingWrite(firstMs: number): PendingWrite {
-  return { text: null, firstMs, refused: false, cancel: () => {}, waiting: [] }
+  return { content: null, firstMs, refused: false, cancel: () => {}, waiting: [] }
+}
+
+const isDeferred = (content: PendingWrite['content'] | undefined): content is DeferredContent =>
+  typeof content === 'object' && content !== null
+
+const prepareWrite = (content: PendingWrite['content']): PreparedWrite =>
+  isDeferred(content) ? content.prepare() : { text: content }
+
+async function writeContent(file: string, { content, beforeReplace }: PendingWrite): Promise<void> {
+  const { text, appendAt, onSettled } = prepareWrite(content)
+  let isWritten = false
+  try {
+    if (text !== null && appendAt !== undefined) await append(file, text, appendAt)
+    else await replace(file, text, beforeReplace)
+    isWritten = true
+  } finally {
+    onSettled?.(isWritten)
+  }
+}
+
+function writeContentNow(file: string, { content, beforeReplace }: PendingWrite): void {
+  const { text, appendAt, onSettled } = prepareWrite(content)
+  let isWritten = false
+  try {
+    beforeReplace?.(text)
+    if (text !== null && appendAt !== undefined)
+      writeFileSync(file, text, { flag: 'a', flush: true })
+    else replaceNow(file, text)
+    isWritten = true
+  } finally {
+    onSettled?.(isWritten)
+  }
+}
+
+async function append(file: string, text: string, sizeBytes: number): Promise<void> {
+  const handle = await open(file, 'a', 0o600)
+  try {
+    await handle.writeFile(text)
+    await handle.sync()
+  } catch (error) {
+    // A full disk can accept a part of the text.
+    await truncate(file, sizeBytes).catch(() => {})
+    throw error
+  } finally {
+    await handle.close()
+  }
 }
 
 /**

@@ -2,8 +2,8 @@
 import { isUtf8 } from 'node:buffer'
 import { constants, copyFileSync, existsSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { createOrreryError } from '../../app/contract/errors.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
+import type { NotifyUser } from './json-file.ts'
 
 /** Formats a time for use in a file name on every platform. */
 export const formatFileNameTimestamp = (date: Date): string =>
@@ -21,23 +21,28 @@ export function findUnusedFilePath(prefix: string): string {
 export const findBackupPath = (file: string): string => findUnusedFilePath(`${file}.as-it-was-`)
 
 /** Copies a file's bytes next to it and returns the path of the copy. */
-export function backUpFile(file: string): string {
+function backUpFile(file: string): string {
   const copy = findBackupPath(file)
   copyFileSync(file, copy, constants.COPYFILE_EXCL)
   return copy
 }
 
-/** Copies a file that is not valid UTF-8, or throws `storage` if that is not possible. */
-export function backUpUnlessUtf8(file: string): void {
+/** Copies a damaged file and tells the user. If it throws, the file must not be replaced. */
+export function backUpDamagedFile(file: string, notify: NotifyUser): void {
+  try {
+    const copy = backUpFile(file)
+    notify(`The damaged ${path.basename(file)} was backed up as ${path.basename(copy)}.`, copy)
+  } catch (error) {
+    throw new Error(`the existing file could not be backed up (${describeFsError(error)})`)
+  }
+}
+
+/** Copies a file that is not valid UTF-8. Returns false if that is not possible. */
+export function backUpUnlessUtf8(file: string): boolean {
   try {
     if (!isUtf8(readFileSync(file))) backUpFile(file)
+    return true
   } catch (error) {
-    if (isFileNotFoundError(error)) return
-    const reason = `the existing file could not be backed up (${describeFsError(error)})`
-    throw createOrreryError(
-      'storage',
-      `${path.basename(file)} could not be saved: ${reason}.`,
-      file,
-    )
+    return isFileNotFoundError(error)
   }
 }

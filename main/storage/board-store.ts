@@ -1,10 +1,9 @@
 /** Stores each challenge's board in `boards/<id>/`, and its mode and answers in `designs.json`. */
-import { readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
@@ -15,7 +14,7 @@ import {
   parseBoard,
 } from '../../app/design/whiteboard/parse-board.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
-import { backUpFile } from './backup-copies.ts'
+import { backUpDamagedFile } from './backup-copies.ts'
 import { type CodeBackupCause, CodeBackupStore } from './code-backup-store.ts'
 import { isJsonObject, type JsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
@@ -29,9 +28,17 @@ const maxListedBackups = 50
 
 const getSource = ({ challenge }: Kit): string => `boards/${challenge}`
 
+function isDesignEntry(entry: unknown): boolean {
+  if (!isJsonObject(entry)) return false
+  const { answers = {} } = entry
+  return isJsonObject(answers) && Object.values(answers).every((text) => typeof text === 'string')
+}
+
 export class BoardStore {
   readonly #folder: string
   readonly #writer: AtomicWriter
+  readonly #notify: NotifyUser
+  readonly #damagedHistories = new Set<string>()
   readonly #backups: CodeBackupStore
   readonly #designs: JsonObjectFile
   /** The hash of each board as it was last opened or saved, which reveals another editor's work. */
@@ -40,45 +47,44 @@ export class BoardStore {
   constructor(folder: string, writer: AtomicWriter, notify: NotifyUser = () => {}) {
     this.#folder = folder
     this.#writer = writer
+    this.#notify = notify
     this.#backups = new CodeBackupStore(folder)
-    this.#designs = new JsonObjectFile(path.join(folder, 'designs.json'), writer, notify)
+    this.#designs = new JsonObjectFile(
+      path.join(folder, 'designs.json'),
+      writer,
+      notify,
+      isDesignEntry,
+    )
   }
 
   /** The board is null if none is saved or if there is a problem. */
   open(kit: Kit): Pick<OpenedBoard, 'board' | 'problem' | 'history' | 'backups'> {
     const stored = this.#read(kit)
-    if (stored.board) this.#knownHashes.set(kit.challenge, hashText(formatBoard(stored.board)))
+    this.#markAsSeen(kit, stored.board)
     return { ...stored, history: this.#readHistory(kit), backups: this.#listBackups(kit) }
   }
 
-  /** Throws `storage` if the existing file is damaged. */
   async save(kit: Kit, board: Board, history?: OpenedBoard['history']): Promise<void> {
-    const { board: stored, problem } = this.#read(kit)
-    const file = this.#getPath(kit, boardFile)
-    if (problem !== null)
-      throw createOrreryError('storage', `The board was not saved. ${problem}`, file)
-    if (stored && hashText(formatBoard(stored)) !== this.#knownHashes.get(kit.challenge))
-      this.backUp(kit, stored, { reason: 'restore' }, 'The board was not saved')
+    const file = this.#getPath(kit, historyFile)
+    const keepDamagedHistory = (): void => {
+      if (this.#damagedHistories.has(file) && existsSync(file))
+        backUpDamagedFile(file, this.#notify)
+      this.#damagedHistories.delete(file)
+    }
     const kept = history && {
       undo: history.undo.slice(-maxUndoSteps),
       redo: history.redo.slice(-maxUndoSteps),
     }
     await Promise.all([
       this.#write(kit, board),
-      kept && this.#writer.save(this.#getPath(kit, historyFile), `${JSON.stringify(kept)}\n`),
+      kept && this.#writer.save(file, `${JSON.stringify(kept)}\n`, keepDamagedHistory),
     ])
   }
 
   async reset(kit: Kit, start: Board): Promise<void> {
-    const { board, problem } = this.#read(kit)
-    const file = this.#getPath(kit, boardFile)
+    const { board } = this.#read(kit)
     if (board !== null) this.backUp(kit, board, { reason: 'reset' }, 'Nothing was reset')
-    try {
-      if (problem !== null) backUpFile(file)
-    } catch (error) {
-      const reason = `a backup could not be written: ${describeFsError(error)}`
-      throw createOrreryError('storage', `Nothing was reset because ${reason}.`, file)
-    }
+    this.#markAsSeen(kit, board)
     await this.#write(kit, start)
   }
 
@@ -119,16 +125,28 @@ export class BoardStore {
     return path.join(this.#folder, getSource(kit), name)
   }
 
-  #write(kit: Kit, board: Board): Promise<void> {
-    const text = formatBoard(board)
-    this.#knownHashes.set(kit.challenge, hashText(text))
-    return this.#writer.save(this.#getPath(kit, boardFile), text)
+  #markAsSeen(kit: Kit, board: Board | null): void {
+    if (board !== null && this.#writer.unsaved(this.#getPath(kit, boardFile)) === undefined)
+      this.#knownHashes.set(kit.challenge, hashText(formatBoard(board)))
   }
 
-  #readText(kit: Kit, name: string, maxBytes: number): string {
+  /** A damaged file and another editor's board are backed up right before they are replaced. */
+  #write(kit: Kit, board: Board): Promise<void> {
+    const text = formatBoard(board)
+    const file = this.#getPath(kit, boardFile)
+    return this.#writer.save(file, text, () => {
+      const { board: stored, problem } = this.#read(kit, 'on-disk')
+      if (problem !== null) backUpDamagedFile(file, this.#notify)
+      if (stored && hashText(formatBoard(stored)) !== this.#knownHashes.get(kit.challenge))
+        this.backUp(kit, stored, { reason: 'restore' }, 'the existing board stays')
+      this.#knownHashes.set(kit.challenge, hashText(text))
+    })
+  }
+
+  #readText(kit: Kit, name: string, maxBytes: number, version?: 'on-disk'): string {
     const file = this.#getPath(kit, name)
     const unsaved = this.#writer.unsaved(file)
-    if (typeof unsaved === 'string') return unsaved
+    if (typeof unsaved === 'string' && version !== 'on-disk') return unsaved
     const { size } = statSync(file)
     const text = size > maxBytes ? null : decodeTextFile(readFileSync(file))
     if (text !== null) return text
@@ -137,10 +155,10 @@ export class BoardStore {
     throw new DesignError(name, undefined, `The file ${fault}. Correct it, or restore a backup.`)
   }
 
-  #read(kit: Kit): Pick<OpenedBoard, 'board' | 'problem'> {
+  #read(kit: Kit, version?: 'on-disk'): Pick<OpenedBoard, 'board' | 'problem'> {
     try {
       // A character takes at most three bytes.
-      const text = this.#readText(kit, boardFile, 3 * maxBoardLength)
+      const text = this.#readText(kit, boardFile, 3 * maxBoardLength, version)
       return { board: parseBoard(text, kit), problem: null }
     } catch (error) {
       if (isFileNotFoundError(error)) return { board: null, problem: null }
@@ -160,7 +178,13 @@ export class BoardStore {
       const text = this.#readText(kit, historyFile, 2 * maxUndoSteps * maxBoardLength)
       const { undo, redo } = JSON.parse(text) as Record<'undo' | 'redo', unknown[]>
       return { undo: parse(undo), redo: parse(redo) }
-    } catch {
+    } catch (error) {
+      const file = this.#getPath(kit, historyFile)
+      if (existsSync(file) && !this.#damagedHistories.has(file)) {
+        this.#damagedHistories.add(file)
+        const problem = `${getSource(kit)}/${historyFile} could not be read`
+        this.#notify(`${problem}, so you cannot undo earlier edits.`, describeFsError(error))
+      }
       return { undo: [], redo: [] }
     }
   }

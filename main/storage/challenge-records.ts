@@ -18,13 +18,13 @@ export class ChallengeRecordStore {
   readonly #lines: JsonLinesFile<ChallengeRecord>
 
   constructor(folder: string, writer: AtomicWriter, notify?: NotifyUser) {
-    const entry = { label: 'Your challenge results', isValid: isChallengeRecord }
+    const entry = { label: 'Your challenge results', isValid: isChallengeRecord, getKey }
     this.#lines = new JsonLinesFile(path.join(folder, 'challenges.jsonl'), entry, writer, notify)
   }
 
   /** Each stage keeps its latest estimate, and its latest pass and failure in each mode. */
   save(record: ChallengeRecord): Promise<void> {
-    return this.#lines.put(record, (other) => getKey(other) === getKey(record))
+    return this.#lines.add(record)
   }
 
   read(challenge: string): ApiResult<'challengeProgress'> {

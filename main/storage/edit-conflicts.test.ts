@@ -127,9 +127,8 @@ test('clearing a note or deleting a service keeps a newer version', async () => 
 test('a save fails if the other version cannot be copied', async () => {
   writeExternally('labs/my-retry/lab.ts', 'external')
   writeExternally('bin', 'a file in the place of the folder')
-  await expect(labs.save('my-retry', 'lab.ts', 'window', null)).rejects.toMatchObject({
-    code: 'storage',
-  })
-  await writer.flush()
+  const saved = labs.save('my-retry', 'lab.ts', 'window', null)
+  await expect(Promise.all([saved, writer.flush()])).rejects.toMatchObject({ code: 'storage' })
+  expect(labs.readFile('my-retry', 'lab.ts')).toBe('window')
   expect(read('labs/my-retry/lab.ts')).toBe('external')
 })

@@ -38,11 +38,18 @@ export class StudyStore {
     this.courses = openFile('courses.jsonl', {
       label: 'Your course progress records',
       isValid: isCourseRecord,
+      getKey: ({ kind, course, chapter, section }) =>
+        kind === 'read' ? `${course} ${chapter} ${section}` : course,
     })
-    this.guides = openFile('guides.jsonl', { label: 'Your guide answers', isValid: isGuideRecord })
+    this.guides = openFile('guides.jsonl', {
+      label: 'Your guide answers',
+      isValid: isGuideRecord,
+      getKey: ({ kind, guide, question }) => (kind === 'answer' ? `${guide} ${question}` : guide),
+    })
     this.interviews = openFile('interviews.jsonl', {
       label: 'Your interviews',
       isValid: isInterviewRecord,
+      getKey: ({ challenge, startedAt }) => `${challenge} ${startedAt}`,
     })
     this.results = openFile('results.jsonl', {
       label: 'Your exercise results',

@@ -2,13 +2,14 @@
  * Stores a JSON object in the data folder. Each change is merged into the current file, which
  * preserves entries that were written by hand or by a later version of Orrery.
  */
-import { copyFileSync, readFileSync, statSync } from 'node:fs'
+import { copyFileSync, readFileSync } from 'node:fs'
 import path from 'node:path'
-import { createOrreryError } from '../../app/contract/errors.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
-import type { AtomicWriter } from './atomic-writer.ts'
+import type { AtomicWriter, PreparedWrite } from './atomic-writer.ts'
 import { decodeLooseJson, isJsonObject } from './decode-damaged-files.ts'
+import { getFileStamp } from './file-stamp.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
+import { mergeJsonObjects } from './merge-imported-files.ts'
 
 /** Shows the user a message about a file, with details for a bug report. */
 export type NotifyUser = (message: string, detail: string) => void
@@ -20,6 +21,8 @@ export class JsonObjectFile {
   readonly #file: string
   readonly #writer: AtomicWriter
   readonly #notify: NotifyUser
+  readonly #isValid: (value: Json) => boolean
+  #isWriting = false
   #entries: ReadonlyMap<string, Json> = new Map()
   /** Identifies the last version that was read, in order to detect changes on disk. */
   #stamp = ''
@@ -30,7 +33,14 @@ export class JsonObjectFile {
    */
   #needsBackup = false
 
-  constructor(file: string, writer: AtomicWriter, notify: NotifyUser) {
+  /** An entry that fails `isValid` is reported, and the file is copied before its next change. */
+  constructor(
+    file: string,
+    writer: AtomicWriter,
+    notify: NotifyUser,
+    isValid: (value: Json) => boolean = () => true,
+  ) {
+    this.#isValid = isValid
     this.#file = file
     this.#writer = writer
     this.#notify = notify
@@ -39,7 +49,7 @@ export class JsonObjectFile {
   /** Returns all entries, including those that this version does not recognize. */
   all(): ReadonlyMap<string, Json> {
     // Unsaved changes are newer than the file on disk.
-    if (this.#writer.unsaved(this.#file) === undefined) this.#reloadIfChanged()
+    if (!this.#writer.unsavedFiles().includes(this.#file)) this.#reloadIfChanged()
     return this.#entries
   }
 
@@ -53,19 +63,35 @@ export class JsonObjectFile {
       else entries.set(key, value)
     }
     this.#entries = entries
-    if (this.#readError !== null) {
-      throw createOrreryError(
-        'storage',
-        `${this.#name} could not be saved: ${this.#readError}.`,
-        this.#file,
-      )
+    await this.#writer.save(this.#file, {
+      read: () => this.#format(),
+      prepare: () => this.#prepareWrite(),
+    })
+  }
+
+  #format(): string {
+    return `${JSON.stringify(Object.fromEntries(this.#entries), null, 2)}\n`
+  }
+
+  #prepareWrite(): PreparedWrite {
+    const unsaved = this.#entries
+    if (!this.#isWriting) this.#reloadIfChanged()
+    if (this.#entries !== unsaved) {
+      // The file has changed, or has become readable, while the write was pending.
+      this.#needsBackup ||= this.#entries.size > 0
+      const stored = Object.fromEntries(this.#entries)
+      const merged = mergeJsonObjects(this.#name, stored, Object.fromEntries(unsaved), 'replace')
+      this.#entries = new Map(Object.entries(merged))
     }
-    if (this.#needsBackup && this.#backUp() === null) {
-      const reason = 'it is damaged, and a backup copy could not be written'
-      throw createOrreryError('storage', `${this.#name} could not be saved: ${reason}.`, this.#file)
+    if (this.#readError !== null) throw new Error(this.#readError)
+    if (this.#needsBackup && this.#backUp() === null)
+      throw new Error('the existing file could not be backed up')
+    this.#isWriting = true
+    const onSettled = (): void => {
+      this.#isWriting = false
+      this.#stamp = getFileStamp(this.#file)
     }
-    const text = `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`
-    await this.#writer.save(this.#file, text)
+    return { text: this.#format(), onSettled }
   }
 
   get #name(): string {
@@ -74,7 +100,8 @@ export class JsonObjectFile {
 
   #reloadIfChanged(): void {
     const stamp = getFileStamp(this.#file)
-    if (stamp === this.#stamp) return
+    const previousError = this.#readError
+    if (stamp === this.#stamp && previousError === null) return
     this.#stamp = stamp
     this.#entries = new Map()
     this.#readError = null
@@ -84,7 +111,8 @@ export class JsonObjectFile {
     } catch (error) {
       if (isFileNotFoundError(error)) return
       this.#readError = describeFsError(error)
-      this.#notify(`${this.#name} could not be read: ${this.#readError}.`, this.#file)
+      if (this.#readError !== previousError)
+        this.#notify(`${this.#name} could not be read: ${this.#readError}.`, this.#file)
     }
   }
 
@@ -92,7 +120,12 @@ export class JsonObjectFile {
     const { value, lost, isStrict, isText } = decodeLooseJson(bytes)
     const isObject = isJsonObject(value)
     if (isObject) this.#entries = new Map(Object.entries(value))
-    this.#needsBackup = !isStrict || !isObject || !isText
+    const skipped = [...this.#entries].flatMap(([key, entry]) => (this.#isValid(entry) ? [] : key))
+    if (skipped.length > 0) {
+      const problem = `Orrery cannot read all of ${skipped.join(', ')} in ${this.#name}`
+      this.#notify(`${problem}. It backs up the file before the next change.`, this.#file)
+    }
+    this.#needsBackup = !isStrict || !isObject || !isText || skipped.length > 0
     if (isObject && lost.length === 0 && isText) return
     const copy = this.#backUp()
     const problem = isObject
@@ -115,14 +148,5 @@ export class JsonObjectFile {
     } catch {
       return null
     }
-  }
-}
-
-function getFileStamp(file: string): string {
-  try {
-    const { mtimeMs, size, ino } = statSync(file)
-    return `${mtimeMs} ${size} ${ino}`
-  } catch (error) {
-    return describeFsError(error)
   }
 }

@@ -1,9 +1,18 @@
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import type { FlashcardReview } from '../../app/progress/study/spaced-repetition.ts'
 import { StudyStore } from './flashcard-store.ts'
+import { JsonLinesFile } from './jsonl-file.ts'
 
 let folder: string
 let file: string
@@ -77,11 +86,61 @@ test.each([
   ])
 })
 
-test('does not overwrite a file that cannot be opened', () => {
+test('reports a file that cannot be opened', () => {
   mkdirSync(file)
-  expect(() => openReviews().add(createReview('Why?'))).toThrow(
-    'could not be read: it is a folder.',
-  )
+  expect(() => openReviews().all()).toThrow('could not be read: it is a folder.')
+})
+
+interface Entry {
+  readonly id: number
+  readonly text: string
+}
+
+function openLargeFile(count: number, encoding: BufferEncoding = 'utf8', end = '\n') {
+  const entries = Array.from({ length: count }, (_, id) => ({ id, text: 'ö'.repeat(5_000) }))
+  writeFileSync(file, entries.map((entry) => JSON.stringify(entry)).join('\n') + end, encoding)
+  const getKey = vi.fn(({ id }: Entry) => `${id}`)
+  const open = () =>
+    new JsonLinesFile(file, { label: '', isValid: (_): _ is Entry => true, getKey })
+  const lines = open()
+  const save = (entry: Entry) => Promise.all([lines.add(entry), lines.flush()])
+  return { entries: lines.all(), getKey, open, save }
+}
+
+test.each([10, 100])('a save among %i entries parses and writes one line', async (count) => {
+  const { entries, getKey, open, save } = openLargeFile(count)
+  for (const entry of [
+    { id: 3, text: 'changed' },
+    { id: count, text: 'added' },
+  ]) {
+    const { ino, size } = statSync(file)
+    getKey.mockClear()
+    await save(entry)
+    entries[entry.id] = entry
+    expect(getKey).toHaveBeenCalledOnce()
+    expect(statSync(file)).toMatchObject({ ino, size: size + JSON.stringify(entry).length + 1 })
+  }
+  expect(open().all()).toEqual(entries)
+})
+
+test('overridden lines at most double the size of a file', async () => {
+  const { entries, open, save } = openLargeFile(10)
+  const { size } = statSync(file)
+  for (const entry of [...entries, ...entries]) {
+    await save(entry)
+    expect(statSync(file).size).toBeLessThanOrEqual(2 * size)
+  }
+  expect(open().all()).toEqual(entries)
+})
+
+test.each([
+  ['in UTF-16', 'utf16le', '\n'],
+  ['whose last append was interrupted', 'utf8', '\n{"id":3,"te'],
+] as const)('adds an entry to a large file %s', async (_, encoding, end) => {
+  const { entries, open, save } = openLargeFile(10, encoding, end)
+  await save({ id: 10, text: 'added' })
+  expect(entries).toHaveLength(10)
+  expect(open().all()).toEqual([...entries, { id: 10, text: 'added' }])
 })
 
 test('replaces a custom card that has the same question', async () => {

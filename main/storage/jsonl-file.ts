@@ -4,9 +4,10 @@
 import { readFileSync } from 'node:fs'
 import path from 'node:path'
 import { createOrreryError } from '../../app/contract/errors.ts'
-import { AtomicWriter } from './atomic-writer.ts'
-import { backUpFile } from './backup-copies.ts'
-import { decodeFileLines } from './decode-damaged-files.ts'
+import { AtomicWriter, type PreparedWrite } from './atomic-writer.ts'
+import { backUpDamagedFile } from './backup-copies.ts'
+import { type DecodedLine, decodeFileLines } from './decode-damaged-files.ts'
+import { getFileStamp } from './file-stamp.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import type { NotifyUser } from './json-file.ts'
 
@@ -14,16 +15,47 @@ export interface JsonLinesEntryType<Value> {
   /** The name of the file's contents in error messages, such as `Your card reviews`. */
   readonly label: string
   isValid(value: unknown): value is Value
+  /**
+   * A later line overrides an earlier one with the same key. Such entries need a time in `at`, by
+   * which an import orders them.
+   */
+  getKey?(value: Value): string
 }
 
-/** The file is read again for every operation because the user may edit it. */
+interface Line<Value> {
+  readonly text: string
+  /** Null if this version does not recognize the line. */
+  readonly value: Value | null
+}
+
+/** A change that is not on disk yet. It is applied again if another program changes the file. */
+interface Change {
+  apply(): void
+  /** Set if appending this line stores the change. */
+  readonly line?: string
+}
+
+/** A smaller file is always replaced, which is atomic and takes about as long as an append. */
+const minAppendBytes = 64 << 10
+
+const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')
+
 export class JsonLinesFile<Value extends object> {
   readonly #file: string
   readonly #entryType: JsonLinesEntryType<Value>
   readonly #writer: AtomicWriter
   readonly #notify: NotifyUser
-  /** The numbers of the lines that the last read could not decode. */
-  #damagedLines: readonly number[] = []
+  readonly #lines = new Map<string | symbol, Line<Value>>()
+  readonly #changes = new Set<Change>()
+  #stamp = ''
+  #readError: string | null = null
+  #isWriting = false
+  /** The size of the file, or 0 if the next write must replace it. */
+  #appendAt = 0
+  #overriddenBytes = 0
+  /** True if the file has lines that are not text, which the next write drops. */
+  #needsBackup = false
+  #lastNotice = ''
 
   constructor(
     file: string,
@@ -37,22 +69,23 @@ export class JsonLinesFile<Value extends object> {
     this.#writer = writer
   }
 
-  /** Returns the valid entries. Unrecognized lines are ignored but preserved. */
+  /** Returns the valid entries, which the caller must not modify. Other lines are reported. */
   all(): Value[] {
-    return this.#readLines().flatMap((line) => this.#parseEntry(line) ?? [])
+    this.#requireReadable()
+    return [...this.#lines.values()].flatMap(({ value }) => value ?? [])
   }
 
-  /** Appends an entry and resolves when it is on disk. */
+  /** Resolves when the entry is on disk. On average, the cost is independent of the file's size. */
   add(value: Value): Promise<void> {
-    return this.#save([...this.#readLines(), JSON.stringify(value)])
+    const line = JSON.stringify(value)
+    return this.#save({ apply: () => this.#setLine(line), line })
   }
 
   /** Replaces the last matching entry, or appends the entry if none matches. */
   put(value: Value, matches: (value: Value) => boolean): Promise<void> {
-    const lines = this.#readLines()
-    const index = this.#findLastIndex(lines, matches)
-    lines.splice(index < 0 ? lines.length : index, 1, JSON.stringify(value))
-    return this.#save(lines)
+    return this.#save({
+      apply: () => this.#setLine(JSON.stringify(value), this.#findLast(matches)?.[0]),
+    })
   }
 
   /**
@@ -64,31 +97,30 @@ export class JsonLinesFile<Value extends object> {
     matches: (value: Value) => boolean,
     limits: { readonly entries: number; readonly characters: number },
   ): Promise<void> {
-    const old = this.#readLines()
-    const matchIndex = this.#findLastIndex(old, matches)
-    const lines = old.filter((_, index) => index !== matchIndex)
-    const isEntry = lines.map((line) => this.#parseEntry(line) !== null)
     const last = JSON.stringify(value)
-    let entries = 1 + isEntry.filter(Boolean).length
-    let characters = lines.reduce((sum, { length }) => sum + length, last.length)
-    const retained = lines.filter((line, index) => {
-      const isWithin = entries <= limits.entries && characters <= limits.characters
-      if (isWithin || !isEntry[index]) return true
-      entries -= 1
-      characters -= line.length
-      return false
-    })
-    return this.#save([...retained, last])
+    const apply = (): void => {
+      this.#deleteLast(matches)
+      const old = [...this.#lines].filter(([, line]) => line.value !== null)
+      let entries = old.length + 1
+      let characters = old.reduce((sum, [, { text }]) => sum + text.length, last.length)
+      for (const [key, { text }] of old) {
+        if (entries <= limits.entries && characters <= limits.characters) break
+        this.#lines.delete(key)
+        entries -= 1
+        characters -= text.length
+      }
+      this.#setLine(last)
+    }
+    return this.#save({ apply })
   }
 
   /** Removes and returns the last matching entry. */
   async remove(matches: (value: Value) => boolean = () => true): Promise<Value | null> {
-    const lines = this.#readLines()
-    const index = this.#findLastIndex(lines, matches)
-    if (index < 0) return null
-    const [line] = lines.splice(index, 1)
-    await this.#save(lines)
-    return this.#parseEntry(line!)
+    this.#requireReadable()
+    const removed = this.#findLast(matches)?.[1]
+    if (removed === undefined) return null
+    await this.#save({ apply: () => this.#deleteLast((_, text) => text === removed.text) })
+    return removed.value
   }
 
   /** Resolves when every pending write has completed or failed. */
@@ -101,16 +133,22 @@ export class JsonLinesFile<Value extends object> {
     this.#writer.flushNow()
   }
 
-  #readLines(): string[] {
-    const unsaved = this.#writer.unsaved(this.#file)
-    return unsaved?.split('\n').filter((line) => line !== '') ?? this.#readFromDisk()
+  #findLast(matches: (value: Value, text: string) => boolean) {
+    return [...this.#lines].findLast(([, { value, text }]) => value && matches(value, text))
   }
 
-  #findLastIndex(lines: readonly string[], matches: (value: Value) => boolean): number {
-    return lines.findLastIndex((line) => {
-      const value = this.#parseEntry(line)
-      return value !== null && matches(value)
-    })
+  #deleteLast(matches: (value: Value, text: string) => boolean): void {
+    const found = this.#findLast(matches)
+    if (found) this.#lines.delete(found[0])
+  }
+
+  /** Returns whether the line is a valid entry. */
+  #setLine(text: string, replacedKey?: string | symbol): boolean {
+    const value = this.#parseEntry(text)
+    const key = (value && this.#entryType.getKey?.(value)) ?? replacedKey ?? Symbol()
+    this.#overriddenBytes += Buffer.byteLength(this.#lines.get(key)?.text ?? '')
+    this.#lines.set(key, { text, value })
+    return value !== null
   }
 
   #parseEntry(line: string): Value | null {
@@ -122,43 +160,85 @@ export class JsonLinesFile<Value extends object> {
     }
   }
 
-  /** The new content lacks the damaged lines, so the file is copied first. */
-  async #save(lines: readonly string[]): Promise<void> {
-    if (this.#damagedLines.length > 0) this.#backUp()
-    await this.#writer.save(this.#file, lines.map((line) => `${line}\n`).join(''))
+  #format(): string {
+    return joinLines([...this.#lines.values()].map(({ text }) => text))
   }
 
-  #backUp(): void {
-    const name = path.basename(this.#file)
-    try {
-      const copy = backUpFile(this.#file)
-      this.#damagedLines = []
-      this.#notify(`The damaged ${name} was backed up as ${path.basename(copy)}.`, copy)
-    } catch (error) {
-      const reason = `it is damaged, and a backup copy could not be written (${describeFsError(error)})`
-      throw createOrreryError('storage', `${name} could not be saved: ${reason}.`, this.#file)
+  #save(change: Change): Promise<void> {
+    this.#reloadIfChanged()
+    change.apply()
+    this.#changes.add(change)
+    return this.#writer.save(this.#file, {
+      read: () => this.#format(),
+      prepare: () => this.#prepareWrite(),
+    })
+  }
+
+  #prepareWrite(): PreparedWrite {
+    this.#reloadIfChanged()
+    if (this.#readError !== null) throw new Error(this.#readError)
+    if (this.#needsBackup) backUpDamagedFile(this.#file, this.#notify)
+    this.#needsBackup = false
+    const changes = [...this.#changes]
+    const added = changes.flatMap(({ line }) => line ?? [])
+    // The file is compacted when half of it is overridden.
+    const appends =
+      added.length === changes.length &&
+      this.#appendAt >= Math.max(minAppendBytes, 2 * this.#overriddenBytes)
+    const text = appends ? joinLines(added) : this.#format()
+    const offset = appends ? this.#appendAt : 0
+    if (!appends) this.#overriddenBytes = 0
+    this.#appendAt = 0
+    this.#isWriting = true
+    const onSettled = (isWritten: boolean): void => {
+      this.#isWriting = false
+      this.#stamp = getFileStamp(this.#file)
+      if (!isWritten) return
+      this.#appendAt = offset + Buffer.byteLength(text)
+      for (const change of changes) this.#changes.delete(change)
     }
+    return { text, onSettled, ...(appends && { appendAt: offset }) }
   }
 
-  /** Throws if the file exists but cannot be opened, so that it is never overwritten. */
-  #readFromDisk(): string[] {
+  #requireReadable(): void {
+    this.#reloadIfChanged()
+    if (this.#readError === null) return
+    const message = `${this.#entryType.label} could not be read: ${this.#readError}.`
+    throw createOrreryError('storage', message, this.#file)
+  }
+
+  #reloadIfChanged(): void {
+    const stamp = getFileStamp(this.#file)
+    if (this.#isWriting || (stamp === this.#stamp && this.#readError === null)) return
+    this.#stamp = stamp
+    this.#readError = null
     let bytes = Buffer.alloc(0)
     try {
       bytes = readFileSync(this.#file)
     } catch (error) {
-      if (!isFileNotFoundError(error)) {
-        const message = `${this.#entryType.label} could not be read: ${describeFsError(error)}.`
-        throw createOrreryError('storage', message, this.#file)
-      }
+      if (!isFileNotFoundError(error)) this.#readError = describeFsError(error)
     }
-    const lines = decodeFileLines(bytes)
-    const damaged = lines.filter(({ isDamaged }) => isDamaged).map(({ number }) => number)
-    if (damaged.length > 0 && String(damaged) !== String(this.#damagedLines)) {
-      const where = `line ${damaged[0]} of ${path.basename(this.#file)}`
-      const total = damaged.length > 1 ? ` The file has ${damaged.length} such lines.` : ''
-      this.#notify(`Orrery skipped ${where} because it is not valid text.${total}`, this.#file)
-    }
-    this.#damagedLines = damaged
-    return lines.filter(({ isDamaged }) => !isDamaged).map(({ text }) => text)
+    this.#lines.clear()
+    this.#overriddenBytes = 0
+    const skipped: DecodedLine[] = []
+    for (const line of decodeFileLines(bytes))
+      if (line.isDamaged || !this.#setLine(line.text)) skipped.push(line)
+    this.#needsBackup = skipped.some(({ isDamaged }) => isDamaged)
+    // A file in UTF-16 contains NUL bytes.
+    const canAppend = !this.#needsBackup && bytes.at(-1) === 0x0a && !bytes.includes(0)
+    this.#appendAt = canAppend ? bytes.length : 0
+    for (const change of this.#changes) change.apply()
+    const notice = describeSkippedLines(path.basename(this.#file), skipped)
+    if (notice !== '' && notice !== this.#lastNotice) this.#notify(notice, this.#file)
+    this.#lastNotice = notice
   }
+}
+
+function describeSkippedLines(name: string, [first, ...others]: readonly DecodedLine[]): string {
+  if (first === undefined) return ''
+  const reason = first.isDamaged
+    ? 'it is not valid text.'
+    : 'it is damaged or from a newer version. The line stays in the file until you correct or delete it.'
+  const total = others.length > 0 ? ` In all, ${others.length + 1} lines were skipped.` : ''
+  return `Orrery skipped line ${first.number} of ${name} because ${reason}${total}`
 }

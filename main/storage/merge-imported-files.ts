@@ -1,5 +1,5 @@
 /** Merges an imported file with the existing file of the same name. */
-import { isDeepStrictEqual } from 'node:util'
+import type { ImportConflictChoice } from '../../app/contract/import-export.ts'
 import { isStudyCard } from '../../app/contract/study.ts'
 import { type Json, labProgressSchema } from '../../app/model/protocol/input-schemas.ts'
 import { getStudyCardKey } from '../../app/progress/study/spaced-repetition.ts'
@@ -18,32 +18,37 @@ export function readJsonObject(bytes: Buffer): JsonObject | null {
   return lost.length > 0 && Object.keys(value).length === 0 ? null : value
 }
 
-/** Returns the merged content, or null if the imported object changes nothing. */
-export function mergeImportedJsonObject(
+const stages: readonly Json[] = labProgressSchema.options
+
+/** A value never replaces an object or lowers the progress of a lab. */
+export function mergeJsonObjects(
   file: string,
   existing: JsonObject,
   imported: JsonObject,
-): Buffer | null {
-  const merged = mergeValues(existing, imported, file === 'progress.json')
-  if (isDeepStrictEqual(merged, existing)) return null
-  return Buffer.from(`${JSON.stringify(merged, null, 2)}\n`)
+  onConflict: ImportConflictChoice,
+): JsonObject {
+  const mergeValues = (before: Json | undefined, value: Json): Json => {
+    if (before === undefined) return value
+    if (isJsonObject(before))
+      return isJsonObject(value) ? mergeJsonObjects(file, before, value, onConflict) : before
+    if (file === 'progress.json')
+      return stages.indexOf(before) > stages.indexOf(value) ? before : value
+    return onConflict === 'keep' ? before : value
+  }
+  const merged = new Map(Object.entries(existing))
+  for (const [key, value] of Object.entries(imported))
+    merged.set(key, mergeValues(merged.get(key), value))
+  return Object.fromEntries(merged)
 }
 
-const stages: readonly Json[] = labProgressSchema.options
-
-/** The imported value wins, unless it has the wrong shape or would lower the progress of a lab. */
-function mergeValues(existing: Json, imported: Json, isProgress: boolean): Json {
-  if (!isJsonObject(existing)) {
-    const isFurther = isProgress && stages.indexOf(existing) > stages.indexOf(imported)
-    return isFurther ? existing : imported
-  }
-  if (!isJsonObject(imported)) return existing
-  const merged = new Map(Object.entries(existing))
-  for (const [key, value] of Object.entries(imported)) {
-    const before = merged.get(key)
-    merged.set(key, before === undefined ? value : mergeValues(before, value, isProgress))
-  }
-  return Object.fromEntries(merged)
+/** Omits the cards that would replace an existing one, because a card does not record its time. */
+export function omitConflictingCards(
+  existing: Buffer,
+  added: readonly DecodedLine[],
+): DecodedLine[] {
+  const keys = new Set(decodeFileLines(existing).map(getCardKey))
+  keys.delete(null)
+  return added.filter((line) => !keys.has(getCardKey(line)))
 }
 
 /** Returns the imported lines that the existing file does not have, each one once. */

@@ -3,7 +3,11 @@
  */
 import path from 'node:path'
 import { getLabOfWorkspace, getWorkspaceName } from '../../app/contract/data-folder-paths.ts'
-import { type LessonAnswer, lessonAnswerSchema } from '../../app/contract/study.ts'
+import {
+  type LessonAnswer,
+  lessonAnswerSchema,
+  lessonAnswersSchema,
+} from '../../app/contract/study.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
 import {
   type LabProgress,
@@ -51,7 +55,9 @@ export class ProgressFiles {
         asObject(value) === null ? [`the exercises ${preview(value)} of ${lab}`] : [],
       ),
       ...[...this.#answers.all()].flatMap(([lab, value]) =>
-        asObject(value) === null ? [`the answers ${preview(value)} of ${lab}`] : [],
+        lessonAnswersSchema.safeParse(value).success
+          ? []
+          : [`the answers ${preview(value)} of ${lab}`],
       ),
     ]
   }

@@ -33,7 +33,10 @@ export class RunHistoryStore {
     const serializedRun = JSON.stringify(run)
     return this.#lines.appendBounded(
       { at, ...summary, run },
-      (existing) => existing.at === at || JSON.stringify(existing.run) === serializedRun,
+      (existing) =>
+        existing.at === at ||
+        (existing.run.fingerprint === run.fingerprint &&
+          JSON.stringify(existing.run) === serializedRun),
       limits,
     )
   }

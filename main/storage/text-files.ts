@@ -6,7 +6,6 @@ import { readFile } from 'node:fs/promises'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
-import { createOrreryError } from '../../app/contract/errors.ts'
 import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
@@ -71,6 +70,16 @@ export class TextFileStore {
    * save wins, but any version that its author has not seen is first kept in a copy.
    */
   async save(file: string, text: string | null, options: TextFileSaveOptions): Promise<void> {
+    try {
+      this.#keepUnseenVersion(file, text, options)
+    } catch {
+      // The write now has to copy whatever it finds, and it stays pending until it can.
+      this.#replaceable.set(file, [])
+    }
+    await this.#writer.save(file, text, (written) => this.#beforeReplace(file, written, options))
+  }
+
+  #keepUnseenVersion(file: string, text: string | null, options: TextFileSaveOptions): void {
     if (this.#unreadable.has(file)) this.#moveToBackup(file)
     const pending = this.#writer.unsaved(file)
     const current = pending === undefined ? this.#readVersion(file) : createVersion(pending)
@@ -83,20 +92,19 @@ export class TextFileStore {
       try {
         saveConflictCopy(file, current, options)
       } catch (error) {
-        const reason = `it was changed elsewhere, and that version could not be copied: ${describeFsError(error)}`
-        throw createOrreryError(
-          'storage',
-          `${path.basename(file)} could not be saved: ${reason}.`,
-          file,
-        )
+        if (pending === undefined) throw error
+        // The other version exists only in memory, so its copy becomes a pending write too.
+        const copy = getBackupName(options.copyPrefix ?? file)
+        this.#writer.save(copy, pending).catch(() => {})
+        options.onConflict(copy)
       }
     }
     if (pending === undefined) this.#replaceable.set(file, [current?.hash])
-    await this.#writer.save(file, text, (written) => this.#beforeReplace(file, written, options))
   }
 
   /** The writer delays each write, and an external editor can change the file during the delay. */
   #beforeReplace(file: string, text: string | null, options: TextFileSaveOptions): void {
+    if (this.#unreadable.has(file)) this.#moveToBackup(file)
     const onDisk = this.#readVersion(file)
     const hash = createVersion(text)?.hash
     const replaceable = [...(this.#replaceable.get(file) ?? []), hash]
@@ -125,8 +133,7 @@ export class TextFileStore {
       this.#notify(`The unreadable ${name} was renamed to ${backupName}.`, file)
     } catch (error) {
       const reason = `the existing file is unreadable and could not be renamed: ${describeFsError(error)}`
-      if (!isFileNotFoundError(error))
-        throw createOrreryError('storage', `${name} could not be saved: ${reason}.`, file)
+      if (!isFileNotFoundError(error)) throw new Error(reason)
     }
     this.#unreadable.delete(file)
   }

@@ -4,6 +4,7 @@ import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
 import type {
+  ImportConflictChoice,
   ImportedFileChange,
   ImportSummary,
   SkippedFile,
@@ -44,6 +45,9 @@ export class UserDataImportJob {
   readonly #backups: 'in-folder' | 'next-to-file'
   /** The files that the preview showed as changing and that are not written yet. */
   readonly #queue: string[]
+  /** The files that keep the user's version. The hook has not seen them, so none is written. */
+  readonly #kept = new Map<string, ImportedFileChange>()
+  #onConflict: ImportConflictChoice = 'replace'
   #hookResult: Promise<void> | null = null
   #backupFolder: string | null = null
 
@@ -68,7 +72,9 @@ export class UserDataImportJob {
   }
 
   /** A file that cannot be written is reported, and the import continues with the next one. */
-  async writeBatch(): Promise<ImportBatchResult> {
+  async writeBatch(onConflict: ImportConflictChoice = 'replace'): Promise<ImportBatchResult> {
+    // The hook sees only the files that the first choice accepts, so the choice cannot change.
+    if (this.#hookResult === null) this.#onConflict = onConflict
     const { flush, afterBatch, folder } = this.#context
     this.#hookResult ??= this.#callHook()
     await this.#hookResult
@@ -79,7 +85,7 @@ export class UserDataImportJob {
     // Nothing is awaited from here on, so no save can come between reading and replacing a file.
     const summary: ImportSummary = { files: [], rejected: [] }
     for (const file of batch) {
-      const outcome = this.#write(file)
+      const outcome = this.#kept.get(file) ?? this.#write(file)
       if ('reason' in outcome) summary.rejected.push(outcome)
       else summary.files.push(outcome)
     }
@@ -89,8 +95,12 @@ export class UserDataImportJob {
 
   async #callHook(): Promise<void> {
     await this.#context.flush()
-    const files = this.preview.files.map(({ file }): ImportedFile => {
+    const files = this.preview.files.flatMap(({ file }): ImportedFile | [] => {
       const outcome = this.#plan(file)
+      if ('change' in outcome && outcome.change.hasConflict && outcome.content === null) {
+        this.#kept.set(file, outcome.change)
+        return []
+      }
       const existing = 'reason' in outcome ? null : outcome.existing
       return {
         file,
@@ -122,7 +132,7 @@ export class UserDataImportJob {
       if (!isFileNotFoundError(error))
         return { file, reason: 'unreadable', detail: describeFsError(error) }
     }
-    const plan = planFileImport(file, imported, existing)
+    const plan = planFileImport(file, imported, existing, this.#onConflict)
     return plan === null ? { file, reason: 'malformed', detail: '' } : { ...plan, existing }
   }
 

@@ -1,14 +1,20 @@
 /** Decides what an import does with one file, without touching the disk. */
 
-import { jsonLinesFiles, jsonObjectFiles } from '../../app/contract/data-folder-paths.ts'
-import type { ImportedFileChange } from '../../app/contract/import-export.ts'
+import { isDeepStrictEqual } from 'node:util'
+import {
+  incidentalFiles,
+  jsonLinesFiles,
+  jsonObjectFiles,
+} from '../../app/contract/data-folder-paths.ts'
+import type { ImportConflictChoice, ImportedFileChange } from '../../app/contract/import-export.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import type { Json } from '../../app/model/protocol/input-schemas.ts'
 import { isJsonObject } from '../storage/decode-damaged-files.ts'
 import {
   findNewImportedLines,
   mergeImportedJsonLines,
-  mergeImportedJsonObject,
+  mergeJsonObjects,
+  omitConflictingCards,
   parseJsonLineObject,
   readJsonObject,
 } from '../storage/merge-imported-files.ts'
@@ -24,7 +30,25 @@ export function planFileImport(
   file: string,
   imported: Buffer,
   existing: Buffer | null,
+  onConflict: ImportConflictChoice,
 ): FileImportPlan | null {
+  const keep = planWithChoice(file, imported, existing, 'keep')
+  const replace = planWithChoice(file, imported, existing, 'replace')
+  if (keep === null || replace === null) return null
+  const plan = { keep, replace }[onConflict]
+  // The values of `exercises.json` are only times.
+  const isWork = !incidentalFiles.includes(file) && file !== 'exercises.json'
+  const hasConflict = isWork && !isDeepStrictEqual(keep.content, replace.content)
+  return hasConflict ? { ...plan, change: { ...plan.change, hasConflict } } : plan
+}
+
+function planWithChoice(
+  file: string,
+  imported: Buffer,
+  existing: Buffer | null,
+  onConflict: ImportConflictChoice,
+): FileImportPlan | null {
+  const keeps = existing !== null && onConflict === 'keep'
   const plan = (action: ImportedFileChange['action'], content: Buffer | null, hasCode = false) => ({
     change: { file, action, hasCode },
     content,
@@ -32,7 +56,8 @@ export function planFileImport(
   const unchanged = plan('unchanged', null)
   if (existing?.equals(imported)) return unchanged
   if (jsonLinesFiles.includes(file)) {
-    const lines = findNewImportedLines(existing, imported)
+    const added = findNewImportedLines(existing, imported)
+    const lines = keeps && file === 'cards.jsonl' ? omitConflictingCards(existing, added) : added
     const hasCode = lines
       .map(parseJsonLineObject)
       .some(({ run, files }) => runHasCode(run) || isJsonObject(files))
@@ -45,10 +70,11 @@ export function planFileImport(
     if (importedObject === null) return null
     const existingObject = existing === null ? null : readJsonObject(existing)
     if (existingObject !== null) {
-      const merged = mergeImportedJsonObject(file, existingObject, importedObject)
-      return merged === null ? unchanged : plan('merged', merged)
+      const merged = mergeJsonObjects(file, existingObject, importedObject, onConflict)
+      if (isDeepStrictEqual(merged, existingObject)) return unchanged
+      return plan('merged', Buffer.from(`${JSON.stringify(merged, null, 2)}\n`))
     }
-  }
+  } else if (keeps) return unchanged
   return plan(existing === null ? 'added' : 'replaced', imported, fileHasCode(file, imported))
 }
 

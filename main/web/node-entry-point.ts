@@ -12,6 +12,7 @@ import { isReplayPath, resolveReplayPath } from '../replay-open-queue.ts'
 import { type OrreryBackend, startBackend } from '../start-backend.ts'
 import { indexStaticAssets } from '../static-assets.ts'
 import { defaultDataFolder, resolveInstallPaths } from '../storage/paths.ts'
+import { findUnsavedWork, listUnsavedWork } from '../storage/unsaved-work.ts'
 import {
   type LoopbackServer,
   type LoopbackServerOptions,
@@ -28,6 +29,8 @@ const usage = `Usage: npm start -- [--web] [--port N] [--data DIR] [--no-open] [
 `
 /** Saving normally takes milliseconds. This timeout stops a stalled disk from blocking the exit. */
 const closeTimeoutMs = 2_000
+/** After this time, Ctrl+C repeats the warning about unsaved work instead of quitting. */
+const confirmationMs = 60_000
 
 interface Settings {
   /** Null selects the previous port, or any free port. */
@@ -84,7 +87,7 @@ async function start(settings: Settings): Promise<void> {
   const show = () => void (settings.opensBrowser && openBrowser(loopback.ticket()))
   app.open(settings.files)
   lock.ready(loopback.url, show, app.open)
-  closeOnSignals(app, loopback, lock)
+  closeOnSignals(app, loopback, lock, settings.dataFolder)
   console.log(`Orrery is at ${loopback.url}`)
   show()
 }
@@ -107,6 +110,7 @@ function closeOnSignals(
   app: OrreryBackend,
   loopback: LoopbackServer,
   lock: AcquiredInstanceLock,
+  dataFolder: string,
 ): void {
   let isClosing = false
   const close = (code: number) => {
@@ -122,10 +126,33 @@ function closeOnSignals(
         process.exit(code)
       })
   }
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => close(0))
+  const report = (heading: string, files: readonly string[]) =>
+    console.error(['', heading, ...files.map((file) => `  ${file}`)].join('\n'))
+  let warnedAtMs = Number.NEGATIVE_INFINITY
+  process.on('SIGINT', async () => {
+    const isConfirmed = Date.now() - warnedAtMs < confirmationMs
+    const files = isConfirmed ? [] : await findUnsavedWork(dataFolder, closeTimeoutMs)
+    if (files.length === 0) return close(0)
+    warnedAtMs = Date.now()
+    report(
+      'Orrery is still running, because your changes to these files could not be saved:',
+      files,
+    )
+    console.error(
+      `To keep them, open ${loopback.url} and choose About Orrery > Export all data.\n` +
+        'To discard them and quit, press Ctrl+C again.',
+    )
+  })
+  for (const signal of ['SIGTERM', 'SIGHUP'] as const) process.on(signal, () => close(0))
   // The parent process may close stdout, which must not crash the app and lose an edit.
   process.stdout.on('error', () => {})
-  process.on('exit', () => app.saveNow())
+  process.on('exit', () => {
+    app.saveNow()
+    const files = listUnsavedWork(dataFolder)
+    if (files.length === 0) return
+    report('Orrery quit without saving your changes to these files:', files)
+    process.exitCode = 1
+  })
 }
 
 let settings: Settings | null = null

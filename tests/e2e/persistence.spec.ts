@@ -129,8 +129,10 @@ test('previews an import, allows canceling it, and reports its backup', async ({
   await test.step('canceling the preview changes nothing', async () => {
     const dialog = await chooseImport(page, exported)
     const list = (name: string) => dialog.getByRole('list', { name }).getByRole('listitem')
-    await expect(list('Replaced')).toHaveText(['notes/saga.md'])
-    await expect(list('Merged')).toHaveText(['answers.json'])
+    await expect(list('Conflicts that keep your version')).toHaveText([
+      'answers.json',
+      'notes/saga.md',
+    ])
     await expect(list('Rejected')).toHaveText([/CON\.md .* not safe/, /progress\.json .* object/])
     await dialog.getByText('Added (1)').click()
     await expect(list('Added')).toHaveText(['workspace/cqrs/shop.ts Contains code'])
@@ -144,6 +146,8 @@ test('previews an import, allows canceling it, and reports its backup', async ({
     const dialog = await chooseImport(page, exported)
     await expect(dialog.getByRole('button', { name: 'Import 3 files' })).toBeVisible()
     await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
+    await dialog.getByRole('radio', { name: 'Keep my version' }).press('ArrowDown')
+    await dialog.getByRole('button', { name: 'Cancel' }).focus()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')
     await expect(dialog.getByRole('status')).toContainText('3 files were imported.')

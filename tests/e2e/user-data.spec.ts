@@ -68,6 +68,7 @@ test('tracks best results and stars, copies a lab, and exports and imports all d
   await new AppPageObject(page).chooseFile(file, () =>
     page.getByRole('button', { name: 'Import data' }).click(),
   )
+  await page.getByRole('radio', { name: 'Use the imported version' }).check()
   await page.getByRole('button', { name: /^Import \d+ files?$/ }).click()
   await page.getByRole('button', { name: 'Close and reload' }).click()
   await loaded

@@ -1,5 +1,6 @@
 /** Tests startup, a second launch, and shutdown of the Node.js host as a real process. */
 import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
@@ -62,6 +63,21 @@ test('serves the page and gives its URL to a second instance', async () => {
   expect((await second.ended).code).toBe(0)
   first.child.kill('SIGTERM')
   expect((await first.ended).code).toBe(0)
+})
+
+test('the first Ctrl+C warns about an unsaved change, and the second quits', async () => {
+  mkdirSync(data)
+  writeFileSync(path.join(data, 'notes'), 'not a folder')
+  const { child, line, ended } = await start()
+  const { client, close } = connectToNodeHost(parseUrl(line))
+  await expect(client.saveNote({ lab: 'load-balancer', text: 'Mine' })).rejects.toThrow('saved')
+  child.kill('SIGINT')
+  expect(String(await once(child.stderr!, 'data'))).toContain('still running')
+  expect(await client.readDataFile({ file: 'notes/load-balancer.md' })).toEqual({ text: 'Mine' })
+  close()
+  child.kill('SIGINT')
+  const output = expect.stringMatching(/quit without saving.*\n {2}notes\/load-balancer\.md/)
+  expect(await ended).toEqual({ code: 1, output })
 })
 
 test('saves the last edit when it receives SIGTERM', async () => {

@@ -1,7 +1,8 @@
 /** The dialog for the preview, progress, and result of an import, and for an incomplete export. */
-import { type ReactNode, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import type {
   FileSkipReason,
+  ImportConflictChoice,
   ImportedFileChange,
   ImportSummary,
   SkippedFile,
@@ -94,10 +95,12 @@ const countChanges = ({ files }: ImportSummary): number =>
 
 function Preview({ preview, fileName }: { preview: ImportSummary; fileName: string }) {
   const count = countChanges(preview)
+  const hasConflicts = preview.files.some(({ hasConflict }) => hasConflict)
+  const [choice, setChoice] = useState<ImportConflictChoice>(hasConflicts ? 'keep' : 'replace')
   const withCode = preview.files.filter(({ hasCode }) => hasCode).length
   const overwrites = preview.files.some(({ action }) => ['merged', 'replaced'].includes(action))
   const action = count > 0 && (
-    <Button weight="primary" onClick={() => void applyImport(preview)}>
+    <Button weight="primary" onClick={() => void applyImport(preview, choice)}>
       {t('data.import', { count })}
     </Button>
   )
@@ -111,7 +114,23 @@ function Preview({ preview, fileName }: { preview: ImportSummary; fileName: stri
           <p className="dim">{t.rich('data.otherUser', { code: (text) => <code>{text}</code> })}</p>
         </>
       )}
-      <Summary summary={preview} />
+      {hasConflicts && (
+        <fieldset className="data-choice">
+          <legend>{t('data.conflictQuestion')}</legend>
+          {(['keep', 'replace'] as const).map((value) => (
+            <label key={value}>
+              <input
+                type="radio"
+                name="on-conflict"
+                checked={choice === value}
+                onChange={() => setChoice(value)}
+              />
+              {t('data.conflictChoice', { choice: value })}
+            </label>
+          ))}
+        </fieldset>
+      )}
+      <Summary summary={preview} choice={choice} />
     </Page>
   )
 }
@@ -133,12 +152,16 @@ function Result({ result }: { result: ImportResult }) {
           {t('data.backupFolder')} <code className="data-path">{backupFolder}</code>
         </p>
       )}
-      <Summary summary={result} />
+      <Summary summary={result} choice={result.onConflict} />
     </Page>
   )
 }
 
-function Summary({ summary }: { summary: ImportSummary }) {
+function Summary({ summary, choice }: { summary: ImportSummary; choice: ImportConflictChoice }) {
+  const listRows = (matches: (change: ImportedFileChange) => boolean | undefined) =>
+    summary.files
+      .filter(matches)
+      .map(({ file, hasCode }) => ({ file, note: hasCode ? t('data.containsCode') : '' }))
   const labels: readonly (readonly [ImportedFileChange['action'], string])[] = [
     ['replaced', t('data.replaced')],
     ['merged', t('data.merged')],
@@ -147,15 +170,18 @@ function Summary({ summary }: { summary: ImportSummary }) {
   ]
   return (
     <div className="data-groups">
+      <FileList
+        label={t('data.conflicts', { choice })}
+        isOpen
+        rows={listRows(({ hasConflict }) => hasConflict)}
+      />
       <SkippedList label={t('data.rejected')} files={summary.rejected} />
       {labels.map(([action, label]) => (
         <FileList
           key={action}
           label={label}
           isOpen={action === 'replaced' || action === 'merged'}
-          rows={summary.files
-            .filter((change) => change.action === action)
-            .map(({ file, hasCode }) => ({ file, note: hasCode ? t('data.containsCode') : '' }))}
+          rows={listRows((change) => change.action === action && !change.hasConflict)}
         />
       ))}
     </div>

@@ -1,7 +1,11 @@
 /** Exports the user's data as one file, and imports such a file. */
 
 import { toApiFailure } from '../../../app/contract/errors.ts'
-import type { ImportSummary, SkippedFile } from '../../../app/contract/import-export.ts'
+import type {
+  ImportConflictChoice,
+  ImportSummary,
+  SkippedFile,
+} from '../../../app/contract/import-export.ts'
 import { chooseFile } from '../../base/controls/choose-file.ts'
 import type { ChosenFile } from '../../base/controls/chosen-file.ts'
 import { downloadFile } from '../../base/controls/download.ts'
@@ -14,6 +18,7 @@ import { createStore } from '../../create-store.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'
+  readonly onConflict: ImportConflictChoice
   readonly backupFolder: string | null
   /** The number of files that were not attempted, because the import stopped early. */
   readonly remaining: number
@@ -103,7 +108,10 @@ async function previewImport(file: ChosenFile): Promise<void> {
 }
 
 /** Writes the previewed import batch by batch, until it is complete or the user stops it. */
-export async function applyImport(preview: ImportSummary): Promise<void> {
+export async function applyImport(
+  preview: ImportSummary,
+  onConflict: ImportConflictChoice,
+): Promise<void> {
   const { signal } = cancellation
   const files = preview.files.filter(({ action }) => action === 'unchanged')
   const rejected = [...preview.rejected]
@@ -114,7 +122,7 @@ export async function applyImport(preview: ImportSummary): Promise<void> {
   try {
     while (remaining > 0 && !signal.aborted) {
       show({ step: 'writing', done: total - remaining, total })
-      const batch = await getRpcClient().applyImport({})
+      const batch = await getRpcClient().applyImport({ onConflict })
       files.push(...batch.files)
       rejected.push(...batch.rejected)
       remaining = batch.remaining
@@ -123,7 +131,7 @@ export async function applyImport(preview: ImportSummary): Promise<void> {
   } catch (thrown) {
     error = toApiFailure(thrown).message
   }
-  show({ step: 'result', files, rejected, remaining, backupFolder, error })
+  show({ step: 'result', files, rejected, remaining, backupFolder, error, onConflict })
 }
 
 /** Closes the dialog. During the writes, it stops the import and leaves the result to be shown. */

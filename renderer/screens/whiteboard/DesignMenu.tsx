@@ -13,7 +13,7 @@ import { useStore } from '../../create-store.ts'
 import { saveHandIn } from '../../panes/export/save-hand-in.ts'
 import { renderElementAsSvg } from '../../panes/export/svg/svg-image.ts'
 import { rasterizeSvgToPng } from '../../panes/export/svg/svg-to-png.ts'
-import { boardStore, replaceBoard, switchMode } from './model/board-store.ts'
+import { boardStore, replaceBoard, startOver, switchMode } from './model/board-store.ts'
 import { exploreDesign } from './model/challenge-store.ts'
 import type { BoardDesign } from './model/design.ts'
 import type { StageState } from './model/use-stage-state.ts'
@@ -100,7 +100,9 @@ export function DesignMenu({ state }: { state: StageState }) {
             {t(hasCode ? 'board.openCode' : 'board.codeFromScratch')}
           </MenuItem>
           <MenuSeparator />
-          <MenuItem onSelect={() => replaceBoard(opened.start)}>{t('board.startOver')}</MenuItem>
+          <MenuItem onSelect={() => startOver(challenge.id).catch(showError)}>
+            {t('board.startOver')}
+          </MenuItem>
           {opened.backups.map(({ at, board }, index) => (
             <MenuItem key={index} onSelect={() => replaceBoard(board)}>
               {t('board.restore', { time: new Date(at).toLocaleString() })}

@@ -111,6 +111,13 @@ export function replaceBoard(board: Board): void {
   if (editBoard(board)) showNotice(t('board.replaced'), { topic })
 }
 
+/** Backs up the board, and replaces it with the starting one in a step that can be undone. */
+export async function startOver(challenge: string): Promise<void> {
+  await saving
+  const { board } = await getRpcClient().resetBoard({ challenge })
+  if (boardStore.get().challenge === challenge) replaceBoard(board)
+}
+
 export async function saveAnswer(key: string, text: string): Promise<void> {
   const { challenge, opened } = boardStore.get()
   if (challenge === null || opened === null) return

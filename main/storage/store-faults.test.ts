@@ -1,0 +1,288 @@
+/** Tests every store against the same faults. A new store adds one entry to `stores`. */
+import {
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
+import type { Replay } from '../../app/analysis/replay/replay-format.ts'
+import {
+  dataFolders,
+  incidentalFiles,
+  jsonLinesFiles,
+  jsonObjectFiles,
+} from '../../app/contract/data-folder-paths.ts'
+import { getKit, getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { readChallenges } from '../../workers/read-challenges.ts'
+import { CustomLabStore } from '../labs/custom-labs.ts'
+import { createDataExport } from '../transfer/data-export.ts'
+import { UserDataImportJob } from '../transfer/data-import.ts'
+import { decodeExport } from '../transfer/export-format.ts'
+import { AtomicWriter } from './atomic-writer.ts'
+import { StudyStore } from './flashcard-store.ts'
+import { RunHistoryStore } from './run-history.ts'
+import { listUnsavedWork } from './unsaved-work.ts'
+import { UserFiles } from './user-files.ts'
+
+const disk = vi.hoisted(() => ({ isFull: false }))
+vi.mock('node:fs/promises', async (importOriginal) => {
+  const original = await importOriginal<typeof import('node:fs/promises')>()
+  const open: typeof original.open = (...args) =>
+    disk.isFull ? Promise.reject({ code: 'ENOSPC' }) : original.open(...args)
+  return { ...original, open }
+})
+
+function openApp(folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-faults-'))) {
+  onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
+  const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
+  const reports: unknown[] = []
+  const notify = (message: unknown): void => void reports.push(message)
+  const broadcast = (event: string, payload: unknown): void => {
+    if (event !== 'fileSaved') notify(payload)
+  }
+  return {
+    folder,
+    writer,
+    reports,
+    files: new UserFiles(folder, broadcast, writer),
+    study: new StudyStore(folder, writer, notify),
+    history: new RunHistoryStore(folder, writer, notify),
+    labs: new CustomLabStore(folder, writer, broadcast),
+  }
+}
+type App = ReturnType<typeof openApp>
+
+interface Store {
+  /** Saves a version of one record. A higher version is newer. */
+  save(app: App, version: number): unknown
+  /** Returns the version that the user sees. */
+  read(app: App): unknown
+  /** The file is shown as it is, so it has no records to skip. */
+  readonly isPlainText?: true
+}
+
+const lab = 'retry'
+const challenge = readChallenges('patterns').find(({ id }) => id === 'url-shortener')!
+const kit = getKit(challenge)
+const released: Record<string, string> = JSON.parse(
+  readFileSync('tests/compatibility/3ea13a43/export.json', 'utf8'),
+).files
+const createRecord = (file: string, version: number) => ({
+  ...JSON.parse(released[file]!.split('\n')[0]!),
+  at: new Date(version).toISOString(),
+})
+const findVersion = (records: readonly { at: string }[] = []): number =>
+  Date.parse(records.at(-1)?.at ?? '')
+const describeLog = (name: 'courses' | 'guides' | 'interviews' | 'results' | 'reviews'): Store => ({
+  save: ({ study }, version) => study[name].add(createRecord(`${name}.jsonl`, version)),
+  read: ({ study }) => findVersion(study[name].all()),
+})
+const describeWorkspace = (name: string): Store => ({
+  save: ({ files }, version) => files.saveEdit(name, 'shop.ts', `${version}`),
+  read: async ({ files }) => (await files.edits(name))['shop.ts'],
+  isPlainText: true,
+})
+const stages = ['new', 'opened', 'run', 'passed'] as const
+
+const stores: Readonly<Record<string, Store>> = {
+  'courses.jsonl': describeLog('courses'),
+  'guides.jsonl': describeLog('guides'),
+  'interviews.jsonl': describeLog('interviews'),
+  'results.jsonl': describeLog('results'),
+  'reviews.jsonl': describeLog('reviews'),
+  'cards.jsonl': {
+    save: ({ study }, version) =>
+      study.cards.put({ lab, question: 'Why?', answer: `${version}` }, () => true),
+    read: ({ study }) => study.cards.all()[0]?.answer,
+  },
+  'challenges.jsonl': {
+    save: ({ study }, version) => study.challenges.save(createRecord('challenges.jsonl', version)),
+    read: ({ study }) => findVersion(study.challenges.read(challenge.id).boardResults),
+  },
+  'history.jsonl': {
+    save: ({ history }, version) => {
+      vi.setSystemTime(version)
+      onTestFinished(() => void vi.useRealTimers())
+      const replay = parseReplay(JSON.stringify(createRecord('history.jsonl', version).run))
+      return history.record(replay as Replay, { title: `${version}`, verdict: '', failed: false })
+    },
+    read: ({ history }) => history.list()[0]?.title,
+  },
+  'answers.json': {
+    save: ({ files }, version) =>
+      files.progress.saveAnswer(lab, 'why', { said: `${version}`, shown: null }),
+    read: ({ files }) => files.progress.answers(lab).why?.said,
+  },
+  'designs.json': {
+    save: ({ study }, version) => study.boards.saveAnswer(challenge.id, 'why', `${version}`),
+    read: ({ study }) => study.boards.readAnswers(challenge.id).why,
+  },
+  'exercises.json': {
+    save: ({ files }, version) => files.progress.markExercise(lab, `${version}`, true),
+    read: ({ files }) => files.progress.solved(lab).at(-1),
+  },
+  'preferences.json': {
+    save: ({ files }, version) => files.preferences.save({ version }),
+    read: ({ files }) => files.preferences.read().version,
+  },
+  'progress.json': {
+    save: ({ files }, version) => files.progress.advance(lab, stages[version]!),
+    read: ({ files }) => stages.indexOf(files.progress.getStage(lab)),
+  },
+  'revisions.json': {
+    save: ({ files }, version) => files.revisions.set(lab, 'selected', version),
+    read: ({ files }) => files.revisions.get(lab, 'selected'),
+  },
+  'boards/url-shortener/board.json': {
+    save: ({ study }, replicas) => {
+      const board = structuredClone(getStartingBoard(challenge))
+      Object.assign(board.system.services.api!, { replicas })
+      return study.boards.save(kit, board)
+    },
+    read: ({ study, reports }) => {
+      const { board, problem } = study.boards.open(kit)
+      if (problem !== null) reports.push(problem)
+      return board?.system.services.api?.replicas
+    },
+  },
+  'workspace/retry/shop.ts': describeWorkspace(lab),
+  'answers/retry/cap/shop.ts': describeWorkspace('answers/retry/cap'),
+  'notes/retry.md': {
+    save: ({ files }, version) => files.saveNote(lab, `${version}`),
+    read: ({ files }) => files.note(lab),
+    isPlainText: true,
+  },
+  'labs/my-lab/lab.ts': {
+    save: ({ labs }, version) => labs.save('my-lab', 'lab.ts', `${version}`),
+    read: ({ labs }) => labs.readFile('my-lab', 'lab.ts'),
+    isPlainText: true,
+  },
+}
+
+test('the list has every kind of data that the user can change', () => {
+  const writtenOnce = ['backups', 'bin', 'runs']
+  const covered = [...Object.keys(stores).map((file) => file.split('/')[0]), ...writtenOnce]
+  expect(new Set(covered)).toEqual(new Set([...dataFolders, ...jsonLinesFiles, ...jsonObjectFiles]))
+})
+
+function previewImport({ folder, writer }: App, bytes: Buffer): UserDataImportJob {
+  const context = {
+    folder,
+    writer,
+    flush: () => writer.flush(),
+    beforeImport() {},
+    afterBatch() {},
+  }
+  return new UserDataImportJob(context, decodeExport(bytes), 'in-folder')
+}
+
+const isKept = ({ folder }: App, bytes: Buffer): boolean =>
+  readdirSync(folder, { recursive: true, withFileTypes: true }).some(
+    (entry) =>
+      entry.isFile() && readFileSync(path.join(entry.parentPath, entry.name)).includes(bytes),
+  )
+
+/** Each fault returns its repair. */
+const refusals: Readonly<Record<string, (file: string) => () => void>> = {
+  'the disk is full': () => {
+    disk.isFull = true
+    return () => {
+      disk.isFull = false
+    }
+  },
+  'the file cannot be opened': (file) => {
+    renameSync(file, `${file}.away`)
+    mkdirSync(file)
+    return () => {
+      rmSync(file, { recursive: true })
+      renameSync(`${file}.away`, file)
+    }
+  },
+}
+
+const damages: Readonly<Record<string, (bytes: Buffer) => Buffer>> = {
+  'is cut off': (bytes) => bytes.subarray(0, 8),
+  'has an unknown format': () => Buffer.from('["from a newer version"]'),
+  'is not text': (bytes) => Buffer.concat([bytes, Buffer.from([0xc3])]),
+}
+
+describe.each(Object.entries(stores))('%s', (name, store) => {
+  const isWork = !incidentalFiles.includes(name)
+  const read = async (app: App): Promise<number> => Number(await store.read(app))
+  const save = async (app: App, version: number, beforeWrite?: () => void): Promise<void> => {
+    const saved = Promise.resolve(store.save(app, version)).catch((error) =>
+      app.reports.push(error),
+    )
+    await new Promise(setImmediate)
+    beforeWrite?.()
+    await Promise.all([app.writer.flush(), saved])
+  }
+  const start = async () => {
+    const app = openApp()
+    await save(app, 1)
+    return { app, file: path.join(app.folder, name) }
+  }
+
+  test.each(Object.entries(refusals))(
+    'if %s, a change is reported, listed, exported, and saved later',
+    async (_, inject) => {
+      const { app, file } = await start()
+      const repair = inject(file)
+      await save(app, 2)
+      const { bytes } = createDataExport(app.folder)
+      repair()
+      expect(app.reports).not.toEqual([])
+      expect(listUnsavedWork(app.folder)).toEqual(isWork ? [name] : [])
+      const other = openApp()
+      await previewImport(other, bytes).writeBatch()
+      expect(await read(other)).toBe(2)
+      await app.writer.flush()
+      expect(listUnsavedWork(app.folder)).toEqual([])
+      expect(await read(openApp(app.folder))).toBe(2)
+    },
+  )
+
+  test.each(store.isPlainText ? [] : Object.entries(damages))(
+    'a file that %s is reported and kept',
+    async (_, damage) => {
+      const { app, file } = await start()
+      const bytes = damage(readFileSync(file))
+      writeFileSync(file, bytes)
+      await read(app)
+      expect(app.reports).not.toEqual([])
+      await save(app, 2)
+      expect(isKept(app, bytes)).toBe(true)
+      expect(await read(openApp(app.folder))).toBe(2)
+    },
+  )
+
+  test('damage during a save loses neither version', async () => {
+    const { app, file } = await start()
+    const bytes = Buffer.from('{"half an edit')
+    await save(app, 2, () => writeFileSync(file, bytes))
+    expect(app.reports).not.toEqual([])
+    expect(isKept(app, bytes)).toBe(true)
+    expect(await read(openApp(app.folder))).toBe(2)
+  })
+
+  test.each(['keep', 'replace'] as const)(
+    'an older export replaces work only after a conflict is shown (%s)',
+    async (choice) => {
+      const { app } = await start()
+      const { bytes } = createDataExport(app.folder)
+      await save(app, 2)
+      const job = previewImport(app, bytes)
+      await job.writeBatch(choice)
+      const isSetting = name === 'preferences.json' || name === 'revisions.json'
+      const isChosen = isSetting || job.preview.files.some(({ hasConflict }) => hasConflict)
+      expect(await read(app)).toBe(isChosen && choice === 'replace' ? 1 : 2)
+    },
+  )
+})
