@@ -1,8 +1,8 @@
 /** Holds the editor's cursor position and requests to reveal a line. */
 
+import type { LineRange } from '../../../app/content/lesson/map-lines.ts'
 import { createStore } from '../../create-store.ts'
 import { showLabFile, showVariant } from './displayed-code.ts'
-import type { LineRange } from './lab-layout.ts'
 import { showWindowView } from './window-view.ts'
 
 export interface EditorPositionState {

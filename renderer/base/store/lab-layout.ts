@@ -1,15 +1,11 @@
 /** Tracks which layout shows the open lab. */
 import type { SuggestedEdit } from '../../../app/content/lesson/edit-blocks.ts'
+import type { LineRange } from '../../../app/content/lesson/map-lines.ts'
 import { createStore } from '../../create-store.ts'
 
 /** The layouts in tab order. */
 export const labLayoutIds = ['read', 'solve', 'explore', 'cards'] as const
 export type LabLayoutId = (typeof labLayoutIds)[number]
-
-export interface LineRange {
-  readonly first: number
-  readonly last: number
-}
 
 /** A place in the lab's code. */
 export interface CodeExcerptTarget {

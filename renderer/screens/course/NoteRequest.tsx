@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { findNoteStep, resolveNoteRequest } from '../../../app/content/course/find-note-step.ts'
+import { mapLineToEdit } from '../../../app/content/lesson/map-lines.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
 import { resolveLessonRun } from '../../panes/lesson/lesson-sliders.ts'
 import { getMatchingRun } from '../../panes/lesson/match-lesson-run.ts'
@@ -11,7 +12,6 @@ import {
   useStepping,
 } from '../../workspace/stepping/stepping-store.ts'
 import { locateExcerpt } from '../read/edit-excerpt.ts'
-import { mapLineToEdit } from '../read/map-lines.ts'
 import { findNoteExcerpt } from './note-tabs.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 

@@ -1,6 +1,7 @@
 /** Applies and undoes the edit that a note suggests, and keeps the learner's other changes. */
-import { applyPatch, structuredPatch } from 'diff'
+
 import { applySuggestedEdit } from '../../../app/content/lesson/edit-blocks.ts'
+import { revertChange } from '../../../app/content/lesson/map-lines.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { copyVariantToUserEdits, replaceUserFiles } from '../../base/store/edit-code.ts'
@@ -40,9 +41,7 @@ export function getEditStatus(note: DisplayedNote, state: LabState): EditStatus 
   const workspace = findVariantEdits(state, variant)
   const edits = workspace === undefined ? {} : getWorkspaceEdits(state, workspace)
   const text = edits[file] ?? original
-  const undone =
-    text !== original &&
-    applyPatch(text, structuredPatch('', '', suggested.text, original, '', '', { context: 1 }))
+  const undone = revertChange(text, original, suggested.text)
   const isOnlyChange =
     text === suggested.text &&
     Object.entries(edits).every(([name, code]) => name === file || code === files[name])

@@ -1,12 +1,12 @@
 /** Switches between the figure, the code, the charts, and the trace of a note. */
 import { findCodeExcerpt } from '../../../app/content/lesson/code-excerpts.ts'
+import { mapLineToEdit } from '../../../app/content/lesson/map-lines.ts'
 import { isLabOpen, labStore, type OpenLabState } from '../../base/store/lab.ts'
 import { type CodeExcerptTarget, editAndRun, showLabLayout } from '../../base/store/lab-layout.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { panesStore } from '../../base/store/visible-panes.ts'
 import { getEditedVariant } from '../../base/store/workspaces.ts'
 import { createStore } from '../../create-store.ts'
-import { mapLineToEdit } from '../read/map-lines.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 const tabs = ['figure', 'code', 'charts', 'trace'] as const

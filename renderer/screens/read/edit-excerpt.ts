@@ -1,11 +1,12 @@
 /** Opens the code of a lesson's excerpt for editing, and preserves the user's earlier edits. */
 
+import { type LineRange, mapLineToEdit } from '../../../app/content/lesson/map-lines.ts'
 import type { LabContents } from '../../../app/contract/api.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { replaceUserFiles } from '../../base/store/edit-code.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
 import { labStore } from '../../base/store/lab.ts'
-import type { CodeExcerptTarget, LineRange } from '../../base/store/lab-layout.ts'
+import type { CodeExcerptTarget } from '../../base/store/lab-layout.ts'
 import { resetUserEdits } from '../../base/store/reset-edits.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import {
@@ -22,7 +23,6 @@ import {
 import { seekFigure } from '../../panes/figure/figure-playback.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
-import { mapLineToEdit } from './map-lines.ts'
 
 /** Splits a path such as `naive/lib/limiter.ts` into the variant and its file. */
 export function locateExcerpt(

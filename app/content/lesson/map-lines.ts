@@ -1,5 +1,10 @@
-import { diffLines } from 'diff'
-import type { LineRange } from '../../base/store/lab-layout.ts'
+/** Relates the lines of shipped code to the learner's edited copy. */
+import { applyPatch, diffLines, structuredPatch } from 'diff'
+
+export interface LineRange {
+  readonly first: number
+  readonly last: number
+}
 
 /** Returns a function that finds a line in an edited text, or the lines that replaced it. */
 export function mapLineToEdit(original: string, edited: string): (line: number) => LineRange {
@@ -18,4 +23,10 @@ export function mapLineToEdit(original: string, edited: string): (line: number) 
     if (!removed) line += count
   }
   return (wanted) => ranges[wanted - 1] ?? { first: wanted, last: wanted }
+}
+
+/** Removes the change from `original` to `changed`. Returns false if `text` does not have it. */
+export function revertChange(text: string, original: string, changed: string): string | false {
+  if (text === original) return false
+  return applyPatch(text, structuredPatch('', '', changed, original, '', '', { context: 1 }))
 }
