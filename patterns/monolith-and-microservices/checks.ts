@@ -1,4 +1,4 @@
-import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
+import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
 export const formatMs = (ms: number) => `${Math.round(ms * 10) / 10} ms`
 export const getLatencyMs = (run: Run, call: CallView) => call.latencyMs ?? run.endMs - call.sentMs
@@ -163,6 +163,10 @@ function findSlowCheckouts(run: Run): Witness | undefined {
   const slow = listRequests(run, 'checkout').find((call) => getLatencyMs(run, call) >= p95)!
   return {
     event: getLastEvent(slow),
+    ...evidence.latency('Latency of checkouts', listRequests(run, 'checkout'), {
+      statistic: 0.95,
+      atMost: 100,
+    }),
     because: `P95 checkout latency was ${Math.round(p95)} ms. Expected at most 100 ms.`,
   }
 }
