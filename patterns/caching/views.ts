@@ -261,7 +261,7 @@ export default [
     ...entries,
     title: 'Price change',
     scenarios: ['price-change'],
-    variants: { 'ttl-only': 'TTL only', pattern: 'Delete on write' },
+    variants: { 'ttl-only': 'TTL only', 'without-leases': 'Delete on write' },
     captions: {
       'price-change/ttl-only': (run) => [
         {
@@ -274,7 +274,7 @@ export default [
           text: 'The cache keeps serving the old price until its entry expires.',
         },
       ],
-      'price-change/pattern': (run) => [
+      'price-change/without-leases': (run) => [
         atWrite(run, 'The shop deletes the entry, so the next read loads the new price.'),
       ],
     },
@@ -283,12 +283,15 @@ export default [
     ...entries,
     title: 'Versions',
     scenarios: ['slow-reader'],
-    variants: { naive: 'Update on write', pattern: 'Leases' },
+    variants: { naive: 'Update on write', 'without-leases': 'Delete on write', pattern: 'Leases' },
     data: describeVersions,
     captions: {
       'slow-reader/naive': (run) => [
         atWrite(run, 'A merchant changes the price while a query result is delayed.'),
         atLateFill(run, 'The slow reader restores the old price, and it stays for a whole TTL.'),
+      ],
+      'slow-reader/without-leases': (run) => [
+        atLateFill(run, 'The old price arrives after the deletion, so the cache stores it.'),
       ],
       'slow-reader/pattern': (run) => [
         atWrite(run, 'The write deletes the entry, which revokes the slow reader’s lease.'),

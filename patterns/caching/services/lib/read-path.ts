@@ -3,13 +3,16 @@ import type { Lookup } from '../cache.ts'
 import { tryCache } from './cache-client.ts'
 import { type Product, queryCatalog } from './catalog-client.ts'
 
-interface Batch {
-  hasStarted: boolean
-  result: Promise<Product | null>
+// This is cache-aside: look in the cache, and load after a miss.
+// The functions below it protect against races and stampedes. The
+// variant without-leases shows the same pattern without them.
+export async function readProduct(id: number): Promise<Product | null> {
+  const lookup = await tryCache<Lookup>('get', { key: id })
+  // If the cache is unavailable, the catalog serves the read.
+  if (lookup === undefined) return loadWithoutLease(id)
+  if (lookup.hit) return lookup.value
+  return loadOnce(id, lookup.lease)
 }
-
-const loads = new Map<string, Promise<Product | null>>()
-const batches = new Map<number, Batch>()
 
 async function loadAndFill(id: number, lease: string): Promise<Product | null> {
   const value = await queryCatalog(id)
@@ -18,6 +21,26 @@ async function loadAndFill(id: number, lease: string): Promise<Product | null> {
   await tryCache('fill', { key: id, lease, value, ttlMs })
   return value
 }
+
+const loads = new Map<string, Promise<Product | null>>()
+
+// [4] Misses with the same lease share one query. A write
+// revokes the lease, so later reads start a new query.
+function loadOnce(id: number, lease: string): Promise<Product | null> {
+  let load = loads.get(lease)
+  if (load === undefined) {
+    load = loadAndFill(id, lease).finally(() => loads.delete(lease))
+    loads.set(lease, load)
+  }
+  return load
+}
+
+interface Batch {
+  hasStarted: boolean
+  result: Promise<Product | null>
+}
+
+const batches = new Map<number, Batch>()
 
 /**
  * Without a lease, the shop cannot tell whether a running query
@@ -39,21 +62,4 @@ function loadWithoutLease(id: number): Promise<Product | null> {
   }
   batches.set(id, batch)
   return batch.result
-}
-
-export async function readProduct(id: number): Promise<Product | null> {
-  const lookup = await tryCache<Lookup>('get', { key: id })
-  // If the cache is unavailable, the catalog serves the read.
-  if (lookup === undefined) return loadWithoutLease(id)
-  if (lookup.hit) return lookup.value
-
-  // [4] Misses with the same lease share one query. A write
-  // revokes the lease, so later reads start a new query.
-  const { lease } = lookup
-  let load = loads.get(lease)
-  if (load === undefined) {
-    load = loadAndFill(id, lease).finally(() => loads.delete(lease))
-    loads.set(lease, load)
-  }
-  return load
 }
