@@ -331,10 +331,10 @@ export default [
   compare('the mix of queries decides whether tables or documents are cheaper', {
     id: 'workload-decides',
     runs: {
-      tablesFew: { scenario: 'workload', variant: 'tables', knobs: { reports: 2 } },
-      documentsFew: { scenario: 'workload', variant: 'documents', knobs: { reports: 2 } },
-      tablesMany: { scenario: 'workload', variant: 'tables', knobs: { reports: 3 } },
-      documentsMany: { scenario: 'workload', variant: 'documents', knobs: { reports: 3 } },
+      tablesFew: { scenario: 'workload', variant: 'tables', knobs: { reports: 0 } },
+      documentsFew: { scenario: 'workload', variant: 'documents', knobs: { reports: 0 } },
+      tablesMany: { scenario: 'workload', variant: 'tables', knobs: { reports: 1 } },
+      documentsMany: { scenario: 'workload', variant: 'documents', knobs: { reports: 1 } },
     },
     measure: (run) => run.requests().reduce((sum, request) => sum + sumBlocks(run, request), 0),
     unit: 'blocks',

@@ -93,7 +93,7 @@ export default [
     level: 'warm-up',
     section: 'how-it-works',
     title: 'Choose a store for each feature',
-    task: 'Three new features all read the document store. Either store can answer each of them. Choose the one that suits each access pattern.',
+    task: 'Three new features all read the document store. The catalogue, whose attribute rows are scattered, can also answer them. Choose the store that suits each access pattern.',
     checklist: [
       {
         text: `\`compare\` and \`rate\` each access at most ${blockLimits.compare} blocks.`,

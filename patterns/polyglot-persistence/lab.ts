@@ -145,6 +145,11 @@ export default lab({
       max: 5,
       default: 4,
     },
+    attributeRows: {
+      about: 'Placement of a product’s attribute rows',
+      options: ['adjacent', 'scattered'],
+      default: 'scattered',
+    },
   },
   scenarios: {
     'store-outage': scenario({
@@ -172,6 +177,7 @@ export default lab({
       about:
         'Clients read a product page, the average price, a session, a history of visits, and a network of friends. Compare the latency of each query between the variants.',
       endMs,
+      knobs: { attributeRows: 'adjacent' },
       load: mixedQueries,
       variant: 'tables',
     }),
@@ -188,8 +194,9 @@ export default lab({
       about:
         'Customers open eight product pages, and a manager requests reports of the average price. Change the number of reports, and find the layout that reads the fewest blocks.',
       endMs: 2_000,
+      knobs: { attributeRows: 'adjacent' },
       load: pagesAndReports,
-      variant: 'tables',
+      variant: 'documents',
     }),
     advisor: scenario({
       title: 'Three features with different needs',

@@ -209,7 +209,10 @@ export default [
     data: describeWorkload,
     captions: {
       'workload/tables': () => [
-        { event: 0, text: 'In tables, each product page collects rows from many blocks.' },
+        { event: 0, text: 'In tables, each product page joins a product with its attributes.' },
+      ],
+      'workload/tables?attributeRows=scattered': () => [
+        { event: 0, text: 'Each attribute of a product is now in a different block.' },
       ],
       'workload/documents': (run) => [
         { event: 0, text: 'A document keeps everything for one product page together.' },

@@ -1,10 +1,12 @@
-import { db, type Queryable } from 'orrery'
+import { db, knob, type Queryable } from 'orrery'
 import { sampleProducts } from './sample-data.ts'
 import type { PriceChange, ProductDocument } from './types.ts'
 
-// The relational model stores each fact once. The attributes were
-// added one at a time, so those of one product are far apart.
+// The relational model stores each fact once. New rows are stored
+// in the order of insertion, so a product's rows are scattered if
+// each attribute is added to all products before the next one.
 export async function migrate(): Promise<void> {
+  const order = knob<string>('attributeRows') === 'adjacent' ? 'id, key' : 'key, id'
   await db.migrate(`
     create table products (
       id integer primary key,
@@ -19,7 +21,7 @@ export async function migrate(): Promise<void> {
     );
     insert into products select id, name, price, version from ${sampleProducts};
     insert into attributes
-      select id, key, value from ${sampleProducts}, jsonb_each_text(attributes) order by key, id;
+      select id, key, value from ${sampleProducts}, jsonb_each_text(attributes) order by ${order};
     create index attributes_product on attributes (product_id);
     analyze products, attributes;
   `)
