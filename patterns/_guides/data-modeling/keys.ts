@@ -24,7 +24,7 @@ import {
 const explain = (query: string): string =>
   `explain (analyze, costs off, timing off, buffers off, summary off)\n${query}`
 const explainLatest = (table: string): string =>
-  explain(`select * from ${table}\nwhere customer_id = 7\norder by placed_on desc limit 5`)
+  explain(`select * from ${table}\nwhere customer_id = 7\norder by placed_at desc limit 5`)
 
 /** Returns the rows that a plan read in each partition, including those that a filter removed. */
 export function countRowsRead(plan: QueryRows): number[] {
@@ -126,7 +126,7 @@ export const sortKeyFigure: WorksheetFigure = {
   height: 300,
   listQueries: ({ last }) => [
     explainLatest(last ? `sorted_by_${last.item.id}` : 'by_customer_id'),
-    `select rank() over (order by placed_on) from by_customer_id where customer_id = 7
+    `select rank() over (order by placed_at) from by_customer_id where customer_id = 7
      order by ${last?.item.text.replace(/[`()]/g, '') ?? 'md5(order_id)'}`,
   ],
   draw: ({ grade: { last }, results: [plan = [], rows = []] }) => {
@@ -160,7 +160,7 @@ export const sortKeyFigure: WorksheetFigure = {
 
 const filters = [
   ['one-order', "order_id = 'c4ca4238'"],
-  ['month', "customer_id = 7 and placed_on between '2025-03-01' and '2025-03-31'"],
+  ['month', "customer_id = 7 and placed_at >= '2025-03-01' and placed_at < '2025-04-01'"],
   ['all-lamps', "product = 'lamp'"],
   ['own-lamps', "customer_id = 7 and product = 'lamp'"],
 ] as const

@@ -24,6 +24,7 @@ select
   left(md5(n::text), 8) as order_id,
   n % 80 + 1 as customer_id,
   date '2025-01-01' + n / 40 as placed_on,
+  timestamp '2025-01-01' + n * interval '36 minutes' as placed_at,
   (array['lamp', 'desk', 'chair', 'shelf'])[get_byte(sha256(n::text::bytea), 0) % 4 + 1] as product
 from generate_series(0, 3999) as n;
 
@@ -37,9 +38,9 @@ begin
       ('by_order_id', 'order_id', 'order_id'),
       ('by_customer_id', 'customer_id', 'customer_id'),
       ('by_placed_on', 'placed_on', 'placed_on'),
-      ('sorted_by_id', 'customer_id', 'customer_id, order_id, placed_on'),
-      ('sorted_by_date', 'customer_id', 'customer_id, placed_on, order_id'),
-      ('sorted_by_product', 'customer_id', 'customer_id, product, placed_on')
+      ('sorted_by_id', 'customer_id', 'customer_id, order_id, placed_at'),
+      ('sorted_by_date', 'customer_id', 'customer_id, placed_at, order_id'),
+      ('sorted_by_product', 'customer_id', 'customer_id, product, placed_at')
     ) as designs (name, partition_key, index_columns)
   loop
     execute format(
