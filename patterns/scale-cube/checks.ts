@@ -1,4 +1,4 @@
-import { always, type CallView, compare, type Run, type Witness } from 'orrery'
+import { always, type CallView, compare, evidence, type Run, type Witness } from 'orrery'
 import { isValid, spikeIntervalMs } from './lab.ts'
 
 export interface Period {
@@ -95,14 +95,25 @@ export function findHighP95(
   // The queues are longest at the end of the spike.
   const witness = slow.findLast(({ endMs = run.endMs }) => endMs < period.untilMs) ?? slow[0]!
   const because = `The P95 latency of ${label} is ${formatMs(p95Ms)}. Expected at most ${formatMs(maxP95Ms)}.${describeQueue(run, witness)}`
-  return { event: getEndEvent(witness), because }
+  return {
+    event: getEndEvent(witness),
+    because,
+    ...evidence.latency(`Latency of ${label} during the spike`, listSentIn(requests, period), {
+      statistic: 0.95,
+      atMost: maxP95Ms,
+    }),
+  }
 }
 
 export function findFailures(requests: readonly CallView[], label: string): Witness | undefined {
   const failed = requests.filter(({ outcome }) => outcome !== 'ok')
   if (failed.length === 0) return undefined
   const because = `${failed.length} of ${requests.length} requests for ${label} did not succeed. Expected 0. The first one ended with: ${failed[0]!.error ?? 'no response'}`
-  return { event: getEndEvent(failed[0]!), because }
+  return {
+    event: getEndEvent(failed[0]!),
+    because,
+    ...evidence.count(`Failed requests for ${label}`, failed, { atMost: 0 }),
+  }
 }
 
 /** Calculates the correct response from the datasets that the store returned. */
