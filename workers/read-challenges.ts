@@ -2,11 +2,14 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
+import type { Replay } from '../app/analysis/replay/replay-format.ts'
 import {
   type Challenge,
   challengesFolder,
   listChallenges,
 } from '../app/design/challenge/challenge-library.ts'
+import { isRecordedWith } from '../app/design/challenge/design-replay.ts'
+import { challengePlatform } from '../app/design/challenge/platform.ts'
 import { archiveFolderName } from './lab-archive.ts'
 
 /** `labsFolder` is the folder that contains the shipped labs. */
@@ -35,4 +38,18 @@ export function readArchivedChallenges(labsFolder: string, version: number): Cha
   if (!existsSync(file)) return []
   const { platform, library } = JSON.parse(brotliDecompressSync(readFileSync(file)).toString())
   return listChallenges(library).map((challenge) => ({ ...challenge, archivedPlatform: platform }))
+}
+
+/** Returns the current or archived challenge with whose code a replay was recorded. */
+export function findReplayChallenge(
+  labsFolder: string,
+  current: readonly Challenge[],
+  replay: Replay,
+): Challenge | undefined {
+  const matches = (challenge: Challenge) => isRecordedWith(replay, challenge)
+  let found = current.find(matches)
+  // The current version can have an archive too, because not every edit affects a verdict.
+  for (let { version } = challengePlatform; version > 0; version--)
+    found ??= readArchivedChallenges(labsFolder, version).find(matches)
+  return found
 }

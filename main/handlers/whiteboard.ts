@@ -7,6 +7,7 @@ import { createOrreryError } from '../../app/contract/errors.ts'
 import type { whiteboardMethods } from '../../app/contract/whiteboard.ts'
 import { toDesignProblem } from '../../app/design/challenge/assemble-lab.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
+import { recordRevision } from '../../app/design/challenge/challenge-revision.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import { type DesignRunGroup, readTrace } from '../../app/design/challenge/design-run.ts'
 import { findEstimatedTrial, hashDesign } from '../../app/design/challenge/design-workspace.ts'
@@ -70,7 +71,8 @@ export function createWhiteboardHandlers(
     },
     continueInCode: async (params) => {
       const challenge = designs.requireStage(params.challenge, params.stage)
-      const { files } = await designs.readDesign(challenge, params).catch(rejectInvalidDesign)
+      const generated = await designs.readDesign(challenge, params).catch(rejectInvalidDesign)
+      const files = recordRevision(generated.files, challenge)
       await boards.save(await designs.requireKit(challenge), params.board)
       const { saved } = await labService.runSerially(async () => {
         const { target, consent } = await backUpCode(challenge)

@@ -3,7 +3,9 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { challengePlatform } from '../../app/design/challenge/platform.ts'
 
+const { version } = challengePlatform
 const cli = path.join(import.meta.dirname, '../../out/workers/cli.js')
 const root = mkdtempSync(path.join(tmpdir(), 'orrery challenge '))
 afterAll(() => rmSync(root, { recursive: true }))
@@ -86,6 +88,30 @@ test('judges a board, and explains a damaged one without changing it', () => {
   const error = { file: 'board.json', line: 2 }
   expect(submit('drawn')).toMatchObject({ status: 1, verdict: { passed: false, error } })
   expect(run('reference', 'url-shortener', 'drawn', '--board').status).toBe(2)
+})
+
+test.each([
+  ['board.json', `"revision": ${version},`, ['--board']],
+  ['system.ts', `revision: ${version},`, []],
+])('judges by the revision in %s, or else by the released challenge', (file, entry, flags) => {
+  const folder = `revision-${file}`
+  run('start', 'url-shortener', folder, ...flags)
+  const practice = (...more: string[]) =>
+    run('run', 'url-shortener', folder, '--trial', 'basic', '--json', ...more)
+  edit(`${folder}/${file}`, entry, '')
+  const released = practice()
+  expect(released.stderr).toMatch(/archived revision 3 .*--revision current/s)
+  expect(JSON.parse(released.stdout)).toMatchObject({ platformVersion: 3, runs: 1 })
+  const current = practice('--revision', 'current')
+  expect(current.stderr).not.toContain('archived')
+  expect(JSON.parse(current.stdout)).toMatchObject({ platformVersion: version })
+  expect(practice('--revision', '99')).toMatchObject({ status: 2 })
+})
+
+test('repeats the replay of a released design', () => {
+  const file = path.join(import.meta.dirname, '../compatibility/3ea13a43/design.orrery')
+  const { stdout } = spawnSync(process.execPath, [cli, 'replay', file, '--json'])
+  expect(JSON.parse(String(stdout))).toMatchObject({ verdict: 'identical', labChanged: false })
 })
 
 test.each([

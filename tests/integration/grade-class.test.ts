@@ -126,6 +126,11 @@ test('grades hand-in files without options', { timeout }, async () => {
     'cut.json': formatHandIn(answer).slice(0, 200),
     'newer.json': formatHandIn({ ...answer, revision: 99 }),
     'other.json': formatHandIn({ ...design, appVersion: '9.1.0', revision: 99, files: {} }),
+    'released.json': formatHandIn({
+      ...design,
+      revision: 3,
+      files: { 'board.json': read('board/board.json') },
+    }),
     'source/shop.ts': good,
   }
   expect(await grade('saved', files)).toEqual({
@@ -135,6 +140,7 @@ test('grades hand-in files without options', { timeout }, async () => {
     cut: expect.stringMatching(/^ungraded .*damaged/),
     newer: expect.stringMatching(/^ungraded .*99/),
     other: expect.stringMatching(/^ungraded .*9\.1\.0.*--revision current/),
+    released: expect.stringMatching(/^ungraded .*PostgreSQL server/),
     source: expect.stringMatching(/^ungraded .*--lab/),
   })
 })

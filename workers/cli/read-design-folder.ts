@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs'
-import type { DesignFiles } from '../../app/design/challenge/challenge-library.ts'
+import type { Challenge, DesignFiles } from '../../app/design/challenge/challenge-library.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import type { JudgingRequest } from '../../app/design/challenge/judge-design.ts'
-import { systemFile } from '../../app/design/challenge/parse-system.ts'
+import { parseSystem, systemFile } from '../../app/design/challenge/parse-system.ts'
 import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { getKit } from '../../app/design/whiteboard/kit-library.ts'
 import { boardFile, maxBoardLength, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
@@ -12,6 +12,16 @@ import { joinFolderPath, statIfPresent } from './lab-folder/paths.ts'
 import { readSourceText } from './read-code-folder.ts'
 import { isTestOrDeclaration, readModules } from './read-modules.ts'
 
+const firstBoardRevision = 3
+
+/** Returns the revision that the board or the design in a folder names. */
+export function readDesignRevision(folder: string, { spec }: Challenge): number | undefined {
+  const ignore = (): void => {}
+  const text = readBoardText(folder, ignore)
+  if (text !== null) return parseBoard(text).revision
+  return parseSystem(readDesignFolder(folder, ignore)[systemFile]!, spec).revision
+}
+
 /** Returns the code in a folder, or the code that its board generates. */
 export function readBoardOrDesign(
   { challenge, stage }: Pick<JudgingRequest, 'challenge' | 'stage'>,
@@ -20,6 +30,10 @@ export function readBoardOrDesign(
 ): DesignFiles {
   const text = readBoardText(folder, warn)
   if (text === null) return readDesignFolder(folder, warn)
+  if (challenge.archivedPlatform && challenge.archivedPlatform.version < firstBoardRevision)
+    throw new UsageError(
+      `A board needs revision ${firstBoardRevision} or later. Specify --revision current.`,
+    )
   const kit = getKit(challenge)
   return buildBoardDesign(kit, parseBoard(text, kit), stage).files
 }

@@ -15,7 +15,7 @@ export interface Challenge {
   readonly spec: ChallengeSpec
   /** The files of all challenges, by their path within `patterns/_challenges`. */
   readonly library: LabFileMap
-  /** Present if this is the challenge of an earlier platform version, which only replays use. */
+  /** Present if this is the challenge of an released platform version. */
   readonly archivedPlatform?: ChallengePlatform
 }
 

@@ -106,6 +106,8 @@ export interface ChallengeTrial {
 
 /** The default export of a design's `system.ts`. */
 export interface SystemDeclaration {
+  /** The platform version by which the command line judges the design. */
+  readonly revision?: number
   /** The service that receives the users' requests. */
   readonly entry: string
   readonly services: Readonly<Record<string, ServiceDeclaration>>

@@ -42,7 +42,13 @@ class SystemValidator {
   }
 
   validate(root: LiteralNode): void {
-    const fields = this.#object(root, 'The system', systemKeys)
+    const fields = this.#object(root, 'The system', [...systemKeys, 'revision'])
+    const revision = fields.get('revision')
+    if (revision && !(Number.isInteger(revision.value) && Number(revision.value) > 0))
+      this.#fail(
+        revision,
+        `The revision must be a positive integer, such as ${challengePlatform.version}.`,
+      )
     const databases = this.#named(fields.get('databases'), 'databases')
     for (const [name, node] of databases) this.#database(name, node)
     const services = this.#named(fields.get('services'), 'services')

@@ -5,6 +5,8 @@ import type { SystemPart } from '../challenge/edit-system.ts'
 export interface Board {
   readonly version: 1
   readonly challenge: string
+  /** The platform version by which the command line judges the board. */
+  readonly revision?: number
   /** The machines, which become `system.ts`. */
   readonly system: SystemDeclaration
   /** The selected option, by the name of a choice. */

@@ -1,5 +1,6 @@
 /** Finds a challenge's kit and boards. This loads the parser, so the UI gets them as data. */
 import type { Challenge } from '../challenge/challenge-library.ts'
+import { getRevision } from '../challenge/challenge-revision.ts'
 import type { Board } from './board-types.ts'
 import type { Kit } from './kit-types.ts'
 import { parseBoard } from './parse-board.ts'
@@ -13,8 +14,14 @@ export function getKit(challenge: Challenge): Kit {
   return kit
 }
 
-const readBoard = (challenge: Challenge, name: string): Board =>
-  parseBoard(challenge.library[`${challenge.id}/whiteboard/${name}.json`]!, getKit(challenge))
+function readBoard(challenge: Challenge, name: string): Board {
+  const board = JSON.parse(challenge.library[`${challenge.id}/whiteboard/${name}.json`]!)
+  // The parser orders the keys as it does for a stored board.
+  return parseBoard(
+    JSON.stringify({ ...board, revision: getRevision(challenge) }),
+    getKit(challenge),
+  )
+}
 
 /** Returns a naive board that runs but does not pass the first stage. */
 export const getStartingBoard = (challenge: Challenge): Board => readBoard(challenge, 'start')

@@ -79,6 +79,7 @@ const drawing = optional({
 export const boardSchema: z.ZodType<Board, Board> = z.strictObject({
   version: z.literal(1),
   challenge: name,
+  revision: z.int().min(1).optional(),
   system: z.strictObject({ entry: name, services: byName(service), ...system.shape }),
   choices: byName(name),
   tables: byName(z.strictObject({ at: name, unique: indexes, indexes })),

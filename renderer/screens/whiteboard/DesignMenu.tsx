@@ -38,7 +38,7 @@ async function saveImage({ challenge, stage }: StageState, format: 'png' | 'svg'
 
 async function exportBoard({ board }: BoardDesign): Promise<void> {
   const { boardFile, formatBoard } = await loadBoardParser()
-  downloadFile(boardFile, [formatBoard(board)])
+  downloadFile(boardFile, [formatBoard({ ...board, revision: challengePlatform.version })])
 }
 
 async function handIn({ challenge, stage, design }: StageState): Promise<void> {

@@ -112,6 +112,7 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     board: { help: 'Write a board.json instead of code (start and reference only).' },
     trial: { value: 'ID', help: 'Run only this trial (run only).' },
     seed: { value: 'N', help: 'Use this random seed (run only).' },
+    revision: { ...revisionFlag, help: 'Use this revision (run and submit only).' },
     'require-race-tests': requireRaceTestsFlag,
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,

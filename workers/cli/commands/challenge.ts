@@ -8,6 +8,7 @@ import {
   getReferenceDesign,
   getStartingDesign,
 } from '../../../app/design/challenge/challenge-library.ts'
+import { recordRevision } from '../../../app/design/challenge/challenge-revision.ts'
 import { formatBrief } from '../../../app/design/challenge/format-brief.ts'
 import { getReferenceBoard, getStartingBoard } from '../../../app/design/whiteboard/kit-library.ts'
 import { boardFile, formatBoard } from '../../../app/design/whiteboard/parse-board.ts'
@@ -95,7 +96,7 @@ function writeDesign(challenge: Challenge, { action, folder, stage, json }: Chal
     : getStartingDesign(challenge)
   const files: DesignFiles = {
     'BRIEF.md': formatBrief(challenge),
-    ...design,
+    ...recordRevision(design, challenge),
     ...getBuildingBlocks(challenge),
     'tsconfig.json': tsconfigText,
     ...declarationFiles,

@@ -19,7 +19,6 @@ import { TraceReader } from '../../../app/model/trace/reader.ts'
 import { formatRecordedTraceRow } from '../../../app/model/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest, RunArgs } from '../args/parsed-command-types.ts'
-import { loadReplayLab } from '../load-lab.ts'
 import {
   type ComparedRun,
   type CompareReportData,
@@ -33,8 +32,7 @@ import {
   getDefaultScenarioId,
   resolveCliRun,
 } from '../resolve-run-arguments.ts'
-import { selectReplayRevision } from '../select-revision.ts'
-import { readReplayFile, unwrapOrThrowUsageError, warnAboutReplayCode } from './replay.ts'
+import { planReplay, readReplayFile, warnAboutReplayCode } from './replay.ts'
 
 type CompareRequest = Extract<CliRequest, { command: 'compare' }>
 
@@ -139,15 +137,13 @@ async function loadReplaySides(
       `Both replays must belong to the same lab, but they belong to ${replayA.lab} and ${replayB.lab}.`,
     )
   }
-  const loaded = loadReplayLab(context, replayA.lab, labArgument)
-  const labs = [
-    await selectReplayRevision(context, loaded, replayA),
-    await selectReplayRevision(context, loaded, replayB),
+  const plans = [
+    await planReplay(context, files[0]!, replayA, labArgument),
+    await planReplay(context, files[1]!, replayB, labArgument),
   ]
   const [a, b] = replays.map((replay, i): Side => {
     const file = files[i]!
-    const lab = labs[i]!
-    const spec = unwrapOrThrowUsageError(file, replayToRunSpec(replay, lab))
+    const { lab, spec } = plans[i]!
     warnAboutReplayCode(context.terminal, file, replay)
     const changed = labHasChanged(replay, lab) ? ', lab changed since recording' : ''
     const { variant, scenario, seed } = replay

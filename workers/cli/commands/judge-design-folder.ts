@@ -24,17 +24,20 @@ import { formatDesignVerdict } from '../output/verdict-report.ts'
 import { reportVerdict } from '../output/violation-exit-code.ts'
 import { readBoardOrDesign } from '../read-design-folder.ts'
 import { assertKnownName, type CliCommandContext } from '../resolve-run-arguments.ts'
+import { selectChallengeRevision } from '../select-challenge-revision.ts'
 
 /** Returns the exit code. Without `--fail-on-violation`, it is 0 for a design that fails. */
 export async function judgeDesignFolder(
   context: CliCommandContext,
-  challenge: Challenge,
+  current: Challenge,
   args: ChallengeArgs,
 ): Promise<number> {
   const { terminal } = context
-  const selection = { challenge, ...selectRuns(challenge, args) }
+  let selection: Omit<JudgingRequest, 'files'> = { challenge: current, stage: args.stage ?? 1 }
   let files: DesignFiles
   try {
+    const challenge = selectChallengeRevision(context, current, args)
+    selection = { challenge, ...selectRuns(challenge, args) }
     files = readBoardOrDesign(selection, args.folder, (line) => terminal.warnOnce(line))
   } catch (error) {
     const refusal = refuseDesign(selection, error)
@@ -42,6 +45,7 @@ export async function judgeDesignFolder(
     terminal.printError(terminal.style('red', formatProblemLine(refusal.error!)))
     return 1
   }
+  const { challenge } = selection
   const request = { ...selection, files }
   let progress: JudgingProgress | null = null
   let details: string[] = []

@@ -32,6 +32,7 @@ import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
 import type { Terminal } from '../output/terminal.ts'
+import { planDesignReplay, type ReplayPlan } from '../plan-design-replay.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 import { selectReplayRevision } from '../select-revision.ts'
 import { runWithProgress } from './run.ts'
@@ -59,9 +60,7 @@ export async function executeReplayCommand(
 ): Promise<number> {
   const { terminal } = context
   const saved = readReplayFile(file)
-  const loaded = loadReplayLab(context, saved.lab, labArgument)
-  const lab = await selectReplayRevision(context, loaded, saved)
-  const spec = unwrapOrThrowUsageError(file, replayToRunSpec(saved, lab))
+  const { lab, spec } = await planReplay(context, file, saved, labArgument)
   const expected = unwrapOrThrowUsageError(file, await decodeReplayRows(saved.rows))
   warnAboutReplayCode(terminal, file, saved)
   if (!json) await terminal.print(formatRunTitle(terminal, lab.id, spec))
@@ -86,6 +85,20 @@ export async function executeReplayCommand(
   return verdict.kind === 'identical' ? 0 : 1
 }
 
+/** Throws a {@link UsageError} if the replay fits no lab and no challenge. */
+export async function planReplay(
+  context: CliCommandContext,
+  file: string,
+  replay: Replay,
+  labArgument: string | undefined,
+): Promise<ReplayPlan> {
+  const design = labArgument === undefined ? planDesignReplay(context, replay) : null
+  if (design !== null) return unwrapOrThrowUsageError(file, design)
+  const loaded = loadReplayLab(context, replay.lab, labArgument)
+  const lab = await selectReplayRevision(context, loaded, replay)
+  return { lab, spec: unwrapOrThrowUsageError(file, replayToRunSpec(replay, lab)) }
+}
+
 /** Prints a notice on stderr if a replay contains code. Naming the file is consent to run it. */
 export function warnAboutReplayCode(terminal: Terminal, file: string, { code }: Replay): void {
   const names = Object.keys(code)
@@ -97,7 +110,7 @@ export function warnAboutReplayCode(terminal: Terminal, file: string, { code }: 
 }
 
 /** Returns the value, or throws a {@link UsageError} if it is an error message. */
-export function unwrapOrThrowUsageError<T>(file: string, value: T | string): T {
+function unwrapOrThrowUsageError<T>(file: string, value: T | string): T {
   if (typeof value === 'string') throw new UsageError(`${file}: ${value}`)
   return value
 }

@@ -23,6 +23,7 @@ import {
   loadStartingCode,
   requireExercise,
 } from '../resolve-run-arguments.ts'
+import { findChallengeRevision, formatArchiveNotice } from '../select-challenge-revision.ts'
 import { selectRevision } from '../select-revision.ts'
 import { type AnswerSource, gradeAcrossRevisions } from './grade-across-revisions.ts'
 import { type GradeStatus, getDesignStatus, getExerciseStatus } from './grade-status.ts'
@@ -99,14 +100,18 @@ export class AnswerGrader {
   gradeDesign(handIn: DesignHandIn, requested: RevisionArg | undefined): Promise<Grade> {
     const { challenge: id, stage, files, appVersion } = handIn
     const revision = requested === 'current' ? challengePlatform.version : handIn.revision
-    const challenge = readChallenges(this.#context.folder).find((item) => item.id === id)
-    const hasStage = challenge?.spec.stages[stage - 1] !== undefined
-    if (!hasStage || revision !== challengePlatform.version) {
+    const current = readChallenges(this.#context.folder).find((item) => item.id === id)
+    const challenge = current && findChallengeRevision(this.#context.folder, current, revision)
+    const hasStage = current?.spec.stages[stage - 1] !== undefined
+    if (challenge?.spec.stages[stage - 1] === undefined) {
       throw new UsageError(
         `This version of Orrery does not have revision ${handIn.revision} of ${id}, stage ${stage}. ` +
           `Use the student’s version (${appVersion ?? '0.1.0'})${hasStage ? ', or add --revision current' : ''}.`,
       )
     }
+    const notice =
+      challenge.archivedPlatform && formatArchiveNotice(challenge, 'the hand-in file names it')
+    if (notice) this.#context.terminal.warnOnce(notice)
     const subject = { challenge, stage }
     const group = new DesignRunGroup(this.#context.supervisor)
     this.#job = group
@@ -119,7 +124,7 @@ export class AnswerGrader {
     return this.#gradeOnce({ assignment, revision }, files, async (folder) => {
       const verdict = await judge(folder).catch((error) => refuseDesign(subject, error))
       const details = formatDesignVerdict(plainText, challenge, verdict, folder)
-      return { ...getDesignStatus(verdict), details }
+      return { ...getDesignStatus(verdict), details: notice ? [notice, '', ...details] : details }
     })
   }
 

@@ -27,7 +27,15 @@ const maxListedMachines = 3
 export function formatDesignVerdict(
   terminal: Terminal,
   { id, spec }: Challenge,
-  { requirements, usage, bottleneck, overload, cause, warnings = [] }: DesignVerdict,
+  {
+    requirements,
+    usage,
+    bottleneck,
+    overload,
+    cause,
+    platformVersion,
+    warnings = [],
+  }: DesignVerdict,
   folder: string,
 ): string[] {
   const indent = (text: string) => wrapText(text, terminal.width - 6).map((line) => `      ${line}`)
@@ -65,7 +73,7 @@ export function formatDesignVerdict(
     ...(moment === undefined
       ? []
       : [
-          `See event ${groupDigits(moment.event)} in: ${command} --trial ${moment.scenario} --seed ${moment.seed}`,
+          `See event ${groupDigits(moment.event)} in: ${command} --trial ${moment.scenario} --seed ${moment.seed} --revision ${platformVersion}`,
         ]),
   ]
 }

@@ -1,0 +1,14 @@
+/** A revision of a challenge is the platform version with which it was released. */
+import type { Challenge, DesignFiles } from './challenge-library.ts'
+import { editSystem } from './edit-system.ts'
+import { systemFile } from './parse-system.ts'
+import { challengePlatform } from './platform.ts'
+
+export const getRevision = ({ archivedPlatform = challengePlatform }: Challenge): number =>
+  archivedPlatform.version
+
+/** Returns a design whose `system.ts` names the revision that it is written for. */
+export function recordRevision(files: DesignFiles, challenge: Challenge): DesignFiles {
+  const system = editSystem(files[systemFile]!, [[['revision'], getRevision(challenge)]])
+  return { ...files, [systemFile]: system }
+}

@@ -1,0 +1,17 @@
+/** A replay of a design names the lab of the starting design, and has the design as its code. */
+import { labHasChanged, type Replay } from '../../analysis/replay/replay-format.ts'
+import type { LabFiles } from '../../model/protocol/run-types.ts'
+import { assembleDesignLab, prepareDesign } from './assemble-lab.ts'
+import { type Challenge, getStartingDesign } from './challenge-library.ts'
+
+/** The prefix keeps a challenge apart from a lab with the same name. */
+export const challengeLabPrefix = 'challenge-'
+
+export function assembleStartingLab(challenge: Challenge): LabFiles {
+  const { files } = assembleDesignLab(prepareDesign(challenge, getStartingDesign(challenge)))
+  return { id: challengeLabPrefix + challenge.id, files }
+}
+
+export const isRecordedWith = (replay: Replay, challenge: Challenge): boolean =>
+  replay.lab === challengeLabPrefix + challenge.id &&
+  !labHasChanged(replay, assembleStartingLab(challenge))

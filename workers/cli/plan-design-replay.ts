@@ -1,0 +1,50 @@
+import type { Replay } from '../../app/analysis/replay/replay-format.ts'
+import { createDesignRunSpec, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
+import { getStartingDesign } from '../../app/design/challenge/challenge-library.ts'
+import { DesignError } from '../../app/design/challenge/design-error.ts'
+import {
+  assembleStartingLab,
+  challengeLabPrefix,
+} from '../../app/design/challenge/design-replay.ts'
+import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
+import { findReplayChallenge, readChallenges } from '../read-challenges.ts'
+import type { CliCommandContext } from './resolve-run-arguments.ts'
+
+export interface ReplayPlan {
+  /** The lab that the replay's digest refers to. */
+  readonly lab: LabFiles
+  readonly spec: RunSpec
+}
+
+/** Returns null if the replay is not that of a design, or a message if its design cannot run. */
+export function planDesignReplay(
+  { folder, terminal }: CliCommandContext,
+  replay: Replay,
+): ReplayPlan | string | null {
+  if (!replay.lab.startsWith(challengeLabPrefix)) return null
+  const current = readChallenges(folder).filter(({ id }) => challengeLabPrefix + id === replay.lab)
+  const challenge = findReplayChallenge(folder, current, replay) ?? current[0]
+  if (challenge === undefined) return null
+  const { id, archivedPlatform } = challenge
+  if (archivedPlatform) {
+    terminal.warnOnce(
+      `Using archived revision ${archivedPlatform.version} of ${id}, which the replay was recorded with.`,
+    )
+  }
+  const { code, scenario, seed, knobs, faults, withoutScenarioFaults } = replay
+  try {
+    const design = prepareDesign(challenge, { ...getStartingDesign(challenge), ...code })
+    const run = createDesignRunSpec(design, scenario, seed)
+    const spec = {
+      ...run,
+      lab: { ...run.lab, id: replay.lab },
+      knobs,
+      faults,
+      withoutScenarioFaults,
+    }
+    return { lab: assembleStartingLab(challenge), spec }
+  } catch (error) {
+    if (error instanceof DesignError) return error.message
+    throw error
+  }
+}
