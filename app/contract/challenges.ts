@@ -6,7 +6,10 @@ import { z } from 'zod'
 import type { ChallengeSpec } from '../design/challenge/challenge-types.ts'
 import type { JudgingProgress } from '../design/challenge/verdict-types.ts'
 import { designFailureSchema } from '../design/diagnosis/failure-types.ts'
-import { designMeasurementsSchema } from '../design/diagnosis/measurement-types.ts'
+import {
+  designMeasurementsSchema,
+  examinedRowsSchema,
+} from '../design/diagnosis/measurement-types.ts'
 import { boardSchema } from '../design/whiteboard/parse-board.ts'
 import {
   codeFileNameSchema,
@@ -124,6 +127,7 @@ export const designResultSchema = createTitledObjectSchema('DesignResult', {
             share: z.number(),
             file: z.string().optional(),
             line: z.int().optional(),
+            rows: examinedRowsSchema.optional(),
           }),
         )
         .readonly(),

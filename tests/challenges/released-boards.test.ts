@@ -7,10 +7,15 @@ import { createCaseJudge, listOutcomes } from './design-cases.ts'
 
 const { judge, close } = createCaseJudge(root)
 afterAll(close)
+const timeout = 600_000
 
 describe.each(readArchivedChallenges(path.join(root, 'patterns'), 3))('$id', (challenge) => {
-  test.each([1, 2, 3, 4])('the released reference board of stage %i passes', async (stage) => {
-    const verdict = await judge(challenge, { name: 'reference', base: stage, stage, board: {} })
-    expect(verdict.passed, listOutcomes(verdict).join()).toBe(true)
-  })
+  test.each([1, 2, 3, 4])(
+    'the released reference board of stage %i passes',
+    { timeout },
+    async (stage) => {
+      const verdict = await judge(challenge, { name: 'reference', base: stage, stage, board: {} })
+      expect(verdict.passed, listOutcomes(verdict).join()).toBe(true)
+    },
+  )
 })

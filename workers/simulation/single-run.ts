@@ -125,6 +125,7 @@ export async function executeSingleRun(
       changes,
       overlaps: outcome.overlaps,
       functionCalls: Object.fromEntries(runMetrics.functionCalls),
+      tableReads: Object.fromEntries(runMetrics.tableReads),
       ...views,
       ...replayData,
     }),

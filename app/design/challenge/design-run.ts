@@ -19,7 +19,7 @@ export type DesignRunner = (
   onStart?: (stop: () => void) => void,
 ) => Promise<RunDoneReport>
 
-export function readTrace({ parts }: DesignRun): TraceReader {
+export function readTrace({ parts }: Pick<DesignRun, 'parts'>): TraceReader {
   const trace = new TraceReader()
   for (const part of parts) trace.append(part)
   return trace

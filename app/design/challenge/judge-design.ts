@@ -8,6 +8,7 @@ import {
   prepareDesign,
   toDesignProblem,
 } from './assemble-lab.ts'
+import { describeBlockedStart, hasStarted } from './blocked-starts.ts'
 import { type Challenge, type DesignFiles, listStageTrials } from './challenge-library.ts'
 import { getRevision } from './challenge-revision.ts'
 import { DesignError } from './design-error.ts'
@@ -119,7 +120,7 @@ function executeRuns(
     const done = host
       .run(spec, (part) => parts.push(part), onStart)
       .then((report) => {
-        const run = { ...planned, design, spec, parts, ...judgeRun(design, planned, report) }
+        const run = { ...planned, design, spec, parts, ...judgeRun(design, planned, report, parts) }
         unfinished.delete(planned)
         if (!endsJudging(run)) reportProgress()
         return run
@@ -134,6 +135,7 @@ function judgeRun(
   design: PreparedDesign,
   { faults }: PlannedRun,
   full: RunDoneReport,
+  parts: readonly TracePart[],
 ): Pick<JudgedRun, 'status' | 'problem' | 'report'> {
   const { error } = full.result
   if (error?.remedy === 'install-postgres')
@@ -144,9 +146,10 @@ function judgeRun(
   )
   const report = { ...full, result: { ...full.result, checks } }
   const hasFailed = checks.some(({ held }) => !held)
-  // An instance that restarts behind an overloaded database may never become ready.
-  const isOverloaded = hasFailed && isSaturated(measureResourceUsage(report, design.system))
-  const problem = findFatalProblem(full.result, hasFailed && !isOverloaded)
+  // Code that has started before can be blocked by a fault or an overload, which a history shows.
+  const neverStarts =
+    hasFailed && error?.code === 'boot' && !hasStarted(readTrace({ parts }), error.service)
+  const problem = neverStarts ? error : findFatalProblem(full.result)
   if (problem !== null)
     return { status: 'aborted', problem: toDesignProblem(problem, design), report }
   return { status: hasFailed ? 'failed' : 'passed', problem, report }
@@ -224,10 +227,18 @@ function diagnose(run: JudgedRun): {
   const bottleneck = fullCache && !(busy && isSaturated(usage)) ? fullCache : busy
   const { machine } = bottleneck ?? {}
   const evictions = bottleneck === fullCache ? undefined : fullCache?.text
+  const overload =
+    machine === undefined ? undefined : analyzeOverload(trace, report, design, machine)
+  const isScan = overload?.consumers[0]?.rows?.isScan
+  const { error } = report.result
+  const isUnready = error?.code === 'boot' && !busy
+  const startup = [describeBlockedStart(trace), isUnready && toDesignProblem(error, design).message]
+    .filter(Boolean)
+    .join(' ')
   return {
-    bottleneck,
-    overload: machine === undefined ? undefined : analyzeOverload(trace, report, design, machine),
-    cause: describeSurvivingReplica(trace, system, event) ?? evictions,
+    bottleneck: bottleneck && isScan ? { ...bottleneck, lab: 'indexing' } : bottleneck,
+    overload,
+    cause: describeSurvivingReplica(trace, system, event) ?? (startup || evictions),
   }
 }
 
@@ -260,15 +271,12 @@ function createVerdict({ challenge, stage }: VerdictSubject, findings: Findings)
   }
 }
 
-/**
- * The judge observes only what the users see, so an uncaught error is no failure in itself. An
- * error during startup is reported if it explains a failed run.
- */
-function findFatalProblem({ checks, error }: RunResult, hasFailed: boolean): RunProblem | null {
+/** The judge observes only what the users see, so an uncaught error is no failure in itself. */
+function findFatalProblem({ checks, error }: RunResult): RunProblem | null {
   if (error?.code === 'limit') {
     const message = `The run was stopped because the design does too much work. Look for a loop that retries or polls without waiting. ${error.message}`
     return { ...error, message }
   }
   if (error?.code === 'stopped') return error
-  return checks.length === 0 || (hasFailed && error?.code === 'boot') ? error : null
+  return checks.length === 0 ? error : null
 }

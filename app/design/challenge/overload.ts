@@ -3,6 +3,7 @@ import type { RunDoneReport } from '../../model/protocol/run-types.ts'
 import { EventKind } from '../../model/trace/format.ts'
 import { HandlerByRowIndex } from '../../model/trace/indexes/handler-by-row.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { PreparedDesign } from './assemble-lab.ts'
 import { getQueriedDatabase } from './count-calls.ts'
 import { challengePlatform } from './platform.ts'
@@ -10,7 +11,11 @@ import { findMeasuredPeriod } from './resource-usage.ts'
 import type { Overload } from './verdict-types.ts'
 
 const maxConsumers = 5
-const maxLabelLength = 100
+const maxLabelLength = 400
+/** A scan examines this many rows for each one that it returns, in this share of its time. */
+const scan = { ratio: 10, timeShare: 0.25 }
+
+type Consumer = Overload['consumers'][number]
 
 /** A piece of work for the machine. `row` is the event at which it was requested. */
 interface Job {
@@ -37,7 +42,9 @@ export function analyzeOverload(
     machine,
     moment: { scenario, seed, event },
     atMs: Math.round(trace.time(event) / 1000),
-    consumers: listConsumers(trace, measured, design),
+    consumers: listConsumers(trace, report, design, measured)
+      .slice(0, maxConsumers)
+      .map((item) => ({ ...item, share: Math.round(item.share * 100) / 100 })),
   }
 }
 
@@ -82,15 +89,20 @@ export function findOnset(jobs: readonly Job[], measured: readonly Job[], limitU
   return onset.row
 }
 
-function listConsumers(
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+const sumBusyUs = (jobs: readonly Job[]): number => sum(jobs.map(({ busyUs }) => busyUs))
+
+/** Groups jobs by their line of code. The largest consumer comes first. */
+export function listConsumers(
   trace: TraceReader,
-  jobs: readonly Job[],
+  report: RunDoneReport,
   { files, system }: PreparedDesign,
-): Overload['consumers'] {
+  jobs: readonly Job[],
+): Consumer[] {
   const handlers = new HandlerByRowIndex(trace)
   handlers.extend(trace.count)
-  const groups = new Map<string, Overload['consumers'][number]>()
-  const totalUs = jobs.reduce((sum, { busyUs }) => sum + busyUs, 0) || 1
+  const groups = new Map<string, Omit<Consumer, 'count' | 'share'> & { own: Job[] }>()
+  const totalUs = sumBusyUs(jobs) || 1
   for (const job of jobs) {
     const isCpuWork = trace.kind(job.row) === EventKind.work
     const ownFile = (row: number) => system.files[trace.lane(trace.instance(row)).service]
@@ -105,19 +117,36 @@ function listConsumers(
     const source = files[file ?? '']?.split('\n')[line - 1]
     const label = shorten(trace.name(row) || source || 'Computation')
     const key = JSON.stringify([label, handler, file, line])
-    const { count = 0, share = 0 } = groups.get(key) ?? {}
+    const own = groups.get(key)?.own ?? []
+    own.push(job)
     groups.set(key, {
       label,
       ...(handler !== '' && { handler }),
-      count: count + 1,
-      share: share + job.busyUs / totalUs,
+      own,
       ...(source !== undefined && { file: file!, line }),
     })
   }
   return [...groups.values()]
+    .map(({ own, ...group }) => {
+      const rows = summarizeRows(report, own)
+      return { ...group, count: own.length, share: sumBusyUs(own) / totalUs, ...(rows && { rows }) }
+    })
     .sort((a, b) => b.share - a.share)
-    .slice(0, maxConsumers)
-    .map((group) => ({ ...group, share: Math.round(group.share * 100) / 100 }))
+}
+
+function summarizeRows({ tableReads = {} }: RunDoneReport, jobs: readonly Job[]): Consumer['rows'] {
+  const reads = jobs.flatMap(({ row }) => tableReads[row] ?? [])
+  const [largest] = [...groupBy(reads, ({ table }) => table)]
+    .map(([table, own]) => ({ table, total: sum(own.map(({ examined }) => examined)) }))
+    .sort((a, b) => b.total - a.total)
+  if (largest === undefined) return undefined
+  const examined = Math.round(largest.total / reads.length)
+  const returned = Math.round(sum(reads.map((read) => read.returned)) / reads.length)
+  const examiningUs = largest.total * challengePlatform.database.examinedRowMs! * 1000
+  const isScan =
+    examined >= scan.ratio * Math.max(1, returned) &&
+    examiningUs >= scan.timeShare * sumBusyUs(jobs)
+  return { table: largest.table, examined, returned, isScan }
 }
 
 function shorten(text: string): string {

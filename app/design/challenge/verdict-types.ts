@@ -1,5 +1,5 @@
 /** The result of judging a design, as plain data. */
-import type { RunProblem, RunWarning } from '../../model/protocol/run-types.ts'
+import type { RunProblem, RunWarning, TableRead } from '../../model/protocol/run-types.ts'
 import type { Fault } from '../../model/sdk/orrery.d.ts'
 
 /** Identifies an event in a run of a design. The parameter `schedule` equals the seed. */
@@ -66,6 +66,8 @@ export interface Overload {
     readonly share: number
     readonly file?: string
     readonly line?: number
+    /** The means of one execution. A scan spends much of its time on rows that it discards. */
+    readonly rows?: TableRead & { readonly isScan: boolean }
   }[]
 }
 

@@ -32,7 +32,7 @@ export function buildBoardDesign(kit: Kit, board: Board, stage: number): BoardDe
   return { ...design, kit, board, resolved: resolveBoard(kit, board, stage) }
 }
 
-function toRoutePosition(place: BoardPlace): RoutePosition | undefined {
+export function toRoutePosition(place: BoardPlace): RoutePosition | undefined {
   if (place.type === 'hop') return { step: place.route, hop: place.index }
   if (place.type === 'call') return { step: place.route }
   return place.type === 'step' ? { step: place.step } : undefined

@@ -6,6 +6,8 @@ import { toStandardWording } from '../../model/trace/text/standard-wording.ts'
 import { usersService } from '../challenge/count-calls.ts'
 import { type DesignRun, readTrace } from '../challenge/design-run.ts'
 import { objectiveIds } from '../challenge/list-requirements.ts'
+import { isSaturated, measureResourceUsage } from '../challenge/resource-usage.ts'
+import type { BoardPlace } from '../whiteboard/board-types.ts'
 import type { BoardDesign } from './board-design.ts'
 import { collectEvidence, type Observation } from './failure-evidence.ts'
 import type { DesignFailure } from './failure-types.ts'
@@ -14,6 +16,7 @@ import { measureDesign } from './measure-design.ts'
 import type { DesignMeasurements } from './measurement-types.ts'
 import {
   followSubject,
+  observeBlockedStart,
   observeCopy,
   observeError,
   observeEviction,
@@ -36,7 +39,7 @@ export interface RunExplanation {
 }
 
 /** Each rule looks for one pattern of events, and the first one that finds it applies. */
-const objectiveRules = [observeError, observeWait]
+const objectiveRules = [observeBlockedStart, observeError, observeWait]
 const invariantRules = [
   observeMissedPush,
   observeEviction,
@@ -47,6 +50,9 @@ const invariantRules = [
   observeLateMessage,
   observeCopy,
 ]
+
+/** An overload can reveal these mistakes, but it does not cause them. */
+const wrongWrites = ['readsEarly', 'secondRow', 'otherShard', 'sameRow', 'sameMessage']
 
 export function explainRun(run: DesignRun, drawn?: BoardDesign): RunExplanation {
   const trace = readTrace(run)
@@ -80,5 +86,16 @@ export function explainRun(run: DesignRun, drawn?: BoardDesign): RunExplanation 
     isConclusive: observation.isConclusive === true,
     findings: [...observation.findings],
   }
-  return { measurements, failure }
+  const isDelayed =
+    result.checks.some(({ id, held }) => !held && objectiveIds.includes(id!)) &&
+    isSaturated(measureResourceUsage(run.report, run.design.system)) &&
+    !failure.isConclusive &&
+    !failure.findings.some(({ kind }) => wrongWrites.includes(kind))
+  if (!isDelayed || !exhausted?.costliest) return { measurements, failure }
+  const { name, rows } = exhausted.costliest
+  const places: BoardPlace[] = []
+  if (rows?.isScan && drawn?.board.tables[rows.table])
+    places.push({ type: 'table', table: rows.table })
+  if (evidence.routes.some(({ id }) => id === name)) places.push({ type: 'step', step: name })
+  return { measurements, failure: { ...failure, places, isOverload: true } }
 }

@@ -55,6 +55,7 @@ const finding = z.object({
     'noSubscriber',
     'replica',
     'unavailable',
+    'cannotStart',
     'deliveredAfter',
     'handledFor',
     'slowest',
@@ -79,6 +80,8 @@ export const designFailureSchema = z
     places: z.array(withShape<BoardPlace>('BoardPlace', place)).default([]),
     /** Whether those decisions themselves produced the findings. */
     isConclusive: z.boolean().default(false),
+    /** Present if a saturated machine delayed the work that the story is about. */
+    isOverload: z.boolean().optional(),
     findings: z.array(finding).default([]),
   })
   .meta({ title: 'DesignFailure' })

@@ -1,3 +1,4 @@
+import { objectiveIds } from '../challenge/list-requirements.ts'
 import type { RequirementResult } from '../challenge/verdict-types.ts'
 import type { DesignFailure } from './failure-types.ts'
 
@@ -20,7 +21,9 @@ export function listViolations<Item extends Omit<RequirementResult, 'remedy'>>(r
   readonly failure?: DesignFailure | undefined
 }): Item[] {
   const { requirements, failure } = result
+  const lab = requirements.find((item) => item.lab && objectiveIds.includes(item.id))?.lab
+  const cause = failure?.isOverload && lab ? { lab } : failure && findCause(failure)
   return requirements
     .filter(({ status }) => status === 'failed')
-    .map((item) => (item.id === failure?.requirement ? { ...item, ...findCause(failure) } : item))
+    .map((item) => (item.id === failure?.requirement ? { ...item, ...cause } : item))
 }

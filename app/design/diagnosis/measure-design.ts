@@ -3,16 +3,18 @@
 import { getServiceOfInstance } from '../../model/trace/fault-target-names.ts'
 import { HandlerByRowIndex } from '../../model/trace/indexes/handler-by-row.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
+import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { ChallengeTrial } from '../challenge/challenge-types.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
-import { listMachineJobs } from '../challenge/overload.ts'
+import { listConsumers, listMachineJobs } from '../challenge/overload.ts'
 import {
   findBottleneck,
   findMeasuredPeriod,
   isSaturated,
   measureResourceUsage,
 } from '../challenge/resource-usage.ts'
-import { type BoardDesign, createEventLocator } from './board-design.ts'
+import { findPlaces } from '../whiteboard/generate-design.ts'
+import { type BoardDesign, createEventLocator, toRoutePosition } from './board-design.ts'
 import { type Period, PeriodMeter, summarizeRequests } from './measure-period.ts'
 import type { DesignMeasurements, MeasuredPeriod } from './measurement-types.ts'
 
@@ -50,7 +52,11 @@ export function measureDesign(
     tables: Object.entries(tables).flatMap(([service, own]) =>
       Object.entries(own).map(([table, { length: rows }]) => ({ service, table, rows })),
     ),
-    exhausted: exhausted && { ...exhausted, ...findArrow(exhausted, measured, trace, drawn) },
+    exhausted: exhausted && {
+      ...exhausted,
+      ...findArrow(exhausted, measured, trace, drawn),
+      ...findCostliest(exhausted, measured, run, trace, drawn),
+    },
     latencies: divide({ fromMs: 0, untilMs }, widthMs).flatMap((part) => {
       const { p99Ms, perSecond } = summarizeRequests(meter.requests, part)
       return perSecond > 0 ? { atMs: part.fromMs, p99Ms } : []
@@ -95,6 +101,36 @@ function findExhausted(
       backlog >= Math.max(lagging.messages, lagging.seconds * servedPerSecond),
   )
   return topic ? { machine: topic.name, resource: 'consumers' } : null
+}
+
+function findCostliest(
+  { machine, resource }: Exhausted,
+  { fromMs, untilMs }: Period,
+  { report, design }: DesignRun,
+  trace: TraceReader,
+  drawn: BoardDesign | undefined,
+): Pick<Exhausted, 'costliest'> {
+  if (!['cpu', 'database', 'broker'].includes(resource)) return {}
+  const jobs = listMachineJobs(trace, machine).filter(
+    ({ row }) => trace.time(row) >= fromMs * 1000 && trace.time(row) < untilMs * 1000,
+  )
+  const groups = groupBy(
+    listConsumers(trace, report, design, jobs),
+    ({ file = '', line = 0, handler, label }) => {
+      const places = findPlaces(drawn?.spans ?? [], file, line)
+      // A helper that several steps share does not identify one of them.
+      const [step, other] = new Set(places.flatMap((place) => toRoutePosition(place)?.step ?? []))
+      return (other ? undefined : step) ?? handler ?? (file ? `${file}:${line}` : label)
+    },
+  )
+  const [costliest] = [...groups]
+    .map(([name, consumers]) => {
+      const share = consumers.reduce((sum, item) => sum + item.share, 0)
+      const { rows } = consumers[0]!
+      return { name, share: Math.round(share * 100) / 100, ...(rows && { rows }) }
+    })
+    .sort((a, b) => b.share - a.share)
+  return costliest ? { costliest } : {}
 }
 
 /** The arrow that takes most of a store's time need not be the one with the most calls. */

@@ -20,6 +20,7 @@ import {
   type MachineWork,
   type UserRequest,
 } from './collect-traffic.ts'
+import { KeyCounter, measureTableHits } from './measure-hits.ts'
 import type { MeasuredPeriod } from './measurement-types.ts'
 
 /** Both ends must be boundaries between the steps of the run's metrics. */
@@ -65,6 +66,7 @@ export class PeriodMeter {
   readonly #trace: TraceReader
   readonly #drawn: BoardDesign | undefined
   readonly #work: ReadonlyMap<string, MachineWork>
+  readonly #keys: KeyCounter
   readonly #outages: OutageIndex
   readonly #links: readonly Link[]
   readonly #entries: readonly RouteEntries[]
@@ -78,6 +80,7 @@ export class PeriodMeter {
     this.#work = collectMachineWork(trace)
     this.#outages = new OutageIndex(trace)
     this.#outages.extend(trace.count)
+    this.#keys = new KeyCounter(trace, run.design.system, drawn)
     this.#links = this.#collectLinks()
     this.#entries = drawn === undefined ? [] : listRouteEntries(run, drawn)
   }
@@ -158,11 +161,14 @@ export class PeriodMeter {
         .map(({ value }) => value)
     const sum = (values: number[]) => values.reduce((total, value) => total + value, 0)
     const [hits, misses] = [sum(read('hits')), sum(read('misses'))]
+    const { declaredAs } = this.#run.design.system.machines.find(({ name }) => name === cache)!
     return {
       memoryKb: Math.max(0, ...read('memoryKb')),
       hitsPerSecond: toRate(hits, period),
       hitRatio: hits + misses === 0 ? null : round(hits / (hits + misses)),
       evictions: sum(read('evictions', 0)),
+      ...this.#keys.count('cache', cache, period.untilMs),
+      ...(this.#drawn && measureTableHits(this.#drawn, declaredAs, this.#measureRoutes(period))),
     }
   }
 
@@ -180,7 +186,7 @@ export class PeriodMeter {
       // A hop without a function of its own passes on every call.
       for (let hop = (this.#drawn!.board.routes[id]?.length ?? 0) - 1; hop >= 0; hop--)
         perSecond.unshift(measure(id, hop) ?? perSecond[0]!)
-      return { step: id, perSecond }
+      return { step: id, perSecond, ...this.#keys.count('step', id, period.untilMs) }
     })
   }
 }

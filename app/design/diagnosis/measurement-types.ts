@@ -14,6 +14,14 @@ const requests = {
   p99Ms: z.number().nullable(),
 }
 
+/** The means of one execution of a statement. */
+export const examinedRowsSchema = z.object({
+  table: z.string(),
+  examined: z.number(),
+  returned: z.number(),
+  isScan: z.boolean(),
+})
+
 const machine = z.object({
   /** A machine of the resolved system, a disk, or a topic such as `broker/clicks`. */
   name: z.string(),
@@ -34,6 +42,8 @@ const machine = z.object({
       hitRatio: z.number().nullable(),
       /** The total since the start of the run. */
       evictions: z.number(),
+      /** The different keys that the design has used since the start of the run. */
+      keys: z.number().optional(),
     })
     .optional(),
 })
@@ -52,7 +62,14 @@ const period = z.object({
     z.object({ from: z.string(), to: z.string(), perSecond: z.number(), ...routePosition }),
   ),
   /** For a board, the rate at which calls enter each hop of a step and, last, the step itself. */
-  routes: z.array(z.object({ step: z.string(), perSecond: z.array(z.number()) })),
+  routes: z.array(
+    z.object({
+      step: z.string(),
+      perSecond: z.array(z.number()),
+      /** For a cached step, the different keys that it has read since the start of the run. */
+      keys: z.number().optional(),
+    }),
+  ),
 })
 export type MeasuredPeriod = z.infer<typeof period>
 
@@ -71,6 +88,10 @@ export const designMeasurementsSchema = period
         resource: z.enum(['cpu', 'database', 'broker', 'memory', 'cache-memory', 'consumers']),
         from: z.string().optional(),
         ...routePosition,
+        /** The step or handler that takes the largest share of the machine's busy time. */
+        costliest: z
+          .object({ name: z.string(), share: z.number(), rows: examinedRowsSchema.optional() })
+          .optional(),
       })
       .nullable(),
     /** The P99 latency over time, from the start of the run to the end of its traffic. */

@@ -8,7 +8,9 @@ import {
   overlaps,
   type Step,
 } from '../../analysis/story/collect-steps.ts'
+import type { Term } from '../../analysis/story/find-terms.ts'
 import { formatDuration } from '../../model/trace/text/format-value.ts'
+import { listBlockedStarts } from '../challenge/blocked-starts.ts'
 import type { Machine } from '../challenge/challenge-types.ts'
 import { findFullCache } from '../challenge/explain-failure.ts'
 import type { BoardPlace } from '../whiteboard/board-types.ts'
@@ -160,6 +162,35 @@ function findFirstAttempt({ trace, past, anchor }: Evidence): Step {
     )
 }
 
+/** A request needed an instance whose start was waiting for a machine that had failed. */
+export const observeBlockedStart: Rule = (evidence) => {
+  const { run, trace, index, anchor } = evidence
+  const attempt = anchor.isError ? anchor : findFirstAttempt(evidence)
+  const call = listSiblings(evidence, attempt).findLast(
+    (step) => step.kind === 'call' && hasFailed(step),
+  )
+  if (call === undefined) return undefined
+  const start = listBlockedStarts(trace, call.endEvent || call.event).find(
+    ({ lane, crash }) =>
+      crash < call.event &&
+      (call.to === 0 ? namesService(call, trace.lane(lane).service) : call.to === lane),
+  )
+  const machine = run.design.system.machines.find(({ name }) => name === start?.machine)
+  if (start === undefined || machine === undefined) return undefined
+  const request = (start.request && index.findStep(start.request)) || call
+  return {
+    steps: [request, call],
+    findings: [{ kind: 'cannotStart', event: request.event, name: machine.declaredAs }],
+    places: [toMachinePlace(machine)],
+    isConclusive: true,
+    ...(start.outage.kind === 'crash' && { crashes: [start.outage.from, start.crash] }),
+  }
+}
+
+/** A call has no receiver if all instances are down, so only its error names the service. */
+const namesService = ({ output }: Step, service: string): boolean =>
+  output.split(/[^\w-]+/).includes(service)
+
 /** A request met an error, possibly at a machine that was down and had no substitute. */
 export const observeError: Rule = (evidence) => {
   const { run, trace, outages, anchor, locate } = evidence
@@ -178,9 +209,7 @@ export const observeError: Rule = (evidence) => {
     if (failed.kind === 'statement') return name === `database/${target.database}`
     if (failed.kind === 'publish') return kind === 'broker'
     const service = name.split('#')[0]!
-    return failed.to === 0
-      ? failed.output.split(/[^\w-]+/).includes(service)
-      : service === target.service
+    return failed.to === 0 ? namesService(failed, service) : service === target.service
   })
   const down = needed.every(({ name }) => names.includes(name)) ? needed[0] : undefined
   if (down === undefined && failed === attempt) return undefined
@@ -335,11 +364,22 @@ export function followSubject(evidence: Evidence): Observation {
     const kind = findRoute(evidence, locate(step.event))?.step.kind ?? 'read'
     return isTransfer(step) && step.kind !== 'statement' && kind !== 'read'
   }
+  const listChanges = (key?: Term) =>
+    past.filter((step) => key?.steps.has(step) && step.commits.length > 0)
+  // A post is newer than its author and its reader, so the newest key is the most specific one.
+  const subject = findBest(named, (key) => listChanges(key)[0]?.event ?? 0)
+  const changes = listChanges(subject)
+  const tables = changes.flatMap(({ commits }) => commits.map(getCommitTable))
+  // The other keys of the failure also occur in other tables, before the subject exists.
+  const isUnrelated = (step: Step) =>
+    step.event < (changes[0]?.event ?? 0) &&
+    !subject!.steps.has(step) &&
+    !step.commits.some((commit) => tables.includes(getCommitTable(commit)))
   const found: Step[] = []
   for (const { steps } of named) {
     if (found.some((step) => listSiblings(evidence, step).some((one) => steps.has(one)))) continue
     const requests = groupBy(
-      past.filter((step) => steps.has(step) && acts(step)),
+      past.filter((step) => steps.has(step) && !isUnrelated(step) && acts(step)),
       ({ activity }) => activity,
     )
     found.push(...[...requests.values()].slice(found.length > 0 ? -1 : -maxRequests).flat())
@@ -374,8 +414,17 @@ export function followSubject(evidence: Evidence): Observation {
     .find(({ id }) => terms.countWords(id) > 0 && visits.every(({ step }) => step !== id))
   if (omitted && attempt !== own)
     findings.push({ kind: 'neverStarts', event: anchor.endEvent, name: omitted.id })
+  // The same visit of a user can have received the subject before, as on an earlier page.
+  const answered = past.findLast(
+    ({ name, from, event, output }) =>
+      name === anchor.name &&
+      from === anchor.from &&
+      event < anchor.event &&
+      trace.request(event) === trace.request(anchor.event) &&
+      subject?.pattern.test(output),
+  )
   return {
-    steps: shown.length > 0 ? shown : own.filter(isTransfer).slice(-2),
+    steps: (shown.length > 0 ? shown : own.filter(isTransfer).slice(-2)).concat(answered ?? []),
     findings,
     places: findings.flatMap(({ kind, name }) =>
       kind === 'insertsNothing' ? { type: 'table', table: name } : [],

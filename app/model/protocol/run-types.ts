@@ -280,6 +280,16 @@ export interface RunDoneReport extends RunScheduleInfo {
    * Each call is the trace row that the code was handling.
    */
   readonly functionCalls?: Readonly<Record<string, readonly number[]>>
+  /** The reads of metered services on embedded databases, by the trace row of the statement. */
+  readonly tableReads?: Readonly<Record<number, TableRead>>
+}
+
+/** The table of which a statement examined the most rows. */
+export interface TableRead {
+  readonly table: string
+  readonly examined: number
+  /** The rows that the whole statement returned or changed. */
+  readonly returned: number
 }
 
 /**

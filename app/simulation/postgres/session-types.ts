@@ -110,6 +110,8 @@ export interface DatabaseJob {
   overlappedUs?: number
   /** The number of pages accessed. Set only if page accesses have a cost. */
   pages?: number
+  /** The table of which the job examined the most rows. */
+  largestRead?: { readonly table: string; readonly examined: number }
   /** The accesses per table and index. Set only if the run also records its history. */
   relations?: readonly RelationAccesses[]
   /** The rows that the job wrote, if the run records row changes. */

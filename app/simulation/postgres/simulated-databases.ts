@@ -674,6 +674,10 @@ export class SimulatedDatabases
     sim.record(EventKind.execute, job.instance.lane, target, nameId, 0, row, request, rows)
     if (job.error !== null) sim.payload({ code: job.error.code, message: job.error.message })
     else if (job.pages) sim.payload({ pages: job.pages })
+    if (job.instance.meter !== null && job.largestRead && job.control !== 'gone') {
+      const { table, examined } = job.largestRead
+      sim.metrics.tableReads.set(row, { table, examined, returned: rows })
+    }
     if (this.writes !== null) this.#keepWrites(job)
     if (job.relations !== undefined) this.pageHistory.record(sim.recorder.count, job)
     const commits = this.#commits.get(databaseName)

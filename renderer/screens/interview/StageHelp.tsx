@@ -5,6 +5,7 @@ import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { editBoard, endGesture } from '../whiteboard/model/board-store.ts'
+import { adaptHints } from '../whiteboard/model/describe-cause.ts'
 import { BriefText } from '../whiteboard/panel/BriefText.tsx'
 import { Fold } from '../whiteboard/panel/Fold.tsx'
 import { HintList } from '../whiteboard/panel/HintList.tsx'
@@ -18,7 +19,11 @@ export function StageHelp({ material, record, stage }: InterviewProps & { stage:
   const asked = gradeQuestion(clarify, record.answers[clarify.id]).items
   const notes = clarify.items.filter(({ id, isCorrect }) => isCorrect && asked.includes(id))
   const hints = stages[stage - 1]!.hints.with(2, boards.kit.outlines[stage - 1]!)
-  const shown = hints.slice(0, record.hints.filter((item) => item === stage).length)
+  const result = record.result?.stage === stage ? record.result : undefined
+  const shown = adaptHints(hints, result).slice(
+    0,
+    record.hints.filter((item) => item === stage).length,
+  )
   const moveOn = (isLast: boolean) => updateInterview((now) => advance(now, isLast))
   const continueFromReference = () => {
     endGesture()

@@ -6,11 +6,7 @@ import { buildCostTable } from '../../../app/analysis/compare/cost-table.ts'
 import { findFirstDivergence } from '../../../app/analysis/compare/divergence.ts'
 import { computeRunCosts } from '../../../app/analysis/compare/run-costs.ts'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
-import {
-  labHasChanged,
-  type Replay,
-  replayToRunSpec,
-} from '../../../app/analysis/replay/replay-format.ts'
+import { labHasChanged, type Replay } from '../../../app/analysis/replay/replay-format.ts'
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
 import type { LabProcessReport } from '../../../app/model/protocol/lab-process-messages.ts'
 import type { RunProgress, RunSpec } from '../../../app/model/protocol/run-types.ts'

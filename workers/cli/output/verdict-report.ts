@@ -5,6 +5,7 @@ import {
   formatMeasurement,
   isMarginal,
 } from '../../../app/design/challenge/format-requirement.ts'
+import { objectiveIds } from '../../../app/design/challenge/list-requirements.ts'
 import type {
   DesignVerdict,
   Overload,
@@ -58,6 +59,8 @@ export function formatDesignVerdict(
     return ['', title, ...rows, terminal.style('dim', `    Utilization: ${busiest.join(', ')}`), '']
   })
   const { name: first, lab, moment } = findFirstViolation(requirements) ?? {}
+  const slow = overload && requirements.find((item) => item.lab && objectiveIds.includes(item.id))
+  const remedy = slow?.lab ?? lab
   const command = `${cliCommandPrefix} challenge run ${id} ${quoteShellArg(folder)}`
   return [
     ...lines.filter((line, i) => line !== '' || lines[i - 1] !== ''),
@@ -69,7 +72,7 @@ export function formatDesignVerdict(
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
     ...(overload === undefined ? [] : formatOverload(overload)),
     ...(cause === undefined ? [] : wrapText(cause, terminal.width)),
-    ...(lab === undefined ? [] : [`Lab that teaches the remedy: ${lab}`]),
+    ...(remedy === undefined ? [] : [`Lab that teaches the remedy: ${remedy}`]),
     ...(moment === undefined
       ? []
       : [
@@ -81,10 +84,16 @@ export function formatDesignVerdict(
 function formatOverload({ atMs, consumers }: Overload): string[] {
   return [
     `  Its queue began to grow at ${(atMs / 1000).toFixed(2)} s. Its time went to:`,
-    ...consumers.map(({ label, handler = 'background', count, share, file, line }) => {
+    ...consumers.flatMap(({ label, handler = 'background', count, share, file, line, rows }) => {
       const place = file === undefined ? '' : `, ${file}:${line}`
       const amount = `${Math.round(share * 100)}%`.padStart(6)
-      return `${amount}  ${label} (${groupDigits(count)} times, ${handler}${place})`
+      const text = `${amount}  ${label} (${groupDigits(count)} times, ${handler}${place})`
+      if (rows === undefined) return text
+      const [examined, returned] = [rows.examined, rows.returned].map(groupDigits)
+      return [
+        text,
+        `        Rows per execution: ${examined} examined in ${rows.table}, ${returned} in the result`,
+      ]
     }),
   ]
 }

@@ -2,7 +2,7 @@
  * Collects metrics per step of virtual time and in total. Latencies are stored in µs and reported
  * in ms.
  */
-import type { MetricTotal } from '../../../model/protocol/run-types.ts'
+import type { MetricTotal, TableRead } from '../../../model/protocol/run-types.ts'
 import type { MetricSeries } from '../../../model/trace/format.ts'
 import { Histogram } from './histogram.ts'
 import type { MetricSampleLog } from './sample-log.ts'
@@ -58,6 +58,7 @@ const maxCallsPerFunction = 20_000
 
 export class MetricsCollector {
   readonly functionCalls = new Map<string, number[]>()
+  readonly tableReads = new Map<number, TableRead>()
   readonly stepUs: number
   readonly #distributions = new Map<string, MetricDistribution>()
   readonly #scalars = new Map<string, ScalarMetric>()

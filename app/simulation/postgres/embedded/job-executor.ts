@@ -200,7 +200,8 @@ export class EmbeddedSqlJobExecutor {
     // yet.
     const shouldSkip = job.control === 'begin' || job.control === 'gone' || this.#wasSetting
     if (this.#pages === null || shouldSkip) return
-    const { pages, examinedRows } = this.#pages.since(job.session)
+    const { pages, examinedRows, largestRead } = this.#pages.since(job.session)
+    if (largestRead) job.largestRead = largestRead
     const { pageUs = 0, examinedRowUs = 0 } = this.#options.costs
     job.pages = (job.pages ?? 0) + pages
     job.costUs += Math.round(pages * pageUs + examinedRows * examinedRowUs)

@@ -15,6 +15,8 @@ import type { EmbeddedConnection } from './connection.ts'
  */
 const relationsSql = `
 select oid::int8::float8 as id, pg_relation_filepath(oid) as path, relkind = 'r' as "isTable",
+  (select t.relname::text from pg_catalog.pg_class t where t.oid = coalesce(
+    (select indrelid from pg_catalog.pg_index where indexrelid = c.oid), c.oid)) as "table",
   case when relkind in ('r', 'm', 'i') and relnamespace <> 'pg_toast'::regnamespace
     and pg_table_is_visible(oid)
   then json_strip_nulls(json_build_object(
@@ -36,6 +38,8 @@ const watchedCatalogs: readonly RelationFile[] = [1259, 1249].map((id) => ({ id,
 
 interface Relation extends RelationFile {
   readonly isTable: boolean
+  /** The name of the relation or, for an index, of its table. */
+  readonly table: string
   /** A visible table or index as JSON. */
   readonly description: string | null
 }
@@ -55,8 +59,15 @@ interface Reading {
 
 /** The work on one relation between two readings. `pages` is its size at the second one. */
 interface RelationWork extends RelationCounters {
+  readonly table: string
   /** The pages by which a table grew. It is null for other relations. */
   readonly growth: number | null
+}
+
+interface StatementWork {
+  pages: number
+  examinedRows: number
+  largestRead?: RelationWork
 }
 
 /**
@@ -106,8 +117,8 @@ export class PageAccessCounter {
   }
 
   /** Returns the work since the previous call, or none in a failed transaction. */
-  since(session: DbSession): { pages: number; examinedRows: number } {
-    const total = { pages: 0, examinedRows: 0 }
+  since(session: DbSession): StatementWork {
+    const total: StatementWork = { pages: 0, examinedRows: 0 }
     const now = this.#read(session)
     if (now === null) return total
     const accessed = subtract(now, this.#reading).filter(({ accesses }) => accesses > 0)
@@ -116,6 +127,7 @@ export class PageAccessCounter {
     for (const work of accessed) {
       total.pages += isBulkWrite ? estimateDistinctPages(work) : work.accesses
       total.examinedRows += work.examined
+      if (work.examined > (total.largestRead?.examined ?? 0)) total.largestRead = work
     }
     return total
   }
@@ -164,7 +176,7 @@ function estimateDistinctPages({ accesses, inserted, pages, growth }: RelationWo
 
 /** TRUNCATE resets some counters, so a difference is never allowed to be negative. */
 function subtract({ list, counters }: Reading, earlier: Reading | null): RelationWork[] {
-  return list.relations.map(({ id, isTable }, i) => {
+  return list.relations.map(({ id, isTable, table }, i) => {
     const now = counters[i]!
     const before =
       earlier?.list === list
@@ -175,6 +187,7 @@ function subtract({ list, counters }: Reading, earlier: Reading | null): Relatio
       examined: Math.max(0, now.examined - (before?.examined ?? 0)),
       inserted: Math.max(0, now.inserted - (before?.inserted ?? 0)),
       changed: Math.max(0, now.changed - (before?.changed ?? 0)),
+      table,
       pages: now.pages,
       growth: isTable ? Math.max(0, now.pages - (before?.pages ?? 0)) : null,
     }

@@ -109,8 +109,8 @@ export class ReplicaStore {
     this.#writeQueuedInserts()
     const session = job.session.isDriver ? job.session : this.#getSession(job.session.service)
     const statement = this.#clients.execute({ ...job, session }, nowUs)
-    const { result, error, costUs, pages = 0 } = statement
-    Object.assign(job, { result, error, costUs, pages })
+    const { result, error, costUs, pages = 0, largestRead } = statement
+    Object.assign(job, { result, error, costUs, pages, largestRead })
     if (error !== null) this.#discardPageCounts()
   }
 

@@ -8,6 +8,7 @@ import {
   describeSize,
   formatBoxName,
 } from '../model/describe-parts.ts'
+import { describeCacheHits } from '../model/describe-readings.ts'
 import { type Box, getBoxKey, isSameBox, listMachines } from '../model/design-graph.ts'
 import { isExhausted, readBox, sum } from '../model/readings.ts'
 import { toMachinePlace } from '../model/targets.ts'
@@ -59,7 +60,6 @@ export function MachineBox({ box, isReference }: { box: Box; isReference: boolea
   const title = kind === 'replicas' ? t('board.replicaCount', { count }) : formatBoxName(box)
   const measured = readBox(design, readings, box)
   const backlog = sum(measured.map((item) => item.backlog))
-  const hitRatio = measured[0]?.cache?.hitRatio ?? null
   const isFull = isExhausted(design, readings, box)
   const standby = kind === 'database' && getOwn(design.system.databases, name)?.standby
   const isStore = kind === 'database' || kind === 'replicas' || kind === 'objectStore'
@@ -84,8 +84,7 @@ export function MachineBox({ box, isReference }: { box: Box; isReference: boolea
       {kind === 'service' && <ServiceDecisions name={name} />}
       {!isStore && (
         <span className="board-detail">
-          {describeSize(design, box)}{' '}
-          {hitRatio !== null && <b>{t('board.hits', { share: hitRatio })}</b>}
+          {describeSize(design, box)} <b>{describeCacheHits(measured)}</b>
         </span>
       )}
       {kind !== 'log' && <Meters box={box} />}

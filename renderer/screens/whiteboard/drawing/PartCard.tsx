@@ -2,7 +2,8 @@ import { usesMachine } from '../../../../app/design/whiteboard/edit-machines.ts'
 import type { HopStop } from '../../../../app/design/whiteboard/route-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { formatHopTitle, summarizeHop } from '../model/describe-parts.ts'
-import { isExhausted, readMachine, readRoute } from '../model/readings.ts'
+import { describeHopHits } from '../model/describe-readings.ts'
+import { isExhausted, readMachine } from '../model/readings.ts'
 import { getTargetAttributes, Handle } from './Handle.tsx'
 import { normalBacklog } from './MachineBox.tsx'
 import { Meters, Price } from './Meters.tsx'
@@ -21,11 +22,7 @@ export function PartCard({ route, stop, isLit }: { route: string; stop: HopStop;
     stop.machine && ['cache', 'log', 'broker'].includes(stop.machine.kind) ? stop.machine : null
   const machine = own?.kind === 'log' ? broker : own
   const boxes = [...new Set([own ?? [], machine ?? []].flat())]
-  const [entering, leaving = 0] = [index, index + 1].map((at) => readRoute(readings, route, at))
-  const hits =
-    hop.part === 'cache' && entering
-      ? t('board.hits', { share: Math.max(0, 1 - leaving / entering) })
-      : ''
+  const hits = hop.part === 'cache' && describeHopHits(readings, route, index)
   const topic = readings?.links.find(
     (link) => link.step === route && link.hop === index && link.to.startsWith('broker/'),
   )

@@ -7,7 +7,8 @@ const saturation = 0.85
 /** An exhausted resource explains a delay, but not wrong data or a message that always fails. */
 export function isOverload({ failure, measurements, requirements }: DesignResult): boolean {
   if (!measurements?.exhausted) return false
-  if (!failure || measurements.exhausted.resource.endsWith('memory')) return true
+  if (!failure || failure.isOverload || measurements.exhausted.resource.endsWith('memory'))
+    return true
   const { machine, resource } = measurements.exhausted
   const { utilization = 0 } = readMachine(measurements, machine) ?? {}
   if (failure.findings.length > 0 && resource !== 'consumers' && utilization < saturation)
@@ -34,7 +35,8 @@ export function classifyFailure(result: DesignResult): string {
   const { failure, measurements, requirements } = result
   if (requirements.some(({ id, status }) => id === 'budget' && status === 'failed')) return 'budget'
   if (isOverload(result)) {
-    const { resource } = measurements!.exhausted!
+    const { resource, costliest } = measurements!.exhausted!
+    if (costliest?.rows?.isScan) return 'scan'
     return resource.endsWith('memory')
       ? 'memory'
       : resource === 'consumers'

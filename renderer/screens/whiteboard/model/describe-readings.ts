@@ -1,7 +1,7 @@
 /** Words the caption of a drawing. Its numbers cover the same period as those of the boxes. */
 import { t } from '../../../base/i18n/translate.ts'
 import { formatMachineName } from './describe-parts.ts'
-import { type Readings, readMachine } from './readings.ts'
+import { type MachineReading, type Readings, readMachine, readRoute, sum } from './readings.ts'
 
 export function describeReadings(readings: Readings): string {
   const { machines, exhausted, failedShare = 0, retriedShare } = readings
@@ -20,7 +20,12 @@ export function describeReadings(readings: Readings): string {
       backlog = 0,
       cache,
     } = readMachine(readings, exhausted.machine) ?? {}
-    const { resource } = exhausted
+    const { resource, costliest } = exhausted
+    if (costliest?.rows?.isScan) {
+      const { table, examined } = costliest.rows
+      const scan = t('board.captionScan', { step: costliest.name, table, examined })
+      return `${t('board.captionSaturated', { name, share: utilization })} ${scan}`
+    }
     if (resource === 'cache-memory')
       return t('board.captionFullCache', { name, count: cache?.evictions ?? 0 })
     if (resource === 'memory') return t('board.captionMemory', { name, backlog })
@@ -45,4 +50,18 @@ export function describeReadings(readings: Readings): string {
         share: busiest.utilization,
       })
     : ''
+}
+
+/** Returns the hit rate of a cache's shards, with the number of keys that it rests on. */
+export function describeCacheHits(shards: readonly MachineReading[]): string {
+  const ratios = shards.flatMap(({ cache }) => cache?.hitRatio ?? [])
+  const keys = sum(shards.map(({ cache }) => cache?.keys ?? 0))
+  return ratios.length === 0 ? '' : t('board.hits', { share: sum(ratios) / ratios.length, keys })
+}
+
+/** Returns the same for the cache at an index of a route. */
+export function describeHopHits(readings: Readings | null, route: string, index: number): string {
+  const [entering, leaving = 0] = [index, index + 1].map((at) => readRoute(readings, route, at))
+  const keys = readings?.routes.find(({ step }) => step === route)?.keys ?? 0
+  return entering ? t('board.hits', { share: Math.max(0, 1 - leaving / entering), keys }) : ''
 }

@@ -19,6 +19,7 @@ import { LabProblems } from '../../../panes/lesson/LabProblems.tsx'
 import { UserNoteEditor } from '../../../panes/lesson/UserNoteEditor.tsx'
 import { challengeStore } from '../model/challenge-store.ts'
 import { copyReference } from '../model/copy-reference.ts'
+import { adaptHints } from '../model/describe-cause.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import type { StageState } from '../model/use-stage-state.ts'
 import { viewStore } from '../model/view-store.ts'
@@ -152,7 +153,7 @@ export function Hints({ state }: { state: StageState }) {
   const { challenge, stage, verdict } = state
   const [question, direction, codeOutline] = challenge.spec.stages[stage - 1]!.hints
   const boardOutline = state.design.mode === 'board' && state.design.kit.outlines[stage - 1]
-  const hints = [question, direction, boardOutline || codeOutline]
+  const hints = adaptHints([question, direction, boardOutline || codeOutline], verdict?.result)
   const [shown, setShown] = useState(1)
   const remedy = findFirstViolation(verdict ? listViolations(verdict.result) : [])?.lab
   const lab = useStore(catalogueStore, ({ catalogue }) =>

@@ -11,13 +11,13 @@ import { useStore } from '../../../create-store.ts'
 import { showCodeBackups } from '../../../workspace/backups/code-backups.ts'
 import { replaceBoard } from '../model/board-store.ts'
 import { challengeStore, findEarlierPassVersion } from '../model/challenge-store.ts'
-import { classifyFailure } from '../model/classify-failure.ts'
+import { classifyFailure, isOverload } from '../model/classify-failure.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import type { Design } from '../model/design.ts'
 import { listCautions } from '../model/list-cautions.ts'
 import { getJudgedFiles, type StageState, type Verdict } from '../model/use-stage-state.ts'
 import { viewStore } from '../model/view-store.ts'
-import { OverloadTable } from '../result/OverloadTable.tsx'
+import { CostliestQuery, OverloadTable } from '../result/OverloadTable.tsx'
 import { ReferenceComparison } from '../result/ReferenceComparison.tsx'
 import { Hints } from './Brief.tsx'
 import { DebriefFolds, FollowUps } from './Discussion.tsx'
@@ -207,6 +207,7 @@ function Violations({ state, result }: { state: StageState; result: DesignResult
   return (
     <>
       {title && <p>{t('board.failureSummary', { title, count: failed.length })}</p>}
+      {isOverload(result) && <CostliestQuery overload={result.overload} />}
       <h3>{t('board.broken')}</h3>
       <ul className="design-needs">
         {[...new Set([shown, ...failed])].map((item) => (

@@ -6,6 +6,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { BillGauge, Heading, LatencyGauge } from '../drawing/Heading.tsx'
 import { BoardEditor } from '../editing/BoardEditor.tsx'
 import { isOverload } from '../model/classify-failure.ts'
+import { describeCause } from '../model/describe-cause.ts'
 import { joinUnits } from '../model/describe-parts.ts'
 import { describeReadings } from '../model/describe-readings.ts'
 import type { Readings } from '../model/readings.ts'
@@ -14,8 +15,13 @@ import { leaveResult } from '../model/view-store.ts'
 import { FailureHistory } from './FailureHistory.tsx'
 
 /** The panel states the share of failures that was judged, which covers a longer period. */
-const describeOverload = (readings: Readings): string =>
-  describeReadings({ ...readings, failedShare: 0, retriedShare: 0 })
+const describeOverload = ({ exhausted, ...readings }: Readings): string =>
+  describeReadings({
+    ...readings,
+    exhausted: exhausted && { ...exhausted, costliest: undefined },
+    failedShare: 0,
+    retriedShare: 0,
+  })
 
 /** Shows the run that failed, on the design that was submitted. */
 export function Failure({ state, verdict }: { state: StageState; verdict: Verdict }) {
@@ -31,6 +37,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
     failed.find(({ id }) => id === failure?.requirement) ?? findFirstViolation(failed) ?? failed[0]
   // The further sentences of a reason repeat what the history shows.
   const reason = error?.message ?? first?.reason?.split(/(?<=\.) (?=[A-Z])/, 2).join(' ') ?? ''
+  const cause = showsHistory ? undefined : describeCause(result)
   const context = [
     trials[first?.trial ?? '']?.title ?? stages[state.stage - 1]!.title,
     showsHistory &&
@@ -44,7 +51,8 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
         kind={t('board.submission')}
         context={context.filter(Boolean).join(' · ')}
         caption={
-          !failure && measurements?.exhausted ? describeOverload(measurements) : joinUnits(reason)
+          cause ??
+          (!failure && measurements?.exhausted ? describeOverload(measurements) : joinUnits(reason))
         }
       >
         {!showsHistory && measurements && (
@@ -52,7 +60,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
         )}
         <BillGauge bill={result.bill} budget={stages[state.stage - 1]!.budget} />
       </Heading>
-      {!showsHistory && failure && measurements?.exhausted && (
+      {!showsHistory && (failure || cause) && measurements?.exhausted && (
         <p className="board-first-steps">
           <CodeText text={describeOverload(measurements)} />
         </p>

@@ -172,9 +172,11 @@ export function FailureHistory(props: {
               {board && places.length > 0 && (
                 <div className="failure-decisions">
                   <strong>
-                    {t(isConclusive ? 'board.decisionsInvolved' : 'board.decisionsPassed', {
-                      count: places.length,
-                    })}
+                    {failure.isOverload
+                      ? t('board.decisionsOverloading')
+                      : t(isConclusive ? 'board.decisionsInvolved' : 'board.decisionsPassed', {
+                          count: places.length,
+                        })}
                   </strong>
                   {places.map((item, index) => {
                     const { title = '', text = '' } = describePlace(board, item) ?? {}

@@ -1,10 +1,27 @@
 import type { DesignResult } from '../../../../app/contract/challenges.ts'
 import { formatTime } from '../../../../app/model/trace/text/format-value.ts'
 import { Button } from '../../../base/controls/Button.tsx'
+import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { revealSourceLocation } from '../../../base/store/editor-position.ts'
 import { type FileTextsByName, userVariant } from '../../../base/store/variant-files.ts'
 import { showFailingMoment } from '../model/challenge-store.ts'
+import { describeRows } from '../model/describe-cause.ts'
+
+/** Shows all of the statement that took the most time. */
+export function CostliestQuery({ overload }: Pick<DesignResult, 'overload'>) {
+  const { label, rows } = overload?.consumers[0] ?? {}
+  if (rows === undefined) return null
+  return (
+    <>
+      <h3>{t('board.costliestQuery')}</h3>
+      <pre className="overload-query">{label}</pre>
+      <p>
+        <CodeText text={describeRows(rows)} />
+      </p>
+    </>
+  )
+}
 
 /** Lists what used the bottleneck. Each row opens its source line. */
 export function OverloadTable(props: {

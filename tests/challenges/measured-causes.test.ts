@@ -1,0 +1,93 @@
+/** An explanation leads to the measured cause, whichever requirement breaks first. */
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import type { DesignRun } from '../../app/design/challenge/design-run.ts'
+import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
+import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
+import { explainRun } from '../../app/design/diagnosis/explain-run.ts'
+import { listViolations } from '../../app/design/diagnosis/list-violations.ts'
+import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { readArchivedChallenges } from '../../workers/read-challenges.ts'
+import { repositoryRoot as root } from '../support/source-files.ts'
+import { type BoardChanges, changeBoard } from './board-changes.ts'
+import { createCaseJudge } from './design-cases.ts'
+
+// The workloads of a release never change.
+const challenges = readArchivedChallenges(path.join(root, 'patterns'), 3)
+const { host, close } = createCaseJudge(root)
+afterAll(close)
+
+async function explain(
+  id: string,
+  stage: number,
+  trial: string,
+  changes: BoardChanges,
+  editApi = (code: string) => code,
+) {
+  const challenge = challenges.find((item) => item.id === id)!
+  const board = changeBoard(getReferenceBoard(challenge, stage), changes)
+  const drawn = buildBoardDesign(getKit(challenge), board, stage)
+  const files = { ...drawn.files, 'api.ts': editApi(drawn.files['api.ts']!) }
+  const runs: DesignRun[] = []
+  const verdict = await judgeDesign(
+    { challenge, files, stage, practice: { trials: [trial], seed: 1 } },
+    { ...host, onDecisiveRun: (run) => runs.push(run) },
+  )
+  expect(verdict.error).toBeUndefined()
+  const result = { ...verdict, ...explainRun(runs[0]!, drawn) }
+  return { ...result, labs: [...new Set(listViolations(result).map(({ lab }) => lab))] }
+}
+
+test('blames a missing index for the posts that it delays', async () => {
+  const changes = { 'tables.follows.indexes': null, 'system.services.api.size': 'small' }
+  const { labs, measurements, failure } = await explain('news-feed', 2, 'peak', changes)
+  expect(labs).toEqual(['indexing'])
+  expect(measurements.exhausted!.costliest).toMatchObject({
+    name: 'rebuildFeed',
+    rows: { table: 'follows', examined: 1800 },
+  })
+  expect(failure).toMatchObject({
+    requirement: 'delivered-posts',
+    operation: 'post',
+    places: [{ table: 'follows' }, { step: 'rebuildFeed' }],
+  })
+  // A feed that must be rebuilt is a miss, even if its key exists.
+  const { hitRatio, keys } = measurements.machines.find(({ cache }) => cache)!.cache!
+  expect(hitRatio).toBeLessThan(0.9)
+  expect(keys).toBe(60)
+})
+
+test('finds a scan on a read replica', async () => {
+  const { labs } = await explain('url-shortener', 3, 'peak', { 'tables.links.unique': [['key']] })
+  expect(labs).toEqual(['indexing'])
+})
+
+test('does not blame an index for too many cheap queries', async () => {
+  const { labs } = await explain('news-feed', 2, 'peak', { 'choices.delivery': 'onRead' })
+  expect(labs).toEqual(['feed-fan-out'])
+})
+
+test('shows both pages that had the same post', async () => {
+  const { failure } = await explain('news-feed', 1, 'basic', { 'choices.paging': 'offset' })
+  const requests = failure!.story.rows.filter(({ kind }) => kind === 'request')
+  expect(requests.map(({ label }) => label)).toEqual(['post', 'feed', 'post', 'feed'])
+})
+
+test('names the lost cache for which a restarted instance waits', async () => {
+  const { failure, cause } = await explain('url-shortener', 3, 'zone', {}, (code) =>
+    code.replace('cache.connect()', 'await cache.connect()'),
+  )
+  expect(cause).toMatch(/uses cache, which was unavailable .* api\.ts:\d+/)
+  expect(failure!.findings).toMatchObject([{ kind: 'cannotStart', name: 'cache' }])
+  expect(failure!.story.rows[0]).toMatchObject({ kind: 'fault', path: ['cache'] })
+})
+
+test('names the lost database on which a migration fails', async () => {
+  const { failure } = await explain('url-shortener', 4, 'zone', {
+    'tables.links.at': 'counter',
+    'tables.counts.at': 'api',
+    'system.databases': { main: { zone: 'a' }, analytics: { zone: 'b', standby: 'a' } },
+    routes: { countClicks: [{ part: 'background' }] },
+  })
+  expect(failure!.findings).toMatchObject([{ kind: 'cannotStart', name: 'main' }])
+})
