@@ -13,6 +13,8 @@ export interface ChallengeSpec {
   readonly callCpuMs?: Readonly<Record<string, number>>
   /** The API methods whose response confirms a write. Crashes are aimed at their responses. */
   readonly confirmingMethods: readonly string[]
+  /** The judge derives its probes from these. Earlier platform versions have none. */
+  readonly promises?: readonly ChallengePromise[]
   readonly questions: readonly { readonly question: string; readonly answer: string }[]
   /** The ID of the lab that teaches the remedy, by the ID of an invariant. */
   readonly remedies: Readonly<Record<string, string>>
@@ -20,6 +22,24 @@ export interface ChallengeSpec {
   readonly previewsFullTrial?: boolean
   readonly stages: readonly ChallengeStage[]
   readonly trials: Readonly<Record<string, ChallengeTrial>>
+}
+
+/** After `write` is confirmed, `read` shows it in time, once, and permanently. */
+export interface ChallengePromise {
+  /** The ID of the requirement. Several promises and an invariant can share one. */
+  readonly id: string
+  /** The name of the requirement, unless an invariant has the same ID. */
+  readonly name?: string
+  readonly write: string
+  /** An API method, or another observer such as `payments`. */
+  readonly read: string
+  readonly withinMs: number
+  /** An unconfirmed write must show in the reads of all of its atomic promises or in none. */
+  readonly isAtomic?: boolean
+  /** Set if the write has no idempotency key, so that each attempt may count. */
+  readonly allowsDuplicates?: boolean
+  /** Set if the result does not last, so that the audit does not read it. */
+  readonly isTransient?: boolean
 }
 
 /** A stage requires its own trials and those of all earlier stages, within its own budget. */
@@ -56,6 +76,8 @@ export type FaultRole =
   | 'one-instance'
   | 'one-database'
   | 'each-database'
+  | 'database-loss'
+  | 'each-effect'
   | 'partition'
   | 'pause'
   | 'cache-outage'
@@ -78,6 +100,20 @@ export interface ChallengeTrial {
   readonly faults?: readonly FaultRole[]
   /** Runs the workload's `probe` around each fault, or once if the trial has no faults. */
   readonly probes?: boolean
+  /** Probes these promises under load, at the same moments, and also through stacked caches. */
+  readonly stalenessProbes?: readonly {
+    readonly promise: string
+    readonly write: string
+    /** Ensures that a fault on any instance delays a fill, at the cost of more requests. */
+    readonly fillsOnAllInstances?: boolean
+    /** Tests stacked caches instead of aiming at the faults. */
+    readonly ignoresFaults?: boolean
+  }[]
+  /**
+   * Probes all promises of these methods, one write at a time, so the rate must be 0. With the
+   * fault `each-effect`, the writes are also repeated and interrupted.
+   */
+  readonly probedWrites?: readonly string[]
   /** Pauses an external service during the measured traffic. */
   readonly stall?: { readonly service: string; readonly ms: number }
   /** Runs on a PostgreSQL server, where transactions overlap. Latency is not judged. */

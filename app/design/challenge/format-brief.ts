@@ -11,6 +11,8 @@ const faultDescriptions: Readonly<Record<FaultRole, string>> = {
   'one-instance': 'one instance crashes',
   'each-database': 'each primary database crashes in turn',
   'one-database': 'a randomly chosen primary database crashes',
+  'database-loss': 'each primary database is lost permanently, and only a standby can take over',
+  'each-effect': `an instance crashes for ${seconds(platform.recoveryMs)} before or after each commit, call, and message that a write causes, and some users do not retry`,
   partition: `one instance cannot reach the other machines for ${seconds(platform.partitionMs)}`,
   pause: `one instance pauses for ${seconds(platform.partitionMs)}`,
   'cache-outage': `a shared cache, if there is one, is unreachable for ${seconds(platform.restartMs)}`,
@@ -41,17 +43,20 @@ function describeFaults({ faults = [], stall }: ChallengeTrial): string {
 }
 
 function describeTrial(trial: ChallengeTrial): string {
-  const { title, success, p99Ms } = trial
+  const { title, success, p99Ms, probedWrites } = trial
   const faults = describeFaults(trial)
   const latency = trial.overlappingTransactions
     ? 'Transactions overlap on a PostgreSQL server, and latency is not judged.'
     : `P99 latency must be at most ${p99Ms} ms.`
   const ending = trial.ending === 'restart' ? 'a restart' : 'a power cut'
+  const load = probedWrites
+    ? `Users send one write at a time (\`${probedWrites.join('`, `')}\`), and read before it and at its deadlines.`
+    : `The load is ${describeLoad(trial)} per second.`
   return [
-    `- **${title}.** The load is ${describeLoad(trial)} per second.`,
+    `- **${title}.** ${load}`,
     ...(faults === '' ? [] : [`Faults: ${faults}.`]),
     `${formatShare(success)} of requests must succeed.`,
-    latency,
+    ...(probedWrites ? [] : [latency]),
     `The audit starts ${trial.settleSeconds ?? 4} s after ${ending} and must finish within ${trial.auditSeconds ?? 20} s.`,
   ].join(' ')
 }

@@ -16,6 +16,7 @@ import { type DesignRun, type DesignRunner, readTrace } from './design-run.ts'
 import { findEstimatedTrial } from './design-workspace.ts'
 import { executeInOrder, type StartedTask } from './execute-in-order.ts'
 import { describeSurvivingReplica, findFullCache } from './explain-failure.ts'
+import { listPromiseResults } from './list-promises.ts'
 import {
   createBudgetRequirement,
   createUnevaluatedRequirement,
@@ -172,7 +173,8 @@ function collectFindings(
   const { bottleneck = null, overload, cause } = failed ? diagnose(failed) : {}
   const requirements = [createBudgetRequirement(bill, spec.stages[stage - 1]!.budget)]
   const usage: TrialUsage[] = []
-  for (const trial of practice?.trials ?? listStageTrials(spec, stage)) {
+  const trials = practice?.trials ?? listStageTrials(spec, stage)
+  for (const trial of trials) {
     const own = runs.filter(
       (run) => run.scenario.trial === trial && (!run.faults || run === failed),
     )
@@ -193,9 +195,13 @@ function collectFindings(
   }
   const executed = runs.filter(({ status }) => status !== 'no-server')
   const warnings = listWarnings(executed)
+  const results = executed.flatMap(({ problem, report }) => (problem ? [] : report.result))
+  const omitted = results.reduce((sum, { metrics }) => sum + (metrics.omittedProbes?.count ?? 0), 0)
   return {
     bill,
     requirements,
+    ...(spec.promises && { promises: listPromiseResults(spec, trials, requirements, results) }),
+    ...(omitted > 0 && { omittedProbes: omitted }),
     bottleneck: bottleneck?.text ?? null,
     ...(overload && { overload }),
     ...(cause && { cause }),

@@ -41,12 +41,18 @@ export function planRuns(design: PreparedDesign, selection: RunSelection): Plann
   const own = spec.stages[stage - 1]!.trials
   const required = listStageTrials(spec, stage)
   const ranked = new Set([lastFailedTrial, findEstimatedTrial(spec, stage), ...own, ...required])
-  const trials = practice?.trials ?? [...ranked].filter((trial) => required.includes(trial))
+  // A missing standby is easy to see, so it must not hide another mistake.
+  const losesDatabase = (id: string) => spec.trials[id]!.faults?.includes('database-loss') ?? false
+  const rankLast = (id: string) => Number(losesDatabase(id) && id !== lastFailedTrial)
+  const trials =
+    practice?.trials ??
+    [...ranked].filter((id) => required.includes(id)).sort((a, b) => rankLast(a) - rankLast(b))
   const first = practice?.seed ?? 1
   return trials.flatMap((trial) => {
-    const { rate, streams = {}, overlappingTransactions } = spec.trials[trial]!
+    const { rate, streams = {}, overlappingTransactions, probedWrites } = spec.trials[trial]!
     const isSmall = Object.values(streams).reduce((sum, n) => sum + n, rate) <= maxRepeatedRate
-    const isRepeated = own.includes(trial) && isSmall && !practice && !overlappingTransactions
+    const needsOneSeed = overlappingTransactions || probedWrites || losesDatabase(trial)
+    const isRepeated = own.includes(trial) && isSmall && !practice && !needsOneSeed
     const scenarios = design.scenarios.filter((scenario) => scenario.trial === trial)
     const seeds = isRepeated ? [first, first + 1] : [first]
     return seeds.flatMap((seed) => scenarios.map((scenario) => ({ scenario, seed })))
@@ -65,7 +71,7 @@ export function planRaceRuns(
   const ids = Object.keys(trials)
   const sources = [
     ...ids.filter((id) => trials[id]!.overlappingTransactions).reverse(),
-    ...ids.filter((id) => trials[id]!.faults),
+    ...ids.filter((id) => trials[id]!.faults && !trials[id]!.probedWrites),
   ].flatMap((id) => passed.filter(({ scenario }) => scenario.trial === id))
   const tested = new Set<string>()
   const runs = sources.flatMap(({ scenario, seed, overlaps }) => {

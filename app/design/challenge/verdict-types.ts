@@ -33,6 +33,16 @@ export interface RequirementResult {
   readonly remedy?: RunProblem['remedy']
 }
 
+export interface PromiseResult {
+  /** The ID of the promise and of its requirement. */
+  readonly id: string
+  readonly status: 'held' | 'broken' | 'untested'
+  /** The number of probes that read a write after its deadline. */
+  readonly probes: number
+  /** Absent if the promise held. */
+  readonly reason?: string
+}
+
 /** How busy the machines were during the measured traffic. It never decides a verdict. */
 export interface ResourceUsage {
   /** The busiest machine comes first. `utilization` is from 0 to 1. */
@@ -84,6 +94,10 @@ export interface DesignVerdict {
   /** Null if `system.ts` is invalid. */
   readonly bill: number | null
   readonly requirements: readonly RequirementResult[]
+  /** Absent if the design is invalid or the challenge declares no promises. */
+  readonly promises?: readonly PromiseResult[]
+  /** Present if a design has so many effects that some probes did not fit into their trial. */
+  readonly omittedProbes?: number
   /** A sentence about the resource that limited a failed run, or null if there was none. */
   readonly bottleneck: string | null
   readonly overload?: Overload

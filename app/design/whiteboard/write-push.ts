@@ -109,7 +109,18 @@ export function writeSocketServer(board: Board, routes: readonly ResolvedRoute[]
     '  const sockets = connections.get(user) ?? new Set()',
     '  connections.set(user, sockets.add(socket))',
     "  socket.on('error', logError)",
+    '  // A phone that loses its signal cannot close its connection.',
+    '  let isAlive = true',
+    '  const heartbeat = setInterval(() => {',
+    '    if (isAlive) socket.ping()',
+    '    else socket.terminate()',
+    '    isAlive = false',
+    '  }, 5000)',
+    "  socket.on('pong', () => {",
+    '    isAlive = true',
+    '  })',
     "  socket.on('close', () => {",
+    '    clearInterval(heartbeat)',
     '    sockets.delete(socket)',
     '    if (sockets.size > 0) return',
     '    connections.delete(user)',
@@ -119,7 +130,7 @@ export function writeSocketServer(board: Board, routes: readonly ResolvedRoute[]
     '})',
   )
   const comment = `Each device keeps a connection to one instance. In production, take the user
-    from a verified token, and close connections that do not answer pings.`
+    from a verified token.`
   const steps = new Set(routes.map(({ step }) => step.name))
   return {
     text: addComment(comment, code),

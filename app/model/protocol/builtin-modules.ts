@@ -16,6 +16,7 @@ export const builtinModules = {
   pg: { requires: ['events', 'pg-pool', 'pg-types', 'process'] },
   redis: { requires: ['events'] },
   'orrery/storage': { requires: [] },
+  'orrery:effects': { requires: [] },
   ws: { requires: ['buffer', 'events', 'process'] },
   'orrery:websocket': { requires: [], isInternal: true },
   cluster: { requires: [], isInternal: true },

@@ -1,14 +1,9 @@
 /** The workload: customers who transfer money, compete for their savings, and read summaries. */
 import { random, sleep } from 'orrery'
-import { probeStaleness } from '../judge/staleness-probe.ts'
-import {
-  randomToken,
-  runWorkload,
-  type SendOptions,
-  type Session,
-  saltedInteger,
-} from '../judge/workload.ts'
-import { type Account, creditDeadlineMs, summaryAgeLimitMs, type Transfer } from './ledger.ts'
+import type { SubjectFactory } from '../judge/probe.ts'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedInteger } from '../judge/workload.ts'
+import { type Account, creditDeadlineMs, type Transfer } from './ledger.ts'
 
 const kinds = ['savings', 'card', 'loan']
 const auditLanes = 4
@@ -26,7 +21,6 @@ let newCustomerCount = 0
 /** The stream of summaries does not read these customers, so no cache holds them. */
 let probedCustomer = 5000
 let merchant = 1
-let hasScheduledLastTransfers = false
 
 const chance = (share: number): boolean => Math.random() < share
 const countCustomers = ({ trial }: Session): number => trial.setup / kinds.length
@@ -56,11 +50,11 @@ async function open(session: Session, account: Account): Promise<void> {
 }
 
 /** Returns the status, or undefined if there is none. */
-async function send(session: Session, transfer: Transfer, options?: SendOptions): Promise<unknown> {
+async function send(session: Session, transfer: Transfer): Promise<unknown> {
   if (!confirmed.has(transfer.from) || !confirmed.has(transfer.to)) return undefined
   if (!answered.has(transfer)) unanswered.add(transfer)
   type Answer = { status?: unknown } | null
-  const { ok, answer } = await session.send<Answer>('transfer', transfer, options)
+  const { ok, answer } = await session.send<Answer>('transfer', transfer)
   if (ok) {
     unanswered.delete(transfer)
     answered.add(transfer)
@@ -119,21 +113,60 @@ async function pay(session: Session): Promise<void> {
   if (reads > 0) await statements
 }
 
-/**
- * Some of these transfers are accepted just before the power cut, while the others still occupy
- * the database. Their users do not try again, so the design must deliver the credits by itself.
- */
-async function transferBeforePowerCut(session: Session): Promise<void> {
-  hasScheduledLastTransfers = true
-  await Promise.all(
-    [130, 110, 90, 70, 50].map(async (leadMs) => {
-      await sleep(Math.max(0, session.timeline.endingMs - leadMs - performance.now()))
-      await send(session, createSavingsTransfer(session), { isSingleAttempt: true })
-    }),
+async function openProbedAccount(session: Session): Promise<Account> {
+  const account = getAccount(++probedCustomer, 'savings')
+  const opening = { account, kind: 'savings', balance: saltedInteger(20_000, 90_000) }
+  await open(session, opening)
+  return opening
+}
+
+function countInSummary(session: Session, account: number, matches: (row: Account) => boolean) {
+  return session.read<{ accounts: Account[] }>(
+    'summary',
+    { customer: Math.floor(account / 10) },
+    ({ accounts }) => accounts.filter(matches).length,
   )
 }
 
+const subjects: Record<string, SubjectFactory> = {
+  async open(session) {
+    const account = (await openProbedAccount(session)).account + 1
+    const reads = {
+      statement: () =>
+        session.read<Account>('statement', { account }, ({ balance }) => balance === -1),
+      summary: () => countInSummary(session, account, (row) => row.account === account),
+    }
+    requested.push(account)
+    const write = () => session.write('open', { account, kind: 'card', balance: -1 })
+    return { key: `account ${account}`, write, reads }
+  },
+  async transfer(session) {
+    const { account: from, balance } = await openProbedAccount(session)
+    // Consecutive customers are usually in different shards.
+    const to = session.trial.probedWrites
+      ? (await openProbedAccount(session)).account
+      : pickSavings(session)
+    const transfer = createTransfer(from, to)
+    const { key } = transfer
+    const countEntries = (account: number) => () =>
+      session.read<{ entries: Transfer[] }>(
+        'statement',
+        { account },
+        ({ entries }) => entries.filter((entry) => entry.key === key).length,
+      )
+    const reads = {
+      status: () =>
+        session.read<{ status: string }>('status', { key }, ({ status }) => status === 'accepted'),
+      'confirmed-data': countEntries(from),
+      'credit-deadline': countEntries(to),
+      summary: () => countInSummary(session, from, (row) => row.balance !== balance),
+    }
+    return { key, write: async () => (await send(session, transfer)) === 'accepted', reads }
+  },
+}
+
 runWorkload({
+  subjects,
   setup(session, n) {
     if (n === 1) merchant = pickCustomer(session)
     const kind = kinds[(n - 1) % kinds.length]!
@@ -142,9 +175,6 @@ runWorkload({
     return open(session, { account: getAccount(Math.ceil(n / kinds.length), kind), kind, balance })
   },
   traffic(session) {
-    // Only a power cut occurs within 2 s of the traffic.
-    if (!hasScheduledLastTransfers && performance.now() >= session.timeline.endingMs - 2000)
-      return transferBeforePowerCut(session)
     if (chance(session.setting('races'))) return race(session)
     if (!chance(session.setting('mutualPayments'))) return pay(session)
     const transfer = createSavingsTransfer(session)
@@ -157,18 +187,6 @@ runWorkload({
     },
   },
   fault: (session) => send(session, createSavingsTransfer(session)),
-  probe(session, atMs) {
-    const create = async () => {
-      const account = getAccount(++probedCustomer, 'savings')
-      await open(session, { account, kind: 'savings', balance: saltedInteger(20_000, 90_000) })
-      return account
-    }
-    const read = (account: number) =>
-      session.send('summary', { customer: Math.floor(account / 10) })
-    const write = (account: number) => send(session, createTransfer(account, pickSavings(session)))
-    const probe = { limitMs: summaryAgeLimitMs, fillsOnAllInstances: true, create, read, write }
-    return probeStaleness(probe, atMs, session.trial.faults !== undefined)
-  },
   async audit(session) {
     const recent = [...answered].slice(-20)
     if (session.setting('repeats') > 0) await sendAtOnce(session, ...recent.slice(0, 3))

@@ -1,6 +1,7 @@
 /** The workload: 16 users, each with two direct conversations and, in stage 4, two groups. */
 import { random, sleep, state } from 'orrery'
-import { runWorkload, type Session, saltedToken } from '../judge/workload.ts'
+import type { Session } from '../judge/session.ts'
+import { runWorkload, saltedToken } from '../judge/workload.ts'
 import { Device } from './device.ts'
 import {
   type ChatMessage,
@@ -10,6 +11,7 @@ import {
   type Page,
   pageSize,
 } from './protocol.ts'
+import { subjects } from './subjects.ts'
 
 /** There are as many direct conversations as users, and the groups follow them. */
 const userCount = 16
@@ -90,9 +92,11 @@ async function readConversation(session: Session, conversation: number): Promise
 }
 
 runWorkload({
+  subjects,
   async setup(session, conversation) {
     await session.send('create', { conversation, members: listMembers(conversation) })
-    if (++createdCount === session.trial.setup) await connectDevices(session)
+    if (++createdCount === session.trial.setup && !session.trial.probedWrites)
+      await connectDevices(session)
   },
   async traffic(session) {
     const conversation =
@@ -119,6 +123,7 @@ runWorkload({
   },
   streams: {
     reconnections: async (_session, n) => devices[n % userCount]?.goOffline(offlineMs),
+    'lost signals': async (_session, n) => devices[n % userCount]?.loseSignal(offlineMs),
   },
   async audit(session) {
     await Promise.all(countTo(session.trial.setup).map((id) => readConversation(session, id)))

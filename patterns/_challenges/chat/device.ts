@@ -5,6 +5,8 @@ import { getSettings } from '../judge/workload.ts'
 import {
   type ChatMessage,
   type DeadlineReport,
+  type HalfOpenReport,
+  halfOpenMs,
   type Page,
   pageSize,
   type Receipt,
@@ -50,12 +52,13 @@ export class Device {
     if (!isRunning()) return
     const { entry, timeoutMs } = getSettings()
     const url = `ws://${entry}/?user=${this.user}`
-    this.#socket = new WebSocket(url, { handshakeTimeout: timeoutMs })
+    this.#socket = new WebSocket(url, { handshakeTimeout: timeoutMs, autoPong: false })
     this.#hasSynced = false
     this.#socket.on('open', () => {
       this.#openedMs = performance.now()
     })
     this.#socket.on('message', (data) => this.#handleFrame(String(data)))
+    this.#socket.on('ping', (data) => this.#socket!.pong(data))
     // Every error is followed by a close event.
     this.#socket.on('error', () => {})
     this.#socket.on('close', async () => {
@@ -67,6 +70,24 @@ export class Device {
   goOffline(durationMs: number): void {
     this.#offlineUntilMs = performance.now() + durationMs
     this.#socket?.terminate()
+  }
+
+  /** The old connection stays open but never responds again, and the device opens a new one. */
+  async loseSignal(durationMs: number): Promise<void> {
+    const socket = this.#socket
+    if (socket?.readyState !== WebSocket.OPEN) return
+    const report: HalfOpenReport = { device: this.#name, openedMs: this.#openedMs }
+    for (const event of ['message', 'ping', 'close']) socket.removeAllListeners(event)
+    this.#socket = undefined
+    this.#offlineUntilMs = performance.now() + durationMs
+    await sleep(durationMs)
+    this.connect()
+    await sleep(halfOpenMs - durationMs)
+    if (socket.readyState === WebSocket.OPEN) state.halfOpen = report
+  }
+
+  shows(key: string): boolean {
+    return this.#shownAtMs.has(key)
   }
 
   report(message: ChatMessage, confirmedMs: number): DeadlineReport {

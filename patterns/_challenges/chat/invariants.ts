@@ -6,8 +6,16 @@ import {
   selectAnswered,
   selectSent,
 } from '../judge/history.ts'
-import type { ChatMessage, Cursor, DeadlineReport, NewMessage, Page, Receipt } from './protocol.ts'
-import { deliveryMs, pageSize } from './protocol.ts'
+import type {
+  ChatMessage,
+  Cursor,
+  DeadlineReport,
+  HalfOpenReport,
+  NewMessage,
+  Page,
+  Receipt,
+} from './protocol.ts'
+import { deliveryMs, halfOpenMs, pageSize } from './protocol.ts'
 
 /** A message as a response or a device reported it. */
 interface Sighting extends ChatMessage {
@@ -168,5 +176,16 @@ export const invariants: Invariant[] = [
       const delays = selectDeadlines(context).map(({ value }) => value.delayMs ?? Infinity)
       return { value: Math.max(0, ...delays), limit: deliveryMs, unit: 'ms' }
     },
+  },
+  {
+    id: 'half-open',
+    name: 'A half-open connection is closed within 12 s',
+    appliesTo: ({ streams }) => Boolean(streams?.['lost signals']),
+    findViolations: (_history, { externalRecords, findInstance }) =>
+      externalRecords<HalfOpenReport>('users', 'halfOpen').map(({ value, at }) => {
+        const loss = `At ${formatTime(at.endMs - halfOpenMs)}, ${value.device} lost its signal`
+        const instance = findInstance('GET /', value.openedMs)
+        return { at, reason: `${loss}, but ${instance} still held its connection 12 s later` }
+      }),
   },
 ]

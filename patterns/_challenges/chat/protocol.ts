@@ -2,6 +2,8 @@
 
 /** Every device must show a message this soon after its confirmation. */
 export const deliveryMs = 2000
+/** An instance must close a connection this soon after its device has stopped responding. */
+export const halfOpenMs = 12_000
 export const pageSize = 50
 
 export interface NewMessage {
@@ -41,3 +43,6 @@ export interface DeadlineReport {
   /** A sentence without its final period, unless the device was only waiting for a push. */
   readonly obstacle?: string
 }
+
+/** The value of `state.halfOpen`, which describes a connection that outlasted its limit. */
+export type HalfOpenReport = Pick<DeadlineReport, 'device' | 'openedMs'>

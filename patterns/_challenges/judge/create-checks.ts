@@ -1,6 +1,9 @@
 /** The judge. It reads only what the users and the external services observed. */
 import { always, type CallView, type Check, type Run, type Witness } from 'orrery'
-import type { ChallengeLabSetup } from '../../../app/design/challenge/challenge-types.ts'
+import type {
+  ChallengeLabSetup,
+  ChallengeSpec,
+} from '../../../app/design/challenge/challenge-types.ts'
 import type { History, Invariant, JudgingContext, Operation, Violation } from './history.ts'
 import { formatTime } from './history.ts'
 import { createSchedule, type Incident } from './schedule.ts'
@@ -11,6 +14,7 @@ interface Evidence {
   readonly incidents: readonly Incident[]
   readonly actions: readonly CallView[]
   readonly history: History
+  readonly brokenPromises: readonly (Violation & { readonly id: string })[]
   /** The operations to which the objectives apply. */
   readonly measured: History
 }
@@ -22,12 +26,24 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
     if (cached?.run !== run) cached = { run, evidence: collectEvidence(setup, run) }
     return cached.evidence
   }
-  const invariantChecks = invariants.map(({ id, name, appliesTo, findViolations, measure }) => {
+  const requirements = addPromises(setup.challenge, invariants)
+  const invariantChecks = requirements.map(({ id, name, appliesTo, findViolations, measure }) => {
     const test = (run: Run) => {
       const evidence = read(run)
-      return findViolations(evidence.history, evidence.context)
+      const violations = findViolations(evidence.history, evidence.context)
+      const broken = evidence.brokenPromises.filter((item) => item.id === id)
+      // Both can report one mistake. A probe knows the fault that it injected, and an invariant
+      // knows the other requests.
+      const ranked = evidence.context.trial.probedWrites
+        ? [broken, violations]
+        : [violations, broken]
+      return (ranked.find(({ length }) => length > 0) ?? [])
         .sort((a, b) => a.at.endMs - b.at.endMs)
-        .map(({ at, reason, ...rest }) => ({ event: at.event, because: `${reason}.`, ...rest }))
+        .map(({ at, reason, subject }) => ({
+          event: at.event,
+          because: `${reason}.`,
+          ...(subject && { subject }),
+        }))
     }
     return always(name, test, {
       ...{ id, role: 'invariant' },
@@ -43,7 +59,10 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
     }),
     always('P99 latency is within the limit', (run) => checkLatency(read(run), run), {
       ...{ id: 'latency', role: 'performance' },
-      when: (run) => !read(run).context.trial.overlappingTransactions,
+      when(run) {
+        const { overlappingTransactions, probedWrites } = read(run).context.trial
+        return !overlappingTransactions && !probedWrites
+      },
       measure: (run) => {
         const evidence = read(run)
         return { value: measureP99(evidence, run), limit: evidence.context.trial.p99Ms, unit: 'ms' }
@@ -53,6 +72,23 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
       ...{ id: 'audit', role: 'invariant' },
     }),
   ]
+}
+
+/** A promise is a requirement of the trials that probe it, unless an invariant has its ID. */
+function addPromises(
+  { promises = [] }: ChallengeSpec,
+  invariants: readonly Invariant[],
+): Invariant[] {
+  const all = new Map(invariants.map((invariant) => [invariant.id, invariant]))
+  for (const { id, name = id, write } of promises) {
+    const known = all.get(id) ?? { id, name, appliesTo: () => false, findViolations: () => [] }
+    const appliesTo: Invariant['appliesTo'] = (trial) =>
+      trial.probedWrites?.includes(write) ||
+      trial.stalenessProbes?.some(({ promise }) => promise === id) ||
+      (known.appliesTo?.(trial) ?? true)
+    all.set(id, { ...known, appliesTo })
+  }
+  return [...all.values()]
 }
 
 function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
@@ -76,11 +112,20 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
       })),
     )
     .sort((a, b) => a.startMs - b.startMs)
+  const brokenPromises = actions.flatMap(({ result, request, endEvent }) =>
+    ((result as ActionResult | undefined)?.brokenPromises ?? []).map(({ atMs, ...broken }) => {
+      const read = attempts.findLast(
+        (call) => call.request === request && call.endMs! < atMs + 0.0005,
+      )
+      return { ...broken, at: { event: read?.endEvent ?? endEvent, startMs: atMs, endMs: atMs } }
+    }),
+  )
   // A request that the final power cut can interrupt is exempt, and so is the warm-up.
   const untilMs = Math.min(timeline.quietMs, timeline.endingMs - trial.p99Ms)
   const measured = history.filter(
-    ({ phase, startMs }) =>
-      phase === 'setup' || (startMs >= timeline.measuredMs && startMs < untilMs),
+    ({ phase, startMs, isSingleAttempt }) =>
+      phase === 'setup' ||
+      (!isSingleAttempt && startMs >= timeline.measuredMs && startMs < untilMs),
   )
   const externalRecords = (service: string, name: string) =>
     run
@@ -94,7 +139,7 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
     attempts.find(({ method, endMs = 0 }) => method === name && Math.abs(endMs - atMs) < 0.0005)
       ?.to ?? setup.system.entry
   const context = { trial, timeline, incidents, externalRecords, findInstance }
-  return { context, incidents, actions, history, measured }
+  return { context, incidents, actions, history, brokenPromises, measured }
 }
 
 /** A fault explains a request that failed during it, but rarely a wrong response. */
@@ -150,7 +195,11 @@ function checkLatency(evidence: Evidence, run: Run): Witness | undefined {
 
 /** An action that did not finish reports no requests, so it must fail the run. */
 function checkAudit(evidence: Evidence): Witness[] {
-  const failed = evidence.history.filter(({ phase, ok }) => phase === 'audit' && !ok)
+  const { auditMs } = evidence.context.timeline
+  const failed = evidence.history.filter(
+    ({ phase, ok, startMs }) =>
+      !ok && (phase === 'audit' || (phase === 'probe' && startMs >= auditMs)),
+  )
   const unfinished = evidence.actions.flatMap(({ outcome, result, payload, event, endEvent }) => {
     const { phase } = payload as Action
     const name = phase === 'audit' ? 'The audit' : 'A user action'

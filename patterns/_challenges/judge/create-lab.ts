@@ -14,7 +14,8 @@ import {
   type Schedule,
   setupStartMs,
 } from './schedule.ts'
-import type { Action, WorkloadSettings } from './workload.ts'
+import type { WorkloadSettings } from './session.ts'
+import type { Action } from './workload.ts'
 
 /** A probe has this long to prepare its data. */
 const probeLeadMs = 1000
@@ -89,6 +90,9 @@ function createLoads(
   const settings: WorkloadSettings = {
     trial,
     timeline,
+    promises: challenge.promises ?? [],
+    recoveryMs: platform.recoveryMs,
+    faultGapMs: platform.faultGapMs,
     entry: system.entry,
     caches: system.machines.filter(({ kind }) => kind === 'cache').map(({ name }) => name),
     salt,
@@ -98,9 +102,21 @@ function createLoads(
   const probeTimes = faultTimes.length > 0 ? [...faultTimes] : [measuredMs + 300]
   if (trial.ending === 'power-cut') faultTimes.push(endingMs)
   const warmUp = { fromRate: rate / 4, toRate: rate, startMs: trafficMs, untilMs: measuredMs }
-  return [
+  const opening = [
     burst({ ...target, method: 'configure', size: 1, startMs: 50, payload: () => settings }),
     constant({ ...act('setup'), rate: setupRate, count: trial.setup, startMs: setupStartMs }),
+  ]
+  const audit = trial.preview ? [] : [burst({ ...act('audit'), size: 1, startMs: auditMs })]
+  if (trial.probedWrites) {
+    // The number of probes depends on the design. A crash takes at least a second, and the actions
+    // that find no probe end without a request.
+    const size = 4 * trial.probedWrites.length + Math.ceil(trial.seconds)
+    const probes = trial.preview ? [] : [burst({ ...act('probe'), size, startMs: measuredMs })]
+    return [...opening, ...probes, ...audit]
+  }
+  const hasProbes = !trial.preview && (trial.probes || trial.stalenessProbes)
+  return [
+    ...opening,
     ramp({ ...act('traffic'), ...warmUp }),
     poisson({ ...act('traffic'), rate, startMs: measuredMs, untilMs: quietMs }),
     ...Object.entries(streams).map(([stream, rate]) =>
@@ -112,7 +128,7 @@ function createLoads(
       burst({ ...act('fault'), size: 3, startMs: atMs - aimedWriteLeadMs }),
       burst({ ...act('fault'), size: 1, startMs: atMs + 50 }),
     ]),
-    ...(trial.probes ? probeTimes : []).map((atMs) =>
+    ...(hasProbes ? probeTimes : []).map((atMs) =>
       burst({
         ...act('probe'),
         size: 1,
@@ -120,6 +136,6 @@ function createLoads(
         payload: (n): Action => ({ phase: 'probe', n, atMs }),
       }),
     ),
-    ...(trial.preview ? [] : [burst({ ...act('audit'), size: 1, startMs: auditMs })]),
+    ...audit,
   ]
 }

@@ -19,6 +19,14 @@ export interface SentRequest<Args = unknown, Answer = unknown> {
   /** The error of the first attempt. Later attempts can fail for another reason. */
   readonly error?: string
   readonly isExemptFromLatency?: boolean
+  /** The user did not retry, so a failure does not count against the availability. */
+  readonly isSingleAttempt?: boolean
+}
+
+/** What a probe found. `id` is that of the promise. */
+export interface BrokenPromise extends Pick<Violation, 'reason' | 'subject'> {
+  readonly id: string
+  readonly atMs: number
 }
 
 export interface Operation<Args = unknown, Answer = unknown> extends SentRequest<Args, Answer> {

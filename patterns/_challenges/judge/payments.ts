@@ -43,3 +43,9 @@ handle('refund', async ({ key }: { key: string }): Promise<PaymentResult> => {
   state.refund = { key }
   return { status: 'refunded' }
 })
+
+handle('countCharges', ({ customer }: Pick<Charge, 'customer'>, { from }): number => {
+  if (from !== 'users') throw new Error('Only the users can read their charges.')
+  const own = [...payments.values()].filter(({ charge }) => charge?.customer === customer)
+  return own.filter(({ status }) => status === 'charged').length
+})

@@ -124,6 +124,7 @@ class FaultPlanner {
     if (role === 'one-instance') this.#crashNext(instance)
     if (role === 'one-database' && stores[0]) this.#crashNext(stores[0])
     if (role === 'each-database') for (const store of stores) this.#crashNext(store)
+    if (role === 'database-loss') this.#loseStores(stores)
     if (role === 'deployment') {
       for (const machine of shuffled)
         if (this.#isEntry(machine)) this.#crashNext(machine, this.#platform.recoveryMs)
@@ -164,6 +165,25 @@ class FaultPlanner {
       if (machine.kind !== 'instance') this.#crash(machine, atMs, 200)
     for (const machine of this.#machines)
       if (machine.kind === 'instance') this.#crash(machine, atMs, 400)
+  }
+
+  /** Local disks are copies of each other at best, so only one of them is lost. */
+  #loseStores(stores: readonly Machine[]): void {
+    const disk = stores.find(({ hasDisk }) => hasDisk)
+    for (const store of stores.filter((item) => item === disk || !item.hasDisk)) {
+      const { recoveryMs } = this.#platform
+      if (store.zones.length > 1) {
+        const { fromMs } = this.#reserve(recoveryMs, `${store.name} failed over to its standby`)
+        this.#crash(store, fromMs, recoveryMs)
+        continue
+      }
+      const fromMs = this.nextMs + this.draw(300)
+      this.nextMs = fromMs + this.#platform.faultGapMs
+      const text = `${store.name} was lost permanently and had no standby`
+      this.incidents.push({ fromMs, untilMs: neverMs, text })
+      this.#crash(store, fromMs, neverMs)
+      this.#machines = this.#machines.filter((machine) => machine !== store)
+    }
   }
 
   /** A crash rarely falls between a consumer's commit and its acknowledgment, so this forces it. */

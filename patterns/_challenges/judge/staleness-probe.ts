@@ -1,19 +1,10 @@
 /** Sends the sequences of requests in which a cache is most likely to exceed a staleness limit. */
 import { call, sleep } from 'orrery'
-import { listSharedCaches } from './workload.ts'
+import type { ChallengeTrial } from '../../../app/design/challenge/challenge-types.ts'
+import { Probe, type SubjectFactory } from './probe.ts'
+import { type Session, sleepUntil, type WorkloadSettings } from './session.ts'
 
-/** The challenge's invariants judge the responses, so these functions only send requests. */
-export interface StalenessProbe<Item> {
-  readonly limitMs: number
-  /** Ensures that a fault on any instance delays a fill, at the cost of more requests. */
-  readonly fillsOnAllInstances?: boolean
-  /** Returns an item that has not been read recently, or undefined if it could not be created. */
-  create(): Promise<Item | undefined>
-  /** Sends a read that can be cached. */
-  read(item: Item): Promise<unknown>
-  /** Changes what the read returns, and resolves when the limit starts to count. */
-  write(item: Item): Promise<unknown>
-}
+type Plan = NonNullable<ChallengeTrial['stalenessProbes']>[number]
 
 /** These leads cover the time in which a request reaches its database and returns. */
 const leadsMs = [10, 18, 30]
@@ -26,11 +17,12 @@ const spacingMs = 100
 /** A read reaches its cache within this time. */
 const refillMarginMs = 30
 
-const sleepUntil = (atMs: number) => sleep(Math.max(0, atMs - performance.now()))
-
 /** Returns the longest TTL below the limit that a read leaves in a shared cache, or 0. */
-async function observeTtlMs(read: () => Promise<unknown>, limitMs: number): Promise<number> {
-  const caches = listSharedCaches()
+async function observeTtlMs(
+  caches: readonly string[],
+  read: () => Promise<unknown>,
+  limitMs: number,
+): Promise<number> {
   const ask = <Reply>(cache: string, command: string, argument: string, fallback: Reply) =>
     call<Reply>(cache, command, [argument], { timeoutMs: 100 }).catch(() => fallback)
   const listKeys = () => Promise.all(caches.map((cache) => ask<string[]>(cache, 'KEYS', '*', [])))
@@ -45,66 +37,80 @@ async function observeTtlMs(read: () => Promise<unknown>, limitMs: number): Prom
   return Math.max(0, ...(await Promise.all(ttls)).filter((ttlMs) => ttlMs < limitMs))
 }
 
-/** `faultMs` is the start of a fault, if `hasFault` is true. */
-export function probeStaleness<Item>(
-  probe: StalenessProbe<Item>,
+/** `faultMs` is the start of a fault, if the trial has any. */
+export async function probeStaleness(
+  session: Session,
+  { trial, promises, caches }: WorkloadSettings,
+  plan: Plan,
+  createSubject: SubjectFactory,
   faultMs: number,
-  hasFault: boolean,
 ): Promise<unknown> {
-  const readAll = (item: Item) =>
-    Promise.all(Array.from({ length: readsPerRound }, () => probe.read(item)))
-  const check = async (prepare: (item: Item) => Promise<unknown>, refillShare?: number) => {
-    const item = await probe.create()
-    if (item === undefined) return
-    await prepare(item)
-    await probe.write(item)
-    const readAfter = (ms: number) => sleep(ms).then(() => readAll(item))
+  const promise = promises.find(({ id, write }) => id === plan.promise && write === plan.write)!
+  const limitMs = promise.withinMs
+  const written: Probe[] = []
+  const releaseAll = () => Promise.all(written.map(({ subject }) => subject.release?.()))
+  const readAll = (probe: Probe) =>
+    Promise.all(Array.from({ length: readsPerRound }, () => probe.read(promise)))
+  const check = async (prepare: (probe: Probe) => Promise<unknown>, refillShare?: number) => {
+    const subject = await createSubject(session)
+    if (subject === undefined) return
+    const probe = new Probe(session, subject)
+    await prepare(probe)
+    await probe.write()
+    written.push(probe)
+    const readAfter = (ms: number) => sleep(ms).then(() => readAll(probe))
     await Promise.all([
-      refillShare !== undefined && readAfter(refillShare * probe.limitMs),
-      readAfter(probe.limitMs + 1),
+      refillShare !== undefined && readAfter(refillShare * limitMs),
+      readAfter(limitMs + 1),
     ])
   }
   const checkAimedRefill = async (chooseDelayMs: (ttlMs: number) => number, index: number) => {
     const offsetMs = (index + 0.5) * 3 * spacingMs
     await sleep(offsetMs)
     let refill: Promise<unknown> | undefined
-    await check(async (item) => {
+    await check(async (probe) => {
       await sleepUntil(faultMs + offsetMs)
-      const ttlMs = await observeTtlMs(() => probe.read(item), probe.limitMs)
-      if (ttlMs > refillMarginMs) refill = sleep(chooseDelayMs(ttlMs)).then(() => readAll(item))
+      const ttlMs = await observeTtlMs(caches, () => probe.read(promise), limitMs)
+      if (ttlMs > refillMarginMs) refill = sleep(chooseDelayMs(ttlMs)).then(() => readAll(probe))
     })
     await refill
   }
-  if (!hasFault) {
+  if (trial.faults === undefined || plan.ignoresFaults) {
     // A small excess shows only if the outer cache is filled at the right moment. The TTL of a
     // shared cache determines that moment, whether it is the inner cache or the outer one.
     const aims = [
       (ttlMs: number) => ttlMs - refillMarginMs,
-      (ttlMs: number) => probe.limitMs - ttlMs + 2 * refillMarginMs,
+      (ttlMs: number) => limitMs - ttlMs + 2 * refillMarginMs,
     ]
-    return Promise.all([
+    await Promise.all([
       // The caches are filled just before the write, so a TTL above the limit shows.
-      check((item) => sleepUntil(faultMs).then(() => readAll(item))),
+      check((probe) => sleepUntil(faultMs).then(() => readAll(probe))),
       // One read fills a shared cache. The other instances copy its old value later, so the TTLs of
       // stacked caches add up.
       ...refillShares.map(async (share, i) => {
         const offsetMs = (i + 1) * spacingMs
         await sleep(offsetMs)
-        await check((item) => sleepUntil(faultMs + offsetMs).then(() => probe.read(item)), share)
+        await check(
+          (probe) => sleepUntil(faultMs + offsetMs).then(() => probe.read(promise)),
+          share,
+        )
       }),
-      ...(listSharedCaches().length > 0 ? aims.map(checkAimedRefill) : []),
+      ...(caches.length > 0 ? aims.map(checkAimedRefill) : []),
     ])
+    return releaseAll()
   }
   const fills: Promise<unknown>[] = []
   const checks = leadsMs.flatMap((leadMs) => [
     // The fault delays a fill, which then stores the old value after the invalidation.
-    check(async (item) => {
+    check(async (probe) => {
       await sleepUntil(faultMs - leadMs)
-      fills.push(probe.fillsOnAllInstances ? readAll(item) : probe.read(item))
+      fills.push(plan.fillsOnAllInstances ? readAll(probe) : probe.read(promise))
       await sleepUntil(faultMs + leadMs)
     }),
     // The fault occurs between a commit and its invalidation.
-    check((item) => readAll(item).then(() => sleepUntil(faultMs - leadMs))),
+    check((probe) => readAll(probe).then(() => sleepUntil(faultMs - leadMs))),
   ])
-  return Promise.all(checks).then(() => Promise.all(fills))
+  await Promise.all(checks)
+  await Promise.all(fills)
+  return releaseAll()
 }

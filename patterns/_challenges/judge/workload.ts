@@ -1,19 +1,10 @@
 /** Runs a challenge's workload in the service `users`, and records every request that it sends. */
-import { call, handle, metric, random, sleep } from 'orrery'
-import type { ChallengeTrial } from '../../../app/design/challenge/challenge-types.ts'
-import type { Phase, SentRequest } from './history.ts'
-import type { Timeline } from './schedule.ts'
-
-export interface WorkloadSettings {
-  readonly trial: ChallengeTrial
-  readonly timeline: Timeline
-  readonly entry: string
-  readonly caches: readonly string[]
-  readonly salt: number
-  readonly attempts: number
-  readonly timeoutMs: number
-  readonly retryDelayMs: number
-}
+import { handle, metric, random, sleep } from 'orrery'
+import type { BrokenPromise, Phase, SentRequest } from './history.ts'
+import type { SubjectFactory } from './probe.ts'
+import { ProbeSequence } from './probe-sequence.ts'
+import { Session, type WorkloadSettings } from './session.ts'
+import { probeStaleness } from './staleness-probe.ts'
 
 /** One arrival from a load. `n` counts the arrivals of that load, starting at 1. */
 export interface Action {
@@ -27,6 +18,7 @@ export interface Action {
 /** What an action did. `error` is set if the workload could not use a response. */
 export interface ActionResult {
   readonly requests: readonly SentRequest[]
+  readonly brokenPromises?: readonly BrokenPromise[]
   readonly error?: string
 }
 
@@ -36,73 +28,14 @@ export interface Workload {
   traffic(session: Session): Promise<unknown>
   /** Sends a write whose loss the audit would detect. It runs just before and after each fault. */
   fault(session: Session): Promise<unknown>
+  /** The data for the probes of the declared promises, by the method that writes. */
+  subjects?: Readonly<Record<string, SubjectFactory>>
   /** Starts 1 s before `atMs`, which is the time of a fault if the trial has any. */
   probe?(session: Session, atMs: number): Promise<unknown>
   /** Reads all confirmed data back through the API. */
   audit(session: Session): Promise<unknown>
   /** The actions of the trial's `streams`. */
   streams?: Record<string, (session: Session, n: number) => Promise<unknown>>
-}
-
-export interface SendOptions {
-  readonly isExemptFromLatency?: boolean
-  /** The user gives up after one attempt. Use it only for requests just before the power cut. */
-  readonly isSingleAttempt?: boolean
-}
-
-export class Session {
-  readonly requests: SentRequest[] = []
-  readonly trial: ChallengeTrial
-  readonly timeline: Timeline
-  readonly #settings: WorkloadSettings
-
-  constructor(settings: WorkloadSettings) {
-    this.trial = settings.trial
-    this.timeline = settings.timeline
-    this.#settings = settings
-  }
-
-  /** Returns a value of the trial's `workload`, or 0 if the trial does not set it. */
-  setting(name: string): number {
-    return this.trial.workload?.[name] ?? 0
-  }
-
-  /** Sends a request and repeats it after a failure. It never rejects. */
-  async send<Answer = unknown, Args = unknown>(
-    method: string,
-    args: Args,
-    { isSingleAttempt, ...options }: SendOptions = {},
-  ): Promise<SentRequest<Args, Answer>> {
-    const startMs = performance.now()
-    const attempts = isSingleAttempt ? 1 : this.#settings.attempts
-    const outcome = await this.#attempt<Answer>(method, args, attempts)
-    const request = { method, args, startMs, endMs: performance.now(), ...outcome, ...options }
-    this.requests.push(request)
-    return request
-  }
-
-  /** Sends requests over `lanes` connections. A connection stops after a request that fails. */
-  async sendAll(method: string, all: readonly unknown[], lanes = 1): Promise<void> {
-    const remaining = [...all]
-    const drain = async () => {
-      while (remaining.length > 0) if (!(await this.send(method, remaining.shift())).ok) break
-    }
-    await Promise.all(Array.from({ length: lanes }, drain))
-  }
-
-  async #attempt<Answer>(method: string, args: unknown, attempts: number) {
-    const { entry, timeoutMs, retryDelayMs } = this.#settings
-    let firstError: string | undefined
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return { ok: true, answer: await call<Answer>(entry, method, args, { timeoutMs }) }
-      } catch (error) {
-        firstError ??= (error as Error).message
-        if (attempt === attempts) return { ok: false, error: firstError }
-        await sleep(retryDelayMs)
-      }
-    }
-  }
 }
 
 /** Returns about six random letters and digits. */
@@ -127,9 +60,26 @@ let settings: WorkloadSettings
 
 export const getSettings = (): WorkloadSettings => settings
 
-export const listSharedCaches = (): readonly string[] => settings.caches
-
 export function runWorkload(workload: Workload): void {
+  const { subjects = {} } = workload
+  let sequence: ProbeSequence | undefined
+
+  function act(session: Session, { phase, n, stream, atMs }: Action): Promise<unknown> {
+    if (stream) return workload.streams![stream]!(session, n)
+    if (phase !== 'probe') return workload[phase](session, n)
+    if (atMs === undefined) {
+      sequence ??= new ProbeSequence(settings, subjects)
+      return sequence.act(session, n)
+    }
+    const { probes, stalenessProbes = [] } = settings.trial
+    return Promise.all([
+      probes && workload.probe!(session, atMs),
+      ...stalenessProbes.map((plan) =>
+        probeStaleness(session, settings, plan, subjects[plan.write]!, atMs),
+      ),
+    ])
+  }
+
   handle('configure', async (given: WorkloadSettings) => {
     settings = given
     saltedState = given.salt
@@ -140,11 +90,12 @@ export function runWorkload(workload: Workload): void {
     metric.gauge('measuring', 0)
   })
 
-  handle('act', async ({ phase, n, stream, atMs }: Action): Promise<ActionResult> => {
+  handle('act', async (action: Action): Promise<ActionResult> => {
     const session = new Session(settings)
     try {
-      await (stream ? workload.streams![stream]!(session, n) : workload[phase]!(session, atMs ?? n))
-      return { requests: session.requests }
+      await act(session, action)
+      const { requests, brokenPromises } = session
+      return { requests, ...(brokenPromises.length > 0 && { brokenPromises }) }
     } catch (error) {
       return { requests: session.requests, error: (error as Error).message }
     }

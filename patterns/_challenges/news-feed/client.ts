@@ -1,14 +1,17 @@
 /** The workload: users read their feeds, while separate streams publish and delete posts. */
 import { random, sleep } from 'orrery'
-import { runWorkload, type Session, saltedToken } from '../judge/workload.ts'
+import type { SubjectFactory } from '../judge/probe.ts'
+import type { Session } from '../judge/session.ts'
+import { runWorkload, saltedToken } from '../judge/workload.ts'
 import { deletionMs, deliveryMs } from './limits.ts'
-import type { Page, Post } from './pages.ts'
+import { isPage, type Page, type Post } from './pages.ts'
 
 const celebrity = 'celebrity'
 const importSize = 50
 const maxPages = 20
 let lastId = 7000
 let lastVisit = 0
+let probeCount = 0
 
 const nameUser = (index: number): string => `user-${index + 1}`
 const pickUser = (session: Session): string =>
@@ -89,7 +92,66 @@ async function deletePost(session: Session, n: number): Promise<void> {
   await lookForPost(session, post, deletionMs)
 }
 
+/** The post is not published yet, and the reader does not follow its author yet. */
+function createStrangers(session: Session) {
+  const [author, reader] = [`author-${++probeCount}`, `reader-${probeCount}`]
+  const [earlier, post] = [++lastId, ++lastId].map((id) => ({
+    id,
+    author,
+    text: saltedToken(),
+  })) as [Post, Post]
+  async function countIn(user: string) {
+    const request = await session.send<Page | null>('feed', { user, cursor: null })
+    Object.assign(request, { visit: ++lastVisit })
+    return isPage(request.answer)
+      ? request.answer.posts.filter(({ id }) => id === post.id).length
+      : undefined
+  }
+  const follow = () => session.write('follow', { author, users: [reader] })
+  return { author, reader, earlier, post, countIn, follow }
+}
+
+const subjects: Record<string, SubjectFactory> = {
+  /** Only a later post reveals a follower. */
+  async follow(session) {
+    const { reader, post, countIn, follow } = createStrangers(session)
+    let isFollowing = false
+    let posted: Promise<boolean> | undefined
+    async function write() {
+      if (await follow()) isFollowing = true
+      return isFollowing
+    }
+    async function feed() {
+      if (!isFollowing) return undefined
+      posted ??= session.write('post', post)
+      if (!(await posted)) return undefined
+      await sleep(deliveryMs)
+      return countIn(reader)
+    }
+    return { key: reader, write, reads: { feed } }
+  },
+  async post(session) {
+    const { author, reader, earlier, post, countIn, follow } = createStrangers(session)
+    if (!(await follow()) || !(await session.write('post', earlier))) return undefined
+    await sleep(200)
+    const reads = { 'own-posts': () => countIn(author), 'delivered-posts': () => countIn(reader) }
+    return { key: `post ${post.id}`, write: () => session.write('post', post), reads }
+  },
+  async remove(session) {
+    const { author, reader, post, countIn, follow } = createStrangers(session)
+    if (!(await follow()) || !(await session.write('post', post))) return undefined
+    await sleep(200)
+    async function feed() {
+      const counts = [await countIn(author), await countIn(reader)]
+      return counts.includes(undefined) ? undefined : counts.every((count) => count === 0)
+    }
+    const write = () => session.write('remove', { id: post.id, author })
+    return { key: `post ${post.id}`, write, reads: { feed } }
+  },
+}
+
 runWorkload({
+  subjects,
   /** The first actions add the celebrity's followers, and each later one sets up one author. */
   async setup(session, n) {
     const index = n - 1 - session.setting('fans') / importSize

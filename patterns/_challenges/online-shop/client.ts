@@ -1,16 +1,9 @@
 /** The workload: customers who browse, fill carts, check out, and read their order history. */
-import { random, sleep } from 'orrery'
-import { probeStaleness } from '../judge/staleness-probe.ts'
-import {
-  randomToken,
-  runWorkload,
-  type SendOptions,
-  type Session,
-  saltedInteger,
-  saltedToken,
-} from '../judge/workload.ts'
+import { random } from 'orrery'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedInteger, saltedToken } from '../judge/workload.ts'
 import type { Item, Product } from './observations.ts'
-import { stalenessMs } from './price-invariant.ts'
+import { subjects } from './subjects.ts'
 
 /** The initial products whose creation was confirmed. */
 const catalog: Product[] = []
@@ -23,10 +16,8 @@ const openCarts = new Set<number>()
 const slowCustomer = 900
 const categories = 5
 const offersPerImport = 25
-let probedProduct = 5000
 let faultCount = 0
 let hasExtendedBrand = false
-let hasScheduledLastCheckouts = false
 
 const drawPrice = (): number => saltedInteger(1000, 9000)
 const createKey = (): string => randomToken() + randomToken()
@@ -50,14 +41,10 @@ async function add(session: Session, item: Item): Promise<void> {
   openCarts.add(item.customer)
 }
 
-async function checkout(
-  session: Session,
-  request: { customer: number },
-  options?: SendOptions,
-): Promise<void> {
+async function checkout(session: Session, request: { customer: number }): Promise<void> {
   customers.add(request.customer)
   openCarts.delete(request.customer)
-  if (!(await session.send('checkout', request, options)).ok) openCarts.add(request.customer)
+  if (!(await session.send('checkout', request)).ok) openCarts.add(request.customer)
 }
 
 /** Some customers click twice. */
@@ -69,10 +56,10 @@ function addRandomItem(session: Session): Promise<unknown> {
   return click(() => add(session, item))
 }
 
-async function checkOutOldestCart(session: Session, options?: SendOptions): Promise<number> {
+async function checkOutOldestCart(session: Session): Promise<number> {
   const regulars = [...openCarts].filter((customer) => customer <= session.setting('customers'))
   const request = createCheckout(regulars[0] ?? pickCustomer(session))
-  await click(() => checkout(session, request, options))
+  await click(() => checkout(session, request))
   return request.customer
 }
 
@@ -92,23 +79,6 @@ async function extendBrand(session: Session): Promise<void> {
   const { brand } = random.pick(catalog)
   await session.send('browse', { brand })
   await setProduct(session, { id: 500, brand, price: drawPrice(), stock: 100 })
-}
-
-/**
- * These orders can be stored before the power cut and still be unpaid when it occurs. Their users
- * do not try again, so the design must resume the payments by itself.
- */
-function checkOutBeforePowerCut(session: Session): Promise<unknown> {
-  hasScheduledLastCheckouts = true
-  return Promise.all(
-    [160, 120, 80].map(async (leadMs) => {
-      await sleep(Math.max(0, session.timeline.endingMs - leadMs - performance.now()))
-      const customer = await checkOutOldestCart(session, { isSingleAttempt: true })
-      // This read confirms an interrupted order, so its deadline passes before the audit.
-      await sleep(Math.max(0, session.timeline.endingMs + 600 - performance.now()))
-      await session.send('orders', { customer })
-    }),
-  )
 }
 
 /** Every fourth product has about half as many units as the customers want. */
@@ -166,6 +136,7 @@ const searchOffers = (session: Session): Promise<unknown> =>
   })
 
 runWorkload({
+  subjects,
   async setup(session, id) {
     const brand = `brand-${Math.ceil(id / 4)}`
     const product = { id, brand, price: drawPrice(), stock: chooseStock(session, id) }
@@ -178,9 +149,6 @@ runWorkload({
     // These prices change after the caches have begun to fill, and early enough to become overdue.
     if (repriced.size < 3 && performance.now() >= session.timeline.trafficMs + 400)
       return changePrice(session, true)
-    // Only a power cut occurs within 1 s of the traffic.
-    if (!hasScheduledLastCheckouts && performance.now() >= session.timeline.endingMs - 1000)
-      return checkOutBeforePowerCut(session)
     // Half of the checkouts also read the order history, which makes up the remaining 2%.
     const choice = Math.random() * 98
     if (choice < 75) return session.send('browse', { brand: random.pick(catalog).brand })
@@ -190,18 +158,6 @@ runWorkload({
     return choice < 96 && !isOver(session) ? session.send('orders', { customer }) : undefined
   },
   streams: { races: race, searches: searchOffers },
-  probe(session, atMs) {
-    const create = async () => {
-      const id = ++probedProduct
-      const product = { id, brand: `probe-${id}`, price: drawPrice(), stock: 1 }
-      return (await session.send('setProduct', product)).ok ? product : undefined
-    }
-    const read = ({ brand }: Product) => session.send('browse', { brand })
-    const write = (product: Product) =>
-      session.send('setProduct', { ...product, price: product.price + 1 })
-    const probe = { limitMs: stalenessMs, create, read, write }
-    return probeStaleness(probe, atMs, session.trial.faults !== undefined)
-  },
   async fault(session) {
     if (catalog.length === 0) return
     await [addRandomItem, checkOutOldestCart, changePrice][faultCount++ % 3]!(session)

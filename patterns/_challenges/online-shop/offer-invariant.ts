@@ -42,12 +42,14 @@ export const foundOffers: Invariant = {
   name: 'Searches are correct and at most 2 s old',
   appliesTo: ({ workload }) => Boolean(workload?.offers),
   findViolations(history, context) {
-    const offers = selectSent<{ offers: Offer[] }, unknown>(history, 'importOffers')
+    const imports = selectSent<{ offers: Offer[] }, unknown>(history, 'importOffers')
+    const offers = imports
       .flatMap(({ args, ok, endMs }) => {
         const dueMs = ok ? endMs + stalenessMs : Number.POSITIVE_INFINITY
         return args.offers.map((offer) => ({ ...offer, dueMs }))
       })
-      .sort((a, b) => a.price - b.price)
+      .sort((a, b) => a.price - b.price || a.dueMs - b.dueMs)
+      .filter(({ id }, i, all) => id !== all[i - 1]?.id)
     return (selectAnswered(history, 'searchOffers') as Search[]).flatMap((at): Violation | [] => {
       const problem = checkSearch(at, offers)
       return problem === null

@@ -3,7 +3,7 @@ import type { History, Invariant, Operation, Violation } from '../judge/history.
 import { describeWhen, formatValue, selectAnswered, selectSent } from '../judge/history.ts'
 import { describeOrder, observe, type Product } from './observations.ts'
 
-export const stalenessMs = 5000
+const stalenessMs = 5000
 
 type Writes = readonly Operation<Product>[]
 

@@ -1,13 +1,15 @@
 /** The workload: drivers who report their positions, and riders who request and finish rides. */
-import { random, sleep } from 'orrery'
-import { probeStaleness } from '../judge/staleness-probe.ts'
-import { randomToken, runWorkload, type Session, saltedToken } from '../judge/workload.ts'
+import { call, random, sleep } from 'orrery'
+import type { SubjectFactory } from '../judge/probe.ts'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedToken } from '../judge/workload.ts'
 import { cars, getCity, pickPoint, reportPositions } from './fleet.ts'
-import { isMatch, nearbyLagMs, type Point, type RideRequest } from './rides.ts'
+import { isMatch, type Point, type RideRequest } from './rides.ts'
 
 const rides = new Map<string, { driver: number; request: RideRequest }>()
 /** The rides for which no `finish` has been sent. */
 const activeRides = new Set<string>()
+let probedDriver = 9000
 const riderCount = 60
 const riders: string[] = []
 const stadium = { x: 45 + 9 * Math.random(), y: 65 + 9 * Math.random() }
@@ -64,26 +66,68 @@ function requestRide(session: Session, pickup: Point): Promise<void> {
   return sendWithRepeat(session, () => takeRide(session, request))
 }
 
-/** Checks that `nearby` stops listing a driver in time after a ride has started. */
-async function probeNearby(session: Session, atMs: number): Promise<void> {
-  const started: string[] = []
-  const probe = {
-    limitMs: nearbyLagMs,
-    create: async () => pickPoint(random.pick(cars), 0),
-    read: (pickup: Point) => session.send('nearby', pickup),
-    async write(pickup: Point) {
-      const match = await startRide(session, createRequest(pickup))
-      if (match !== undefined) started.push(match.ride)
-    },
-  }
-  await probeStaleness(probe, atMs, session.trial.faults !== undefined)
-  await Promise.all(started.map((ride) => finishRide(session, ride)))
+/** The places are six miles apart, so a rider finds only the new driver. */
+async function addDriver(session: Session) {
+  const driver = ++probedDriver
+  const pickup = { x: 1 + 6 * (driver % 4), y: 1 + 6 * (Math.floor(driver / 4) % 4) }
+  await session.send('locate', { driver, ...pickup })
+  await sleep(200)
+  return { driver, pickup }
+}
+
+const isUnlisted = (session: Session, pickup: Point, driver: number | undefined) =>
+  session.read<{ drivers: unknown[] }>('nearby', pickup, ({ drivers }) => !drivers.includes(driver))
+
+const subjects: Record<string, SubjectFactory> = {
+  /** The driver's last report must expire. */
+  async locate(session) {
+    const { driver, pickup } = await addDriver(session)
+    const write = () => session.write('locate', { driver, ...pickup })
+    const nearby = () => isUnlisted(session, pickup, driver)
+    return { key: `driver ${driver}`, write, reads: { nearby } }
+  },
+  async request(session) {
+    const pickup = session.trial.probedWrites
+      ? (await addDriver(session)).pickup
+      : pickPoint(random.pick(cars), 0)
+    const request = createRequest(pickup)
+    let match: Awaited<ReturnType<typeof startRide>>
+    async function write() {
+      match = (await startRide(session, request)) ?? match
+      return match !== undefined
+    }
+    const reads = {
+      nearby: () => isUnlisted(session, pickup, match?.driver),
+      receipt: async () => match && session.read('receipt', { ride: match.ride }, Boolean),
+    }
+    const release = async () => match && finishRide(session, match.ride)
+    return { key: request.key, write, reads, release }
+  },
+  async finish(session) {
+    const { driver, pickup } = await addDriver(session)
+    const customer = saltedToken()
+    const match = await startRide(session, { ...createRequest(pickup), rider: customer })
+    if (match?.driver !== driver) return undefined
+    const { ride } = match
+    const reads = {
+      receipt: () =>
+        session.read<{ status: string }>(
+          'receipt',
+          { ride },
+          ({ status }) => status === 'finished',
+        ),
+      payments: () => call<number>('payments', 'countCharges', { customer }),
+      earnings: () =>
+        session.read<{ cents: number }>('earnings', { driver }, ({ cents }) => cents / 800),
+    }
+    return { key: ride, write: () => session.write('finish', { ride }), reads }
+  },
 }
 
 runWorkload({
+  subjects,
   setup: reportPositions,
   streams: { 'position reports': reportPositions, 'batches of 50 positions': reportPositions },
-  probe: probeNearby,
   async traffic(session) {
     const pickup = pickPickup(session)
     if (Math.random() < 0.5) await session.send('nearby', pickup)

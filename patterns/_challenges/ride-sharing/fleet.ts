@@ -1,6 +1,6 @@
 /** The drivers, who move within their cities and report their positions once a second. */
 import { sleep } from 'orrery'
-import type { Session } from '../judge/workload.ts'
+import type { Session } from '../judge/session.ts'
 import { maxPositionAgeMs, maxStepMiles, type Point, type Position } from './rides.ts'
 
 interface Car extends Position {

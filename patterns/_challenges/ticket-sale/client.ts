@@ -1,14 +1,10 @@
 /** The workload: buyers with one idempotency key each. Some click twice or check their ticket. */
 import { random } from 'orrery'
-import {
-  randomToken,
-  runWorkload,
-  type Session,
-  saltedToken,
-  type Workload,
-} from '../judge/workload.ts'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedToken, type Workload } from '../judge/workload.ts'
 import type { Order } from './hold-rules.ts'
 import { roomWorkload } from './room-workload.ts'
+import { subjects } from './subjects.ts'
 
 const seatsByShow = new Map<number, number>()
 /** The first confirmed order of each show. The audit checks some of them again. */
@@ -77,6 +73,7 @@ const selectWorkload = (session: Session): Workload =>
   session.setting('hasWaitingRoom') ? roomWorkload : boxOfficeWorkload
 
 runWorkload({
+  subjects,
   setup: (session, n) => selectWorkload(session).setup(session, n),
   traffic: (session) => selectWorkload(session).traffic(session),
   fault: (session) => selectWorkload(session).fault(session),

@@ -1,6 +1,7 @@
 /** The buyers of a show with a waiting room, who wait, hold a seat, and usually confirm it. */
 import { random, sleep } from 'orrery'
-import { randomToken, type Session } from '../judge/workload.ts'
+import { type Session, sleepUntil } from '../judge/session.ts'
+import { randomToken } from '../judge/workload.ts'
 import { holdMs, type Order, releaseMs, type SeatRequest } from './hold-rules.ts'
 
 const show = 1
@@ -19,7 +20,6 @@ let crowdSize = 0
 let untouchedSeat = 0
 
 const createOrder = (): Order => ({ key: randomToken() + randomToken(), show })
-const sleepUntil = (atMs: number) => sleep(Math.max(0, atMs - performance.now()))
 const isOver = ({ timeline }: Session): boolean => performance.now() >= timeline.quietMs
 
 /** Prefers the seats that test a rule: those of expired holds, and those that are taken. */
@@ -101,6 +101,15 @@ async function actInCrowd(session: Session): Promise<unknown> {
   if (Math.random() < 0.005) return shop(session, createOrder(), chooseSeat())
   const order = waiting.splice(random.integer(0, waiting.length - 1), 1)[0]!
   return (await poll(session, order)) ? shop(session, order, chooseSeat()) : waiting.push(order)
+}
+
+/** Returns the request with which a new buyer can confirm a held seat. */
+export async function holdNewSeat(session: Session): Promise<SeatRequest | undefined> {
+  const order = createOrder()
+  await waitForAdmission(session, order)
+  const request = { ...order, seat: chooseSeat() }
+  const { answer } = await session.send<{ held?: unknown } | null>('hold', request)
+  return answer?.held === true ? request : undefined
 }
 
 export const roomWorkload = {

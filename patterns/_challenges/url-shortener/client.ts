@@ -1,8 +1,9 @@
-/** The workload: 5% new links, 1% unknown codes, and otherwise reads of links by popularity. */
+/** The workload: a few new links and unknown codes, and otherwise reads of links by popularity. */
 import { random, sleep } from 'orrery'
-import { probeStaleness } from '../judge/staleness-probe.ts'
-import { randomToken, runWorkload, type Session, saltedToken } from '../judge/workload.ts'
-import { clickLagMs, takedownMs } from './limits.ts'
+import type { SubjectFactory } from '../judge/probe.ts'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedToken } from '../judge/workload.ts'
+import { takedownMs } from './limits.ts'
 
 interface Link {
   readonly key: string
@@ -16,10 +17,7 @@ const initialLinks: Link[] = []
 const confirmed = new Set<string>()
 /** One of this many most popular links is disabled, but never the first. */
 const takedownCandidates = 4
-/** The number of links that are popular if the trial has a long tail. */
-const headSize = 20
 const auditConnections = 8
-let tailReads = 0
 let hasDisabledLink = false
 let hasDisabledLinkAtEnd = false
 
@@ -43,18 +41,9 @@ async function shorten(session: Session, link = createLink()): Promise<string | 
 }
 
 /** Draws from a Zipf distribution with the exponent 1.3. */
-function pickByPopularity(count: number): string {
-  const total = 1 - (count + 1) ** -0.3
+function pickLink({ trial }: Session): string {
+  const total = 1 - (trial.setup + 1) ** -0.3
   return popular[Math.floor((1 - Math.random() * total) ** (-1 / 0.3)) - 1] ?? 'unknown'
-}
-
-/** The links of the long tail are read in turn, so each read comes as late as possible. */
-function pickLink(session: Session): string {
-  const { setup } = session.trial
-  const tailShare = session.setting('tailShare')
-  if (tailShare === 0) return pickByPopularity(setup)
-  if (Math.random() >= tailShare) return pickByPopularity(headSize)
-  return popular[headSize + (tailReads++ % (setup - headSize))] ?? 'unknown'
 }
 
 /** The reads before it fill every cache, and the reads after it come as early as they may. */
@@ -83,17 +72,6 @@ async function disableLinkBeforePowerCut(session: Session): Promise<void> {
   await session.send('disable', { code: popular.at(-1) ?? 'unknown' })
 }
 
-function probe(session: Session, atMs: number): Promise<unknown> {
-  const send = (method: string) => (code: string) => session.send(method, { code })
-  const create = () => shorten(session)
-  if (countsClicks(session)) {
-    const counts = { limitMs: clickLagMs, create, read: send('clicks'), write: send('resolve') }
-    return probeStaleness(counts, atMs, false)
-  }
-  const takedowns = { limitMs: takedownMs, create, read: send('resolve'), write: send('disable') }
-  return probeStaleness(takedowns, atMs, session.trial.faults !== undefined)
-}
-
 /** A request that is repeated after the restart must neither get a new code nor undo a takedown. */
 async function audit(session: Session): Promise<void> {
   const toRequests = (codes: string[]) => codes.map((code) => ({ code }))
@@ -107,7 +85,39 @@ async function audit(session: Session): Promise<void> {
   await resolveAll(popular.slice(0, takedownCandidates))
 }
 
+const subjects: Record<string, SubjectFactory> = {
+  async shorten(session) {
+    const link = createLink()
+    const codes = new Set<string>()
+    async function write() {
+      const code = await shorten(session, link)
+      if (code !== undefined) codes.add(code)
+      return code !== undefined
+    }
+    async function resolve() {
+      const [code] = codes
+      if (code === undefined) return undefined
+      return session.read<Link>('resolve', { code }, ({ url }) => url === link.url)
+    }
+    return { key: link.key, write, reads: { resolve } }
+  },
+  async disable(session) {
+    const code = await shorten(session)
+    if (code === undefined) return undefined
+    const resolve = () => session.read<Link>('resolve', { code }, ({ url }) => url === null)
+    return { key: code, write: () => session.write('disable', { code }), reads: { resolve } }
+  },
+  async resolve(session) {
+    const code = await shorten(session)
+    if (code === undefined) return undefined
+    const clicks = () =>
+      session.read<{ clicks: number }>('clicks', { code }, ({ clicks }) => clicks)
+    return { key: code, write: () => session.write('resolve', { code }), reads: { clicks } }
+  },
+}
+
 runWorkload({
+  subjects,
   async setup(session, n) {
     // The fifth link has the same URL as the first.
     const link = { ...createLink(), ...(n === 5 && { url: initialLinks[0]!.url }) }
@@ -125,13 +135,13 @@ runWorkload({
     }
     const choice = Math.random()
     if (choice < 0.01) return sendOther(session, 'resolve', { code: randomToken() })
-    if (choice < 0.06) return createAndTryLink(session, choice < 0.02)
+    if (choice < 0.01 + (session.setting('newLinks') || 0.05))
+      return createAndTryLink(session, choice < 0.02)
     return session.send('resolve', { code: pickLink(session) })
   },
   fault: (session) => Promise.all([disableLinkBeforePowerCut(session), shorten(session)]),
   streams: {
     'count requests': (session) => sendOther(session, 'clicks', { code: pickLink(session) }),
   },
-  probe,
   audit,
 })

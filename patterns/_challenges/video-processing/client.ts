@@ -1,7 +1,9 @@
 /** The workload: uploaders who poll until their video is finished, and viewers. */
 import { call, random, sleep } from 'orrery'
 import type { Defect, StoredChunk } from '../judge/media.ts'
-import { randomToken, runWorkload, type Session, saltedInteger } from '../judge/workload.ts'
+import type { SubjectFactory } from '../judge/probe.ts'
+import type { Session } from '../judge/session.ts'
+import { randomToken, runWorkload, saltedInteger } from '../judge/workload.ts'
 import type { FileUpload } from './transfer-records.ts'
 import { getSegment, putFile } from './transfers.ts'
 
@@ -88,7 +90,35 @@ async function uploadVideo(session: Session, size: number): Promise<unknown> {
   return Promise.all([sendUpload(session, upload), isRepeated && sendUpload(session, upload)])
 }
 
+const createClip: SubjectFactory = async (session) => {
+  const upload = { key: createId(), chunks: await storeChunks(1, null) }
+  if (session.setting('hasFiles') && !(await storeFile(session, upload))) return undefined
+  let video: string | undefined
+  async function write() {
+    const { answer } = await submit(session, upload)
+    if (typeof answer?.video === 'string') video = answer.video
+    return video !== undefined
+  }
+  const hasField = (method: string) => async () =>
+    video === undefined
+      ? undefined
+      : session.read<Record<string, unknown>>(method, { video }, (answer) =>
+          Boolean(answer[method]),
+        )
+  async function playback() {
+    if (video === undefined) return undefined
+    const { ok, answer } = await session.send<{ urls?: unknown } | null>('playback', { video })
+    if (!ok) return undefined
+    return (
+      Array.isArray(answer?.urls) && getSegment(session, answer.urls[0], { video, position: 0 })
+    )
+  }
+  const reads = { status: hasField('status'), manifest: hasField('manifest'), playback }
+  return { key: upload.key, write, reads }
+}
+
 runWorkload({
+  subjects: { upload: createClip, completeUpload: createClip },
   setup: (session) => uploadVideo(session, session.setting('hasFiles') ? regularChunks : 1),
   traffic(session) {
     const recent = [...confirmed.keys()].slice(Math.random() < 0.8 ? -3 : 0)

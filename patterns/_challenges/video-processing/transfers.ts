@@ -1,7 +1,7 @@
 /** The transfers between the users and the object store or the CDN, which bypass the API. */
 import type { SentRequest } from '../judge/history.ts'
 import { formatValue } from '../judge/history.ts'
-import type { Session } from '../judge/workload.ts'
+import type { Session } from '../judge/session.ts'
 import {
   type Content,
   downloadMethod,

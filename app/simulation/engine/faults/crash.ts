@@ -14,6 +14,7 @@ import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import { type BrokerOutageContext, crashBroker, isBrokerTarget } from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
+import type { EffectWatcher } from './effect-watcher.ts'
 
 /** The parts of a simulation that an instance crash affects. */
 export interface CrashFaultContext extends RpcContext, BrokerOutageContext {
@@ -55,10 +56,11 @@ export interface CrashPointSite {
 export class SdkCallCrashTriggers {
   /** Records every SDK call when set, so that a search can group equivalent crash points. */
   sites: CrashPointSite[] | null = null
+  watcher: EffectWatcher | null = null
   readonly #sim: CrashFaultContext
   readonly #waiting: PointFault[] = []
   /** The crash to apply after the current call. */
-  #pendingCrash: (PointFault & { line: number }) | null = null
+  #pendingCrash: { fault: CrashFault; reason: string; line: number } | null = null
 
   constructor(sim: CrashFaultContext) {
     this.#sim = sim
@@ -80,7 +82,7 @@ export class SdkCallCrashTriggers {
   }
 
   /**
-   * Counts an SDK call. Returns 0 to continue, 1 if the instance crashed before the call, or 2 if
+   * Counts an SDK call. Returns 0 to continue, 1 if the call must not be sent, or 2 if
    * the caller must invoke {@link crashAfterCall} after the call.
    */
   countCall(
@@ -88,10 +90,19 @@ export class SdkCallCrashTriggers {
     sdkFunction: string,
     detail: string,
     line: number,
+    isUncommitted = false,
   ): 0 | 1 | 2 {
     const { replica } = instance
     replica.calls++
     this.sites?.push({ replica, call: replica.calls, sdkFunction, line })
+    if (this.watcher !== null && !isUncommitted) {
+      const fault = this.watcher.observe(instance, sdkFunction, detail, line)
+      if (fault === 'held') return 1
+      if (fault !== null) {
+        this.#pendingCrash = { fault, reason: `after ${sdkFunction}`, line }
+        return 2
+      }
+    }
     if (this.#waiting.length === 0) return 0
     const fault = this.#takeTriggered(replica, sdkFunction, detail)
     if (fault === null) return 0

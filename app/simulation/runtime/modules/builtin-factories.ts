@@ -3,6 +3,7 @@ import { warnAtRunningCode } from '../report-refusal.ts'
 import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
+import { createEffectsModule } from './effects.ts'
 import { createGlobalObject } from './global-object.ts'
 import { createHonoNodeServerModule } from './hono-node-server.ts'
 import { createLibraryIntl } from './library-intl.ts'
@@ -24,6 +25,7 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   pg: createPgModule,
   redis: createRedisModule,
   'orrery/storage': createStorageModule,
+  'orrery:effects': createEffectsModule,
   ws: createWsModule,
   'orrery:websocket': createStandardWebSocketModule,
   cluster: createClusterModule,

@@ -60,7 +60,9 @@ export function createDatabaseBindings(
     if (refusal) throw reportRefusal(new TypeError(refusal))
     const encoded = encodeSqlParams(argument)
     if (!encoded.ok) throw new TypeError(`${queryName}: ${encoded.message}`)
-    const side = sim.crashPoints.countCall(instance, getCrashPointName(control), sql, line)
+    const point = getCrashPointName(control)
+    const isUncommitted = transaction !== null && control !== 'commit'
+    const side = sim.crashPoints.countCall(instance, point, sql, line, isUncommitted)
     if (side === 1) return createNeverSettlingPromise()
     const { params } = encoded
     const statement: StatementRequest = {

@@ -59,7 +59,7 @@ export const outlines = [
   'Put a transaction on `debit`, and read the balance with row locks.',
   'Make the `key` of `transfers` unique, so that a repeated request finds the first outcome. Add a second instance of `api`.',
   'Move the tables to a service with three shards by customer and two instances each, and cache `listAccounts` for 2.5 s. Send `credit` through an outbox. The relay can repeat a credit, so `entries` needs one unique index on both `account` and `key`.',
-  'Put a short batch after the outbox, so that the credits for one shard share a commit. Use six shards and medium instances of `api`.',
+  'Put a short batch after the outbox, so that the credits for one shard share a commit. Use six shards and medium instances of `api`. Give every database a standby in another zone.',
 ]
 
 interface AccountId {

@@ -49,7 +49,7 @@ export const outlines = [
   'Give `cart_items` one unique index on both `customer` and `key`. Put a transaction on `placeOrder`, and run `charge` after the commit.',
   'Send `charge` through an outbox, so that it commits with the order. Add a second instance of `api`.',
   'Cache `listProducts` by brand for 4 s. Move `cart_items` to a service with its own database and two instances, and give `api` four cores in total.',
-  'Give `offers` one index on `category` and then `price`, and send `findOffers` to two read replicas. Keep the outbox on `charge`, so that no checkout waits for the provider.',
+  'Give `offers` one index on `category` and then `price`, and send `findOffers` to two read replicas. Keep the outbox on `charge`, so that no checkout waits for the provider. Give every database a standby in another zone.',
 ]
 
 interface Brand {

@@ -57,7 +57,7 @@ export const outlines = [
   'Send `processChunks` through a queue to a new service with two instances. A job can run twice, so give `outputs` one unique index on both `video` and `position`.',
   'Reject a video if a chunk is corrupt. Run three workers and two instances of `api`.',
   'Split `processChunks` before its queue, so that each chunk is a job. Give the workers twelve cores in total, and one job for each core.',
-  'Put `files` in an object store, a CDN on `serveSegments`, and a queue on `readFiles` that runs ten jobs at a time. Start `processChunks` with a fork, and give long videos their own split, queue, and two medium workers. Let each medium worker run three jobs.',
+  'Put `files` in an object store, a CDN on `serveSegments`, and a queue on `readFiles` that runs ten jobs at a time. Start `processChunks` with a fork, and give long videos their own split, queue, and two medium workers. Let each medium worker run three jobs. Give every database a standby in another zone.',
 ]
 
 interface UploadKey {

@@ -1,11 +1,11 @@
 export default {
   entry: 'api',
   services: {
-    api: { replicas: 3, size: 'medium' },
-    store: { replicas: 2, size: 'small', shards: 3, database: 'main' },
+    api: { replicas: 3, size: 'medium', zones: ['a', 'b'] },
+    store: { replicas: 2, size: 'small', zones: ['a', 'b'], shards: 3, database: 'main' },
   },
   databases: {
-    main: { zone: 'a' },
+    main: { zone: 'a', standby: 'b' },
   },
   caches: {
     cache: { zone: 'a', size: 'small' },

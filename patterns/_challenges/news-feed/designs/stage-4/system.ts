@@ -1,10 +1,10 @@
 export default {
   entry: 'api',
   services: {
-    api: { replicas: 2, size: 'medium', database: 'main' },
-    worker: { replicas: 2, size: 'small' },
+    api: { replicas: 2, size: 'medium', zones: ['a', 'b'], database: 'main' },
+    worker: { replicas: 2, size: 'small', zones: ['a', 'b'] },
   },
-  databases: { main: { zone: 'a' } },
+  databases: { main: { zone: 'a', standby: 'b' } },
   caches: { cache: { zone: 'a', size: 'small' } },
-  broker: { zone: 'a' },
+  broker: { zones: ['a', 'b', 'c'] },
 }

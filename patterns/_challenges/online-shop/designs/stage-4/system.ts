@@ -1,12 +1,12 @@
 export default {
   entry: 'api',
   services: {
-    api: { replicas: 2, size: 'medium', database: 'main' },
-    carts: { replicas: 2, size: 'small', database: 'carts' },
+    api: { replicas: 2, size: 'medium', zones: ['a', 'b'], database: 'main' },
+    carts: { replicas: 2, size: 'small', zones: ['a', 'b'], database: 'carts' },
   },
   databases: {
-    main: { zone: 'a', readReplicas: ['a', 'b'] },
-    carts: { zone: 'a' },
+    main: { zone: 'a', standby: 'b', readReplicas: ['a', 'b'] },
+    carts: { zone: 'a', standby: 'b' },
   },
   caches: { cache: { zone: 'a' } },
 }

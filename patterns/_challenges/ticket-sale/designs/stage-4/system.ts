@@ -1,11 +1,11 @@
 export default {
   entry: 'api',
   services: {
-    api: { replicas: 3, size: 'medium' },
+    api: { replicas: 3, size: 'medium', zones: ['a', 'b'] },
     // One instance sets the pace. While it restarts, buyers wait.
     admitter: { replicas: 1, size: 'small' },
-    sales: { shards: 3, replicas: 2, size: 'small', database: 'main' },
+    sales: { shards: 3, replicas: 2, size: 'small', zones: ['a', 'b'], database: 'main' },
   },
-  databases: { main: { zone: 'a' } },
+  databases: { main: { zone: 'a', standby: 'b' } },
   caches: { cache: { zone: 'a', size: 'small' } },
 }

@@ -29,14 +29,24 @@ function forward(text: string, channel: string): void {
   for (const socket of connections.get(channel) ?? []) socket.send(text)
 }
 
-// In production, take the user from a verified token, and close
-// connections that do not answer pings.
+// In production, take the user from a verified token.
 new WebSocketServer({ port: 8080 }).on('connection', async (socket, request) => {
   const channel = `user:${new URL(request.url!, 'ws://host').searchParams.get('user')}`
   const sockets = connections.get(channel) ?? new Set()
   connections.set(channel, sockets.add(socket))
   socket.on('error', logError)
+  // A phone that loses its signal cannot close its connection.
+  let isAlive = true
+  const heartbeat = setInterval(() => {
+    if (isAlive) socket.ping()
+    else socket.terminate()
+    isAlive = false
+  }, 5000)
+  socket.on('pong', () => {
+    isAlive = true
+  })
   socket.on('close', () => {
+    clearInterval(heartbeat)
     sockets.delete(socket)
     if (sockets.size > 0) return
     connections.delete(channel)
