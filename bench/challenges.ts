@@ -34,16 +34,16 @@ async function measureInApp(page: Page): Promise<Sample> {
   const definition = readChallenges('patterns').find(({ id }) => id === challenge)!
   const code = getReferenceDesign(definition, 3)
   const redirects = 'lib/redirects.ts'
-  const withoutReplicas = {
+  const primaryOnly = {
     ...code,
     'system.ts': code['system.ts']!.replace(/, readReplicas: \[.*?\]/, ''),
-    [redirects]: code[redirects]!.replace('await loadUrl(', 'await findUrl('),
+    [redirects]: "export { findUrl as resolveLink } from './links.ts'",
   }
   const submit = (stage: number, files: object, expected: RegExp) =>
     timeCall(page, 'submitDesign', { challenge, stage, code: files }, expected)
   // A learner reaches stage 3 with processes that have already judged a design.
   await submit(2, getReferenceDesign(definition, 2), /"passed":true/)
-  const overload = await submit(3, withoutReplicas, /"overload":/)
+  const overload = await submit(3, primaryOnly, /"overload":/)
   const pass = await submit(3, code, /"passed":true/)
   // In a build without a whiteboard, a practice run of the peak takes the place of the preview.
   const board = definition.library[`${challenge}/whiteboard/stage-3.json`]

@@ -22,13 +22,9 @@ const { printMatrix } = /** @type {typeof import('../tests/challenges/print-matr
   await load('print-matrix.ts')
 )
 /** @type {import('../tests/challenges/print-matrix.ts').MatrixOptions['loadCases']} */
-const loadCases = async (id) => [
-  /** @type {{ cases: import('../tests/challenges/design-cases.ts').ChallengeCases }} */ (
-    await load(`designs/${id}.ts`)
-  ).cases,
-  /** @type {{ boards: import('../tests/challenges/board-changes.ts').BoardCase[] }} */ (
-    await load(`boards/${id}.ts`)
-  ).boards,
-]
+const loadCases = async (id) =>
+  /** @type {import('../tests/challenges/print-matrix.ts').LoadedCases} */ (
+    Object.assign({}, await load(`designs/${id}.ts`), await load(`boards/${id}.ts`))
+  )
 const options = { root, challenge, names, seeds: Number(values.seeds), loadCases }
 process.exitCode = (await printMatrix(options)) ? 0 : 1

@@ -15,6 +15,7 @@ import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
 import { readArchivedChallenges, readChallenges } from '../../workers/read-challenges.ts'
 import { listLabIds } from '../../workers/read-labs.ts'
+import { listArrowChanges } from './one-arrow.ts'
 
 const folder = path.join(import.meta.dirname, '../../patterns')
 
@@ -40,6 +41,20 @@ describe.each(readChallenges(folder))('$id', (challenge) => {
     expect(sections[0]!.title).toBe('API')
   })
 
+  test('probes every promise, and loses a database in the last stage', () => {
+    const probed = Object.values(spec.trials).flatMap(({ probedWrites = [] }) => probedWrites)
+    expect(new Set(probed)).toEqual(new Set(spec.promises!.map(({ write }) => write)))
+    expect(spec.stages[3]!.trials.flatMap((id) => spec.trials[id]!.faults)).toContain(
+      'database-loss',
+    )
+  })
+
+  test('records a verdict for each change to one arrow', async () => {
+    const { arrows } = await import(`./boards/${challenge.id}.ts`)
+    const names = listArrowChanges(challenge).map(({ name }) => name)
+    expect(new Set(Object.keys(arrows))).toEqual(new Set(names))
+  })
+
   test('has a complete brief', () => {
     const brief = formatBrief(challenge)
     expect(brief).toContain('Only the ratios carry over to production')
@@ -49,9 +64,9 @@ describe.each(readChallenges(folder))('$id', (challenge) => {
 })
 
 test.each([
-  { stage: 2, runs: 4 },
+  { stage: 2, runs: 6 },
   // The last trial has 40 transfers and 40 summaries per second, so it is too large to repeat.
-  { stage: 4, runs: 5 },
+  { stage: 4, runs: 8 },
 ])('plans $runs runs for stage $stage of the bank', async ({ stage, runs }) => {
   const challenge = readChallenges(folder).find(({ id }) => id === 'bank')!
   const skipped = { result: { error: { remedy: 'install-postgres' } } } as RunDoneReport

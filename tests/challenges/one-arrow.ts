@@ -18,13 +18,20 @@ function listChanges({ routes, system }: Board, step: KitStep): [string, BoardCh
   if (step.kind === 'read') {
     const uncached = hops.filter(({ part }) => part !== 'cache')
     const route = [sharedCache(step.fields.join(', '), 60_000), ...uncached]
-    return [['cached', { 'system.caches': system.caches ?? { cache: { zone: 'a' } }, [path]: route }]]
+    return [
+      ['cached', { 'system.caches': system.caches ?? { cache: { zone: 'a' } }, [path]: route }],
+    ]
   }
   if (step.kind !== 'effect') return []
-  const changes: [string, BoardChanges][] = [['background', { [path]: [{ part: 'background' }, ...hops] }]]
+  const changes: [string, BoardChanges][] = [
+    ['background', { [path]: [{ part: 'background' }, ...hops] }],
+  ]
   if (!hops.some(({ part }) => part === 'outbox')) return changes
   const route = hops.map((hop) => (hop.part === 'outbox' ? queue(system.entry, 10) : hop))
-  return [...changes, ['queued', { 'system.broker': system.broker ?? { zone: 'a' }, [path]: route }]]
+  return [
+    ...changes,
+    ['queued', { 'system.broker': system.broker ?? { zone: 'a' }, [path]: route }],
+  ]
 }
 
 /** Returns each change in every stage that uses its arrow, with a name such as `cached-findLink`. */
@@ -35,7 +42,13 @@ export function listArrowChanges(challenge: Challenge): BoardCase[] {
     const steps = new Set(resolveBoard(kit, board, stage).routes.map(({ step }) => step))
     return [...steps]
       .filter((step) => step.stage <= stage)
-      .flatMap((step) => listChanges(board, step).map(([kind, changes]) => ({ name: `${kind}-${step.name}`, stage, changes })))
+      .flatMap((step) =>
+        listChanges(board, step).map(([kind, changes]) => ({
+          name: `${kind}-${step.name}`,
+          stage,
+          changes,
+        })),
+      )
   })
 }
 

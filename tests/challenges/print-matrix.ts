@@ -9,6 +9,13 @@ import {
   listDesignCases,
   listOutcomes,
 } from './design-cases.ts'
+import { type ArrowVerdicts, listArrowCases } from './one-arrow.ts'
+
+export interface LoadedCases {
+  readonly cases: ChallengeCases
+  readonly boards: readonly BoardCase[]
+  readonly arrows: ArrowVerdicts
+}
 
 export interface MatrixOptions {
   readonly root: string
@@ -17,7 +24,7 @@ export interface MatrixOptions {
   readonly names: readonly string[]
   /** If positive, each design runs its stage's own trials on seeds 1 to this number. */
   readonly seeds: number
-  loadCases(challenge: string): Promise<[ChallengeCases, BoardCase[]]>
+  loadCases(challenge: string): Promise<LoadedCases>
 }
 
 const print = (...cells: (string | number)[]) => process.stdout.write(`| ${cells.join(' | ')} |\n`)
@@ -31,7 +38,8 @@ export async function printMatrix(options: MatrixOptions): Promise<boolean> {
   print(...Array.from({ length: 6 }, () => '---'))
   for (const challenge of readChallenges(path.join(root, 'patterns'))) {
     if ((options.challenge ?? challenge.id) !== challenge.id) continue
-    for (const item of listDesignCases(...(await options.loadCases(challenge.id)))) {
+    const { cases, boards, arrows } = await options.loadCases(challenge.id)
+    for (const item of listDesignCases(cases, [...boards, ...listArrowCases(challenge, arrows)])) {
       const selectors = [item.name, `${item.name}@${item.stage}`]
       if (names.length > 0 && !names.some((name) => selectors.includes(name))) continue
       for (const seed of seeds > 0 ? Array.from({ length: seeds }, (_, i) => i + 1) : [undefined]) {

@@ -12,6 +12,7 @@ import {
   listDesignCases,
   listOutcomes,
 } from './design-cases.ts'
+import { listArrowCases } from './one-arrow.ts'
 
 const root = path.join(import.meta.dirname, '../..')
 /** No lab is recommended if these fail only because a handler throws. */
@@ -43,8 +44,9 @@ function isSelected(id: string, { name, fails }: DesignCase, index: number): boo
 
 for (const challenge of readChallenges(path.join(root, 'patterns'))) {
   const { cases } = await import(`./designs/${challenge.id}.ts`)
-  const { boards } = await import(`./boards/${challenge.id}.ts`)
-  describe.concurrent(challenge.id, () => testChallenge(challenge, cases, boards))
+  const { boards, arrows } = await import(`./boards/${challenge.id}.ts`)
+  const all = [...boards, ...listArrowCases(challenge, arrows)]
+  describe.concurrent(challenge.id, () => testChallenge(challenge, cases, all))
 }
 
 function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: BoardCase[]): void {
@@ -69,6 +71,9 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
         expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
       }
       if (name === `stage-${stage}` || item.board) expect(verdict.warnings).toBeUndefined()
+      if (fails === undefined) expect(verdict.omittedProbes).toBeUndefined()
+      if (name === 'board-stage-4')
+        expect(new Set(verdict.promises!.map(({ status }) => status))).toEqual(new Set(['held']))
       const { overload } = verdict
       if (overload !== undefined) {
         expect(verdict.bottleneck).toContain(overload.machine)

@@ -207,6 +207,21 @@ describe('cautions', () => {
     },
   )
 
+  test.each(challenges)('can be followed within the budgets of $id', (challenge) => {
+    for (const [index, { budget }] of challenge.spec.stages.entries()) {
+      const stage = index + 1
+      const board = getReferenceBoard(challenge, stage)
+      const design = analyzeBoard(getKit(challenge), board, stage)
+      const cautions = listCautions(design, stage)
+      if (stage === 4) expect(cautions).toEqual([])
+      const prices = design.machines.map(({ kind, declaredAs, price }) => {
+        const needsStandby = kind !== 'instance' && cautions.join().includes(`\`${declaredAs}\``)
+        return needsStandby ? 2 * price : price
+      })
+      expect(prices.reduce((sum, price) => sum + price)).toBeLessThanOrEqual(budget)
+    }
+  })
+
   test('an index on another column or within one shard does not protect a code', () => {
     const board = changeBoard(plain, { 'tables.links.unique': [['key']] })
     expect(listCautions(analyze(board), 3).join()).toMatch(/same `code`.*`findLink` may scan/)

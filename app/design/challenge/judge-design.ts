@@ -196,7 +196,10 @@ function collectFindings(
   const executed = runs.filter(({ status }) => status !== 'no-server')
   const warnings = listWarnings(executed)
   const results = executed.flatMap(({ problem, report }) => (problem ? [] : report.result))
-  const omitted = results.reduce((sum, { metrics }) => sum + (metrics.omittedProbes?.count ?? 0), 0)
+  const omitted = results.reduce(
+    (sum, { metrics }) => sum + (metrics['users.omittedProbes']?.count ?? 0),
+    0,
+  )
   return {
     bill,
     requirements,

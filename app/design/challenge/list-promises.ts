@@ -12,7 +12,7 @@ export function listPromiseResults(
 ): PromiseResult[] {
   const { promises = [] } = spec
   return [...new Set(promises.map(({ id }) => id))].map((id) => {
-    const counts = results.map(({ metrics }) => metrics[`probes.${id}`]?.count ?? 0)
+    const counts = results.map(({ metrics }) => metrics[`users.probes.${id}`]?.count ?? 0)
     const probes = counts.reduce((sum, count) => sum + count, 0)
     const failure = requirements.find((item) => item.id === id && item.status === 'failed')
     if (failure) return { id, status: 'broken', probes, reason: failure.reason! }

@@ -4,7 +4,7 @@ import type { Fault } from '../../model/sdk/orrery.d.ts'
 import { databaseTargetPrefix } from '../../model/trace/fault-target-names.ts'
 import type { PreparedDesign } from './assemble-lab.ts'
 import { listStageTrials } from './challenge-library.ts'
-import type { ChallengeSpec, TrialScenario } from './challenge-types.ts'
+import type { ChallengeSpec, ChallengeTrial, TrialScenario } from './challenge-types.ts'
 import { findEstimatedTrial } from './design-workspace.ts'
 
 export interface RunSelection {
@@ -30,6 +30,12 @@ const maxHoldMs = 400
 const maxRaceStatements = 1_500
 const maxRaceRuns = 2
 
+const losesDatabase = ({ faults = [] }: ChallengeTrial): boolean => faults.includes('database-loss')
+
+/** Such a trial covers all of its cases in one run, so repeating it would reveal nothing new. */
+export const isSystematic = (trial: ChallengeTrial): boolean =>
+  trial.probedWrites !== undefined || losesDatabase(trial)
+
 /**
  * The trials that are most likely to fail come first. The stage's own trials run on two seeds if
  * they are small, because one run of a large trial already has many requests. The seeds are fixed,
@@ -42,16 +48,15 @@ export function planRuns(design: PreparedDesign, selection: RunSelection): Plann
   const required = listStageTrials(spec, stage)
   const ranked = new Set([lastFailedTrial, findEstimatedTrial(spec, stage), ...own, ...required])
   // A missing standby is easy to see, so it must not hide another mistake.
-  const losesDatabase = (id: string) => spec.trials[id]!.faults?.includes('database-loss') ?? false
-  const rankLast = (id: string) => Number(losesDatabase(id) && id !== lastFailedTrial)
+  const rankLast = (id: string) => Number(losesDatabase(spec.trials[id]!) && id !== lastFailedTrial)
   const trials =
     practice?.trials ??
     [...ranked].filter((id) => required.includes(id)).sort((a, b) => rankLast(a) - rankLast(b))
   const first = practice?.seed ?? 1
   return trials.flatMap((trial) => {
-    const { rate, streams = {}, overlappingTransactions, probedWrites } = spec.trials[trial]!
+    const { rate, streams = {}, overlappingTransactions } = spec.trials[trial]!
     const isSmall = Object.values(streams).reduce((sum, n) => sum + n, rate) <= maxRepeatedRate
-    const needsOneSeed = overlappingTransactions || probedWrites || losesDatabase(trial)
+    const needsOneSeed = overlappingTransactions || isSystematic(spec.trials[trial]!)
     const isRepeated = own.includes(trial) && isSmall && !practice && !needsOneSeed
     const scenarios = design.scenarios.filter((scenario) => scenario.trial === trial)
     const seeds = isRepeated ? [first, first + 1] : [first]
@@ -71,7 +76,7 @@ export function planRaceRuns(
   const ids = Object.keys(trials)
   const sources = [
     ...ids.filter((id) => trials[id]!.overlappingTransactions).reverse(),
-    ...ids.filter((id) => trials[id]!.faults && !trials[id]!.probedWrites),
+    ...ids.filter((id) => trials[id]!.faults && !isSystematic(trials[id]!)),
   ].flatMap((id) => passed.filter(({ scenario }) => scenario.trial === id))
   const tested = new Set<string>()
   const runs = sources.flatMap(({ scenario, seed, overlaps }) => {

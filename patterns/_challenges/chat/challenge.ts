@@ -24,7 +24,7 @@ export default {
     {
       question: 'Can the members of a conversation change?',
       answer:
-        'No. Every conversation is created before the devices connect, and only its members send to it. Authentication, presence, and read receipts are out of scope.',
+        'No. Every conversation is created before the devices of its members connect, and only its members send to it. Authentication, presence, and read receipts are out of scope.',
     },
     {
       question: 'Must pushes arrive once and in order?',
@@ -96,6 +96,7 @@ export default {
       about: 'Messages must keep arriving while any one instance is down.',
       checklist: [
         'Any one instance can crash.',
+        'No device shows a message that a crash undoes.',
         'The members can be connected to different instances.',
       ],
       trials: ['servers', 'interruptions'],
@@ -138,6 +139,7 @@ export default {
       checklist: [
         'Every device of a user shows each message.',
         'A phone catches up after 0.5 s offline.',
+        'A half-open connection is closed within 12 s.',
         'Any one machine can crash and restart.',
       ],
       trials: ['reconnections', 'crashes', 'lost-signal'],
@@ -145,10 +147,10 @@ export default {
       hints: [
         'If the last push of a conversation is lost while the device stays connected, what tells the device to read the history?',
         'Pub/sub stores nothing. After an outage, one instance can publish before another has subscribed again. The database still has those messages.',
-        'Keep a set of sockets for each user, and unsubscribe only when the last one closes. When the subscriber emits `ready`, send `sync` to all devices of that instance. Read the history from the primary.',
+        'Keep a set of sockets for each user, and unsubscribe only when the last one closes. When the subscriber emits `ready`, send `sync` to all devices of that instance. Read the history from the primary. Ping each socket every 5 s, and terminate it if the previous ping has no answer.',
       ],
       explanation:
-        'The database is the source of truth, and a push only makes a message arrive sooner. Each device keeps its own cursor for each conversation. It catches up whenever its path was interrupted: after it reconnects, and after its instance subscribes again. In both cases, the subscription comes before the read, so every message is in the history, in a push, or in both.',
+        'The database is the source of truth, and a push only makes a message arrive sooner. Each device keeps its own cursor for each conversation. It catches up whenever its path was interrupted: after it reconnects, and after its instance subscribes again. In both cases, the subscription comes before the read, so every message is in the history, in a push, or in both. A heartbeat closes the connection of a phone that has lost its signal.',
       debrief: {
         arithmetic:
           'If each of 10 million devices reconnects every 10 minutes, there are about 17,000 handshakes per second. Reading 20 conversations each time causes about 330,000 queries per second, which far exceeds the rate of messages. A production app therefore first asks in one request which conversations have changed.',
@@ -162,7 +164,7 @@ export default {
             id: 'how-does-a-server-notice-that-a',
             question: 'How does a server notice that a phone has lost its signal?',
             answer:
-              'The phone cannot close the connection, so it stays half-open. Both ends send heartbeats and close the connection if no answer arrives. In this challenge, a phone closes its connection before it goes offline.',
+              'The phone cannot close the connection, so it stays half-open. Both ends send heartbeats and close the connection if no answer arrives.',
           },
           {
             id: 'how-does-a-message-reach-a-phone',
@@ -187,7 +189,7 @@ export default {
       hints: [
         'How many messages can one database store per second? Which rows must stay together so that a message can get its number?',
         'Order matters only within a conversation, so different conversations can use different databases. Leave room for one missing instance, and for the reads of its devices when they reconnect.',
-        'Move the tables to a service with three shards by conversation, and two instances for each shard. Store a group message once, and publish it for each member. Give `api` three medium instances. Give every database a standby in another zone.',
+        'Move the tables to a service with three shards by conversation, and two instances for each shard. Store a group message once, and publish it for each member. Give `api` three medium instances. Give every database and the cache a standby in another zone.',
       ],
       explanation:
         'The conversation selects the shard, so numbering a message and reading a history each use one database. A group message is stored once, and only its push is repeated for each member. Two of the three instances of `api` can carry the load. The devices of a restarting instance reconnect after a random delay and catch up, as they do after a crash.',

@@ -55,9 +55,9 @@ export class Probe {
     if (startMs < this.confirmedMs + withinMs) return count
     this.#count(promise)
     if (count >= 1) return count
-    const due = withinMs === 0 ? 'immediately' : `within ${withinMs / 1000} s`
-    const origin = `was confirmed at ${formatTime(this.confirmedMs)} and must show ${due}`
-    this.#report(promise, `${origin}, but ${read} did not show it ${when}`)
+    const limit = withinMs === 0 ? '' : `, after the limit of ${withinMs / 1000} s`
+    const origin = `was confirmed at ${formatTime(this.confirmedMs)}`
+    this.#report(promise, `${origin}, but ${read} did not reflect it ${when}${limit}`)
     return count
   }
 
@@ -72,7 +72,7 @@ export class Probe {
       this.#count(promise)
       if (first.isShown === count > 0) continue
       const [shown, missing] = first.isShown ? [first.read, read] : [read, first.read]
-      const result = `${shown} showed it at ${formatTime(performance.now())}, but ${missing} did not`
+      const result = `${shown} reflected it at ${formatTime(performance.now())}, but ${missing} did not`
       this.#report(promise, `took effect only in part: ${result}`)
     }
   }
@@ -84,7 +84,7 @@ export class Probe {
 
   #report({ id, write }: ChallengePromise, predicate: string): void {
     const { key } = this.subject
-    const sentences = [`The ${write} request for ${key} ${predicate}`, this.circumstance]
+    const sentences = [`The call to ${write} for ${key} ${predicate}`, this.circumstance]
     const reason = sentences.filter(Boolean).join('. ')
     this.#session.brokenPromises.push({ id, subject: key, reason, atMs: performance.now() })
   }

@@ -16,7 +16,12 @@ export default {
     {
       question: 'How many authors does a user follow?',
       answer:
-        'The trials of stages 2 and 3 have 60 active users, each of whom follows 30 others and has 30 followers. The other trials have 12 users with six followers each.',
+        'The trials of stages 2 and 3 have 60 active users, each of whom follows 30 others and has 30 followers. The other trials with traffic have 12 users with six followers each.',
+    },
+    {
+      question: 'Are the hit rates realistic?',
+      answer:
+        "Only for data that readers share, such as the celebrity's posts. Each of the 60 users stands for many and reads two or three pages per second, whereas a real user reads about ten per day. A cache of personal pages with a TTL of seconds would almost never hit in production.",
     },
     {
       question: 'How popular is the celebrity?',
@@ -31,7 +36,7 @@ export default {
     {
       question: 'Is the feed ranked, and can users unfollow?',
       answer:
-        'No. The feed is in order of time, and the followers do not change after the setup, so you can cache them for as long as you like.',
+        'No. The feed is in order of time, and a user follows no further authors after the first read, so you can cache the followed authors for as long as you like.',
     },
     {
       question: 'Where do the IDs of posts come from?',
@@ -185,10 +190,10 @@ export default {
       hints: [
         'Which places hold a copy of a post, and how does each of them learn of a deletion? What if the post arrives there again afterward?',
         'A deletion can take the same path as a post, but a cached result stays until it expires. Each job must survive a crash and be safe to repeat.',
-        'Send a tombstone through the fan-out, and let it hide any copy with its ID. Cache the posts of popular authors for less than 2 s. Run two instances of each service, and mark rebuilt feeds so that a partial one is never taken as complete. Give every database a standby in another zone.',
+        'Send a tombstone through the fan-out, and let it hide any copy with its ID. Cache the posts of popular authors for less than 2 s. Run two instances of each service, and mark rebuilt feeds so that a partial one is never taken as complete. Give every database and the cache a standby in another zone.',
       ],
       explanation:
-        "A deletion travels through the fan-out as a tombstone, which hides the post even if a copy arrives later. The celebrity's posts are cached for only 1 s, so they meet the deadline without invalidation. The broker redelivers the jobs of a crashed worker, and a sorted set ignores a repeated entry. After the cache restarts, each feed is rebuilt on its first read.",
+        "A deletion travels through the fan-out as a tombstone, which hides the post even if a copy arrives later. The celebrity's posts are cached for only 1 s, so they meet the deadline without invalidation. The broker redelivers the jobs of a crashed worker, and a sorted set ignores a repeated entry. If the cache and its standby lose their contents, each feed is rebuilt on its first read.",
       debrief: {
         arithmetic:
           'Suppose that 20 cache servers answer 30,000 reads per second. If one loses its data, up to 1,500 feeds per second need a rebuild. At 200 authors each, that is 300,000 lookups per second, so replicate the cache and limit the number of concurrent rebuilds.',

@@ -110,6 +110,7 @@ export default {
       checklist: [
         'Any one machine can crash and restart.',
         'An order is still charged within 5 s.',
+        'No charge lacks an order, even without a retry.',
       ],
       trials: ['crashes', 'interruptions'],
       budget: 160,
@@ -126,6 +127,7 @@ export default {
         alternatives: [
           "**Relying on the client's retry.** A customer who closes the page never retries.",
           '**Charging in a task that exists only in memory.** The crash that interrupts the request also loses the task.',
+          '**A queue instead of the outbox.** This is a dual write. A crash between the message and the commit leaves a charge without an order, or an order without a charge.',
           '**A new key for each attempt.** A charge that timed out may have succeeded, so the next attempt would charge again.',
         ],
         followUps: [

@@ -115,7 +115,7 @@ export default {
       checklist: [
         'Any one machine can crash and restart.',
         'A repeated request gets the same ride.',
-        'Every finished ride is still charged.',
+        'Only finished rides are charged, and all of them.',
       ],
       trials: ['crashes', 'repeats', 'interruptions'],
       budget: 140,
@@ -125,7 +125,7 @@ export default {
         "Use the key as the ride's ID, and add a partial unique index on the driver of active rides. Charge finished, unpaid rides in a background loop with the ride's ID as the payment key, and add a second replica.",
       ],
       explanation:
-        'The idempotency key is the ID of the ride, and a partial unique index allows one active ride per driver. Finished rides that are not paid yet serve as an outbox, from which a background loop charges them with the ride ID as the payment key. Charging inside `finish` also passes, because these clients keep retrying, but the outbox also charges a rider whose phone has gone offline. A second instance covers a crash.',
+        'The idempotency key is the ID of the ride, and a partial unique index allows one active ride per driver. Finished rides that are not paid yet serve as an outbox, from which a background loop charges them with the ride ID as the payment key. The loop also charges a rider whose phone goes offline and never retries. A second instance covers a crash.',
       debrief: {
         arithmetic:
           'Suppose that a company completes 1 million rides per day, and that mobile networks lose 1% of the responses. That causes 10,000 retries of `request` per day, and each could start a second ride. The average rate is 1,000,000 / 86,400, or about 12 rides per second. If a charge takes 500 ms, then 12 × 0.5 = 6 charges are in progress at any time, so a crash of the billing process almost always interrupts some.',
@@ -203,7 +203,7 @@ export default {
       hints: [
         'How many positions does one search examine, and how many of them are within five miles? How much memory do all positions take?',
         'A search should examine only the area around the rider. Divide the map into cells, or use an index that does.',
-        'Write each batch to a large shared cache with `geoAdd`, and search with `geoSearch`. Divide miles by 69.11 to get degrees. Members do not expire individually, so use a key for each time window, or keep their times in a sorted set. Refuse a rider without a write. Give every database a standby in another zone.',
+        'Write each batch to a large shared cache with `geoAdd`, and search with `geoSearch`. Divide miles by 69.11 to get degrees. Members do not expire individually, so use a key for each time window, or keep their times in a sorted set. Refuse a rider without a write. Give every database and the cache a standby in another zone.',
       ],
       explanation:
         'The positions are in a geographic index, which is a sorted set of geohashes. A search examines only the cells around the rider, so its cost depends on the local density and not on the size of the fleet. Each batch is one round trip to the cache, and the keys of the time windows need the large size. At the stadium, a refusal costs one read, and a random choice among the free drivers makes conflicts rare.',

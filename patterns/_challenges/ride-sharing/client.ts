@@ -75,6 +75,14 @@ async function addDriver(session: Session) {
   return { driver, pickup }
 }
 
+/** Returns a place at which the list of busy drivers is not empty, so that a cache stores it. */
+async function addFreeAndBusyDriver(session: Session): Promise<Point> {
+  const { driver, pickup } = await addDriver(session)
+  await startRide(session, createRequest(pickup))
+  await session.send('locate', { driver: driver + 10_000, ...pickup })
+  return pickup
+}
+
 const isUnlisted = (session: Session, pickup: Point, driver: number | undefined) =>
   session.read<{ drivers: unknown[] }>('nearby', pickup, ({ drivers }) => !drivers.includes(driver))
 
@@ -88,7 +96,7 @@ const subjects: Record<string, SubjectFactory> = {
   },
   async request(session) {
     const pickup = session.trial.probedWrites
-      ? (await addDriver(session)).pickup
+      ? await addFreeAndBusyDriver(session)
       : pickPoint(random.pick(cars), 0)
     const request = createRequest(pickup)
     let match: Awaited<ReturnType<typeof startRide>>

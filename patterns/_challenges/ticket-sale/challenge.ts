@@ -26,7 +26,7 @@ export default {
     {
       question: 'Is the demand spread evenly?',
       answer:
-        'There are 3 shows in the first two stages and 30 in stage 3. They are equally popular, and about a third of them sell out. The trials of stage 4 have only one show.',
+        'There are 3 shows in the first two stages and 30 in stage 3. They are equally popular, and about a third of them sell out. The trials with a waiting room have only one show.',
     },
     {
       question: 'How large are the shows?',
@@ -41,7 +41,7 @@ export default {
     {
       question: 'What does the audit read?',
       answer:
-        'It calls `ticket` for up to five confirmed orders, and `sales` for every show. From stage 2 on, it repeats the purchases of those orders. In the first three stages, it also asks for an unknown order, opens one show again, and sends a new order for it. Only the audit calls `sales`.',
+        'It calls `ticket` for up to five confirmed orders, and `sales` for every show. From stage 2 on, it repeats the purchases of those orders. In the first three stages, it also asks for an unknown order, opens one show again, and sends a new order for it. Buyers do not call `sales` under load.',
     },
   ],
   remedies: {
@@ -188,10 +188,10 @@ export default {
       hints: [
         "How many holds and confirmations per second can the show's database commit? Where can all other buyers wait without using it?",
         'Keep the waiting room in a shared cache, and admit buyers at a rate that the database can serve. Store an expiry time with each hold. Size `api` for the first second.',
-        'Add buyers to a sorted set by arrival time. Let one timer move 20 buyers per second to a set of admitted buyers, and check that set in `hold`. Give each seat one row, which a new hold overwrites only if the seat is unsold and the previous hold has expired. Give every database a standby in another zone.',
+        'Add buyers to a sorted set by arrival time. Let one timer move 20 buyers per second to a set of admitted buyers, and check that set in `hold`. Give each seat one row, which a new hold overwrites only if the seat is unsold and the previous hold has expired. Give every database and the cache a standby in another zone.',
       ],
       explanation:
-        "Sharding cannot spread one show, so the design limits how many buyers reach its database. The waiting room is a sorted set in the shared cache, which absorbs the joins and the polls. One service admits 20 buyers per second in order of arrival. A hold is a row with an expiry time that the next buyer can overwrite, so no lock is held during payment and no job has to release seats. A crash of the cache loses the buyers' places, but it cannot sell a seat twice.",
+        "Sharding cannot spread one show, so the design limits how many buyers reach its database. The waiting room is a sorted set in the shared cache, which absorbs the joins and the polls. One service admits 20 buyers per second in order of arrival. A hold is a row with an expiry time that the next buyer can overwrite, so no lock is held during payment and no job has to release seats. A standby of the cache keeps the buyers' places. Even if they are lost, no seat is sold twice.",
       debrief: {
         arithmetic:
           'One million fans join within a minute, which is about 17,000 per second. At 100 bytes each, the waiting room needs 100 MB. If they poll every 30 s, that makes 33,000 polls per second, or 66,000 commands, and one Redis node executes about 100,000. Admitting 200 buyers per second causes only about 400 write transactions per second. With 60,000 seats, two seats per order, and 75% of buyers completing, you need 60,000 / 2 / 0.75 = 40,000 admissions, which take 200 s. Tell the other fans early that they will get no ticket.',

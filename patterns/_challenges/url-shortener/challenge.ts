@@ -25,7 +25,7 @@ export default {
     {
       question: 'What is different at the peak?',
       answer:
-        'Only 45% of the reads of existing links go to the 20 popular ones. The other 55% go to a long tail of 480 links, each of which is read about once every 3 s.',
+        'The same distribution covers 500 links, of which the 20 most popular get about 70% of the reads. Only 1% of the actions create a link.',
     },
     {
       question: 'How stale may a disabled link be?',
@@ -40,17 +40,17 @@ export default {
     {
       question: 'Can a click be lost or counted twice?',
       answer:
-        'No. Customers pay per click, so a click that got its URL must survive a crash. The only exception is a retry: `resolve` has no idempotency key, so an attempt whose response was lost may count too. Only the trial of stage 4 calls `clicks`, but your design must still pass the earlier trials while it counts.',
+        'No. Customers pay per click, so a click that got its URL must survive a crash. The only exception is a retry: `resolve` has no idempotency key, so an attempt whose response was lost may count too. Only stage 4 calls `clicks`, but your design must still pass the earlier trials while it counts.',
     },
     {
       question: 'Which requests must be fast while a database is down?',
       answer:
-        'In the trial of stage 4, the latency limit applies only to `resolve` for the 20 initial links. All other requests must succeed, but they can wait for the database to recover.',
+        'In the trials of stage 4, the latency limit applies only to `resolve` for the 20 initial links. All other requests must succeed, but they can wait for the database to recover.',
     },
     {
       question: 'What does the audit read?',
       answer:
-        'It resolves every confirmed link over eight connections, which takes up to 650 requests, and it repeats four `shorten` requests. In the trial of stage 4, it first reads every count.',
+        'It resolves every confirmed link over eight connections, which takes up to 550 requests, and it repeats four `shorten` requests. In stage 4, it first reads every count.',
     },
   ],
   remedies: {
@@ -145,7 +145,7 @@ export default {
     {
       title: 'A campaign multiplies the reads',
       about:
-        'The traffic grows to 15 times its size. More than half of the reads go to a long tail of links that are rarely read.',
+        'The traffic grows to 20 times its size, and a few popular links get most of the reads.',
       checklist: [
         'A new link resolves immediately.',
         'A disabled link stops within 3 s, even during a fault.',
@@ -154,11 +154,11 @@ export default {
       budget: 290,
       hints: [
         'Compare the reads per second with what one database can serve. Which of them can a cache answer if its entries last less than 3 s?',
-        'A cache absorbs the popular links, and read replicas can serve the long tail. A replica lags, so consider what it returns for a new link and for a disabled one.',
-        'Read from a shared cache, then from a replica, and from the primary if the replica fails or has no row. Keep the TTL plus the lag below 3 s, and do not cache misses. Use a short timeout for the cache, and four cores for `api`.',
+        'A cache absorbs the popular links, and one database can serve the rest. If you add a read replica, consider what it returns for a new link and for a disabled one.',
+        'Read from a shared cache first. If you add replicas, ask the primary when one fails or has no row. Keep the TTL plus any lag below 3 s, and do not cache misses. Use a short timeout for the cache, and four cores for `api`.',
       ],
       explanation:
-        'The shared cache serves the popular links, and two read replicas serve the long tail. A replica may not have a new link yet, so a missing row is looked up on the primary. An entry expires 2.4 s after its read began, and a replica is used only if it lags by at most 0.5 s, so takedowns meet their deadline without invalidation. If the cache or the replicas fail, reads continue with the next source.',
+        'The shared cache serves the popular links, which is enough for this load. Two read replicas serve the misses, so that redirects continue during a failover of the primary. A replica may not have a new link yet, so a missing row is looked up on the primary. An entry expires 2.4 s after its read began, and a replica is used only if it lags by at most 0.5 s, so takedowns meet their deadline without invalidation. If the cache or the replicas fail, reads continue with the next source.',
       debrief: {
         arithmetic:
           'Suppose that a peak has 100,000 redirects per second, and that the cache answers 80%. The other 20,000 reach the database. If one server handles 10,000 reads per second and should run at 50%, you need four read replicas. The 10 million most popular links take 5 GB at 500 bytes each, so they fit in one cache server. If the cache fails, the load on the replicas is five times as high, so replicate the cache or shed load.',
@@ -200,7 +200,7 @@ export default {
         'Collect the clicks for up to 100 ms, publish them as one record to a partitioned log, and then respond. Let a consumer group add them up, and store its offsets in the same transaction as the counts. The broker needs a cluster to survive the loss of a zone. Give every database a standby in another zone.',
       ],
       explanation:
-        'Each instance appends its clicks to a partitioned log in batches, and it responds after the broker has confirmed them. A consumer group adds up each batch by link and commits the counts together with the offset, so a redelivery changes nothing. The counts have their own database, which keeps those writes away from the primary and its replicas. While that database is down, the clicks wait in the log. It has no standby, because the counts can be rebuilt from the log.',
+        'Each instance appends its clicks to a partitioned log in batches, and it responds after the broker has confirmed them. A consumer group adds up each batch by link and commits the counts together with the offset, so a redelivery changes nothing. The counts have their own database, which keeps those writes away from the primary and its replicas. While that database is down, the clicks wait in the log. Its standby takes over if it is lost, which is faster than rebuilding the counts from the log.',
       debrief: {
         arithmetic:
           'At 100,000 clicks per second and 100 bytes each, the log receives 10 MB per second. That is 864 GB per day, or 2.6 TB with three copies. If a consumer processes 10,000 clicks per second, you need ten consumers, or 20 partitions to leave room for catching up. If each 10 s window has 1 million clicks on 50,000 distinct links, aggregating by link reduces 100,000 updates per second to 5,000.',
@@ -280,8 +280,8 @@ export default {
     peak: {
       title: 'Peak load',
       rate: 400,
-      seconds: 3,
-      setup: 300,
+      seconds: 2,
+      setup: 500,
       setupRate: 60,
       ending: 'power-cut',
       p99Ms: 300,

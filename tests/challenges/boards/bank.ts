@@ -1,4 +1,5 @@
 import { type BoardCase, queue } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 export const boards: BoardCase[] = [
   { name: 'start', stage: 1, base: 0, fails: ['basic', 'no-overdraft'] },
@@ -38,19 +39,19 @@ export const boards: BoardCase[] = [
     name: 'credit-after-commit',
     stage: 3,
     changes: { 'routes.credit': [{ part: 'afterCommit' }] },
-    fails: ['crashes', 'money-conserved'],
+    fails: ['interruptions', 'money-conserved'],
   },
   {
     name: 'credit-before-commit',
     stage: 3,
     changes: { 'routes.credit': null },
-    fails: ['crashes', 'money-conserved'],
+    fails: ['interruptions', 'money-conserved'],
   },
   {
     name: 'no-unique-entry',
     stage: 3,
     changes: { 'tables.entries': { at: 'ledger', indexes: [['account']] } },
-    fails: ['crashes', 'posted-once'],
+    fails: ['interruptions', 'posted-once'],
   },
   {
     name: 'unbatched-credits',
@@ -64,4 +65,19 @@ export const boards: BoardCase[] = [
     changes: { 'routes.debit': null },
     fails: ['crashes', 'no-overdraft'],
   },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findOutcome': 'An outcome never changes, and the cache stores no empty result.',
+  'cached-readStatement': ['read-back', 'confirmed-data'],
+  'cached-listAccounts': ['read-back', 'fresh-summaries'],
+  'background-saveAccounts': ['interruptions', 'confirmed-data'],
+  'background-credit': ['interruptions', 'credit-deadline'],
+  'queued-credit': ['interruptions', 'money-conserved'],
+}

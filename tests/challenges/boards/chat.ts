@@ -1,4 +1,5 @@
 import { type BoardCase, queue, sharedCache } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 const pubsub = { part: 'pubsub', store: 'cache', channels: 'perUser', onResubscribe: 'sync' }
 const highestNumber = { 'choices.numbering': 'highest', 'routes.saveMessage': null }
@@ -94,4 +95,16 @@ export const boards: BoardCase[] = [
     changes: { 'system.services.api.size': 'large' },
     fails: ['deployment', 'latency'],
   },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findMembers': 'The members of a conversation never change.',
+  'cached-listMessages': ['read-back', 'complete-history'],
+  'background-deliver': ['interruptions', 'delivery'],
+}

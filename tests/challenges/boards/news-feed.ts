@@ -1,9 +1,10 @@
 import { type BoardCase, memoryCache, queue, sharedCache } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 const durableFeeds = {
   'system.services.worker': null,
   'system.services.store': { shards: 2, replicas: 2, database: 'copies' },
-  'system.databases.copies': { zone: 'a' },
+  'system.databases.copies': { zone: 'a', standby: 'b' },
   'system.caches': null,
   'system.broker': null,
   'tables.feeds': { at: 'store', unique: [['reader', 'id']] },
@@ -90,9 +91,21 @@ export const boards: BoardCase[] = [
   },
   { name: 'slow-deletion', stage: 4, base: 3, fails: ['deletions', 'deleted-posts'] },
   {
-    name: 'fan-out-in-background',
+    name: 'lost-database',
     stage: 4,
-    changes: { 'routes.fanOut': [{ part: 'background' }] },
-    fails: ['crashes', 'delivered-posts'],
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
   },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-listPulledAuthors': 'A user follows no further authors after the first read.',
+  'cached-listFollowers': 'All followers are added before their author posts.',
+  'cached-listPosts': ['read-back', 'own-posts'],
+  'cached-readFeed': ['read-back', 'own-posts'],
+  'cached-rebuildFeed':
+    'The result is in the same cache as the feed, so a crash loses both together.',
+  'background-saveFollowers': ['interruptions', 'delivered-posts'],
+  'background-fanOut': ['interruptions', 'delivered-posts'],
+  'background-writeFeeds': ['interruptions', 'own-posts'],
+}

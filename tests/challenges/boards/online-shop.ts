@@ -1,4 +1,5 @@
-import { type BoardCase, sharedCache } from '../board-changes.ts'
+import type { BoardCase } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 export const boards: BoardCase[] = [
   { name: 'start', stage: 1, base: 0, fails: ['basic', 'cart-items'] },
@@ -8,7 +9,9 @@ export const boards: BoardCase[] = [
     base: 3,
     changes: {
       'system.services.search': { shards: 2, replicas: 2, database: 'offers' },
-      'system.databases.offers': { zone: 'a' },
+      'system.databases.offers': { zone: 'a', standby: 'b' },
+      'system.databases.main.standby': 'b',
+      'system.databases.carts.standby': 'b',
       'tables.offers': { at: 'search', indexes: [['category', 'price']] },
       'shardKeys.search': 'category',
     },
@@ -38,12 +41,6 @@ export const boards: BoardCase[] = [
     fails: ['basic', 'fresh-prices'],
   },
   {
-    name: 'cached-orders',
-    stage: 3,
-    changes: { 'routes.listOrders': [sharedCache('customer', 4000)] },
-    fails: ['basic', 'order-history'],
-  },
-  {
     name: 'no-unique-item',
     stage: 1,
     changes: { 'tables.cart_items.unique': null },
@@ -53,6 +50,25 @@ export const boards: BoardCase[] = [
     name: 'charge-after-commit',
     stage: 2,
     changes: { 'routes.charge': [{ part: 'afterCommit' }] },
-    fails: ['crashes', 'payment-deadline'],
+    fails: ['interruptions', 'payment-deadline'],
+  },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
   },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-listProducts': ['basic', 'fresh-prices'],
+  'cached-listOrders': ['read-back', 'order-history'],
+  'cached-readCart': ['read-back', 'cart-items'],
+  'cached-findOffers': ['imports', 'found-offers'],
+  'background-saveProducts': ['interruptions', 'fresh-prices'],
+  'background-addItems': ['interruptions', 'cart-items'],
+  'background-charge': ['interruptions', 'charged-once'],
+  'background-markPaid': ['interruptions', 'payment-deadline'],
+  'background-saveOffers': ['imports', 'found-offers'],
+  'queued-charge': ['interruptions', 'charged-once'],
+}

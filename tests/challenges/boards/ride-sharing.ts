@@ -1,4 +1,5 @@
 import { type BoardCase, queue } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 export const boards: BoardCase[] = [
   { name: 'start', stage: 1, base: 0, fails: ['isolation', 'one-ride-per-driver'] },
@@ -36,4 +37,28 @@ export const boards: BoardCase[] = [
     changes: { 'tables.rides.unique': [['ride'], ['driver']] },
     fails: ['basic', 'availability'],
   },
+  {
+    name: 'charge-inside-transaction',
+    stage: 2,
+    changes: { 'routes.charge': null },
+    fails: ['interruptions', 'charged-once'],
+  },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findDrivers': ['read-back', 'offered-drivers'],
+  'cached-findBusy': ['read-back', 'offered-drivers'],
+  'cached-findMatches': ['interruptions', 'availability'],
+  'cached-readRide': ['read-back', 'confirmed-rides'],
+  'cached-countRides': ['read-back', 'earnings'],
+  'background-savePositions': 'The next report replaces a lost position within a second.',
+  'background-endRides': ['interruptions', 'confirmed-rides'],
+  'background-charge': ['interruptions', 'charged-once'],
+  'queued-charge': ['interruptions', 'charged-once'],
+}

@@ -1,4 +1,5 @@
 import type { BoardCase } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 export const boards: BoardCase[] = [
   { name: 'start', stage: 1, base: 0, fails: ['basic', 'seat-sold-once'] },
@@ -58,4 +59,19 @@ export const boards: BoardCase[] = [
     changes: { 'choices.expiry': 'job' },
     fails: ['hot', 'hold-expiry'],
   },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findTicket': 'A ticket never changes, and the cache stores no empty result.',
+  'cached-listTickets': ['read-back', 'confirmed-tickets'],
+  'cached-findBuyer': ['hot', 'admission-rate'],
+  'background-saveShows': ['interruptions', 'sold-out'],
+  'background-addBuyers':
+    'A crash may lose a place in the waiting room, and the buyer then joins again.',
+}

@@ -1,4 +1,5 @@
 import { type BoardCase, memoryCache, sharedCache } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 const sharded = {
   'system.services.api': { replicas: 2, size: 'medium', zones: ['a', 'b'] },
@@ -58,14 +59,8 @@ export const boards: BoardCase[] = [
   {
     name: 'no-index',
     stage: 3,
-    changes: { 'tables.links.unique': [['key']] },
+    changes: { 'tables.links.unique': [['key']], 'routes.findLink.1': null },
     fails: ['peak', 'latency'],
-  },
-  {
-    name: 'long-ttl',
-    stage: 3,
-    changes: { 'routes.findLink.0.ttlMs': 60_000 },
-    fails: ['basic', 'disabled-links'],
   },
   {
     name: 'long-ttl-with-eviction',
@@ -89,12 +84,6 @@ export const boards: BoardCase[] = [
     fails: ['takedowns', 'availability'],
   },
   {
-    name: 'no-replicas',
-    stage: 3,
-    changes: { 'routes.findLink.1': null },
-    fails: ['peak', 'latency'],
-  },
-  {
     name: 'trusts-a-miss',
     stage: 3,
     changes: { 'routes.findLink.1.onMiss': 'trust' },
@@ -106,13 +95,6 @@ export const boards: BoardCase[] = [
     base: 2,
     changes: { ...sharded, 'choices.code': 'random', 'tables.links.unique': [['code'], ['key']] },
     fails: ['basic', 'unique-codes'],
-  },
-  {
-    name: 'shards-by-key',
-    stage: 3,
-    base: 2,
-    changes: { ...sharded, 'shardKeys.store': 'key' },
-    fails: ['peak', 'latency'],
   },
   {
     name: 'synchronous-clicks',
@@ -145,4 +127,32 @@ export const boards: BoardCase[] = [
     changes: { 'routes.countClicks.1.onDuplicate': 'apply' },
     fails: ['clicks', 'click-counts'],
   },
+  {
+    name: 'large-cache-and-standby',
+    stage: 3,
+    changes: {
+      'system.databases.main.readReplicas': null,
+      'system.caches.cache.size': 'large',
+      'routes.findLink.1': null,
+    },
+  },
+  {
+    name: 'no-cache',
+    stage: 3,
+    changes: { 'routes.findLink.0': null },
+    fails: ['peak', 'latency'],
+  },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.analytics.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findLink': ['basic', 'disabled-links'],
+  'cached-readCount': ['clicks', 'click-counts'],
+  'background-clearLinks': ['interruptions', 'disabled-links'],
+  'background-countClicks': ['interrupted-clicks', 'click-counts'],
+}

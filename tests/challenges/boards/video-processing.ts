@@ -1,4 +1,5 @@
 import type { BoardCase } from '../board-changes.ts'
+import type { ArrowVerdicts } from '../one-arrow.ts'
 
 export const boards: BoardCase[] = [
   { name: 'start', stage: 1, base: 0, fails: ['basic', 'availability'] },
@@ -57,4 +58,21 @@ export const boards: BoardCase[] = [
     changes: { 'routes.serveSegments': null },
     fails: ['playback', 'download-time'],
   },
+  {
+    name: 'lost-database',
+    stage: 4,
+    changes: { 'system.databases.main.standby': null },
+    fails: ['database-loss', 'availability'],
+  },
 ]
+
+export const arrows: ArrowVerdicts = {
+  'cached-findVideo': ['basic', 'deadline'],
+  'cached-signUpload': 'A signed URL is valid for 15 minutes, which is longer than the TTL.',
+  'cached-findFile': 'A file is never deleted, and the cache stores no empty result.',
+  'background-saveVideos': ['interruptions', 'confirmed-uploads'],
+  'background-processChunks': ['interruptions', 'finished'],
+  'background-saveOutputs': ['interruptions', 'finished'],
+  'background-readFiles': ['interrupted-files', 'finished'],
+  'background-saveSegments': ['interrupted-files', 'direct-transfer'],
+}

@@ -7,9 +7,7 @@ const basic = { base: 1, stage: 1, trial: 'basic' }
 const crashes = { base: 2, stage: 2 }
 
 /** Commits the debit and the credit separately, and keeps the pending credit only in memory. */
-const creditWithoutOutbox = (
-  keyword: 'await' | 'void',
-) => `import { db, handle, sleep } from 'orrery'
+const creditWithoutOutbox = `import { db, handle, sleep } from 'orrery'
   import { open, readStatement, readStatus, readSummary } from './lib/accounts.ts'
   handle('open', open)
   handle('status', ({ key }) => readStatus(key))
@@ -30,7 +28,7 @@ const creditWithoutOutbox = (
          from accounts where id = $2 for update on conflict do nothing returning status), \` + post,
       [transfer.key, transfer.from, -transfer.cents])
     const outcome = rows[0] ?? (await readStatus(transfer.key))
-    if (outcome.status === 'accepted') ${keyword} credit(transfer)
+    if (outcome.status === 'accepted') await credit(transfer)
     return outcome
   })`
 
@@ -47,6 +45,7 @@ export const cases: ChallengeCases = {
       stage: 4,
       edits: [
         ['system.ts', 'shards: 3', 'shards: 6'],
+        ['system.ts', "main: { zone: 'a'", "main: { zone: 'a', standby: 'b'"],
         [
           'system.ts',
           "api: { replicas: 2, size: 'small' }",
@@ -170,18 +169,6 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      name: 'confirms-before-commit',
-      ...crashes,
-      fails: 'confirmed-data',
-      edits: [
-        [
-          'api.ts',
-          post,
-          "if (status === 'accepted') setTimeout(() => postEntries(db, transfer).catch(() => {}), 150)",
-        ],
-      ],
-    },
-    {
       name: 'drops-requests',
       ...basic,
       fails: 'availability',
@@ -294,17 +281,11 @@ export const cases: ChallengeCases = {
       ],
     },
     {
-      name: 'credits-after-responding',
-      ...crashes,
-      fails: 'money-conserved',
-      files: { 'api.ts': creditWithoutOutbox('void') },
-    },
-    {
       name: 'relies-on-retries',
       ...crashes,
       fails: 'money-conserved',
       variable: 'outcome',
-      files: { 'api.ts': creditWithoutOutbox('await') },
+      files: { 'api.ts': creditWithoutOutbox },
     },
     {
       name: 'stale-summaries',

@@ -65,6 +65,33 @@ export const cases: ChallengeCases = {
       fails: 'delivery',
     },
     {
+      name: 'no-heartbeat',
+      base: 3,
+      stage: 3,
+      trial: 'lost-signal',
+      edits: [[push, 'else socket.terminate()', '']],
+      fails: 'half-open',
+    },
+    {
+      name: 'push-before-commit',
+      base: 2,
+      stage: 2,
+      trial: 'interruptions',
+      edits: [
+        [messages, "from 'orrery'", "from 'orrery'\nimport { push } from './push.ts'"],
+        [
+          messages,
+          'db.transaction(',
+          `((save) => db.transaction(async (tx) => {
+            const { sequence, members } = await save(tx)
+            await push(members, { type: 'message', ...message, sequence })
+            return { sequence, members: [] }
+          }))(`,
+        ],
+      ],
+      fails: 'complete-history',
+    },
+    {
       name: 'no-catch-up',
       ...reconnections,
       edits: [[push, 'socket.send(syncFrame)', '']],

@@ -57,6 +57,7 @@ export const cases: ChallengeCases = {
       4,
       ['deletions', 'delivered-posts'],
       ['lib/feeds.ts', 'marker !== null', 'await cache.exists(key)'],
+      ['system.ts', "standby: 'b', size", 'size'],
     ),
     mistake(
       'deletes-only-the-original',

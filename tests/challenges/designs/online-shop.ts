@@ -87,13 +87,6 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      name: 'confirms-before-commit',
-      base: 2,
-      stage: 2,
-      fails: 'cart-items',
-      edits: [['api.ts', 'await addItems([item])', 'addItems([item]).catch(() => {})']],
-    },
-    {
       name: 'drops-requests',
       ...basic,
       fails: 'availability',
@@ -173,22 +166,6 @@ export const cases: ChallengeCases = {
       ...basic,
       fails: 'payment-deadline',
       edits: [['api.ts', 'pay(await placeOrder(checkout, cart))', 'placeOrder(checkout, cart)']],
-    },
-    {
-      name: 'never-resumes-payment',
-      base: 2,
-      stage: 2,
-      fails: 'payment-deadline',
-      edits: [
-        ['api.ts', 'every(1000, payPendingOrders)', ''],
-        [
-          'api.ts',
-          'return pay(await placeOrder(checkout, cart))',
-          `const order = await placeOrder(checkout, cart)
-          pay(order).catch(() => {})
-          return order`,
-        ],
-      ],
     },
     {
       name: 'relies-on-retries',

@@ -40,6 +40,8 @@ export const cases: ChallengeCases = {
     },
     {
       name: 'charges-inside-finish',
+      trial: 'interruptions',
+      fails: 'charged-once',
       base: 2,
       stage: 2,
       edits: [
@@ -86,19 +88,6 @@ export const cases: ChallengeCases = {
           handle('receipt', ({ ride }) => rides.get(ride) ?? null)
           handle('earnings', ({ driver }) => ({ cents: 800 * count(driver, 'finished') }))`,
       },
-    },
-    {
-      name: 'confirms-before-commit',
-      base: 2,
-      stage: 2,
-      fails: 'confirmed-rides',
-      edits: [
-        [
-          'api.ts',
-          'await finishRide(ride)',
-          'setTimeout(() => finishRide(ride).catch(() => {}), 100)',
-        ],
-      ],
     },
     {
       name: 'drops-requests',

@@ -23,16 +23,6 @@ export const cases: ChallengeCases = {
     },
     { name: 'one-database-batched', base: 1, stage: 4, fails: 'latency' },
     {
-      name: 'no-replica',
-      base: 3,
-      stage: 3,
-      fails: 'latency',
-      edits: [
-        ['system.ts', ", readReplicas: ['a', 'b']", ''],
-        [redirects, 'await loadUrl(code)', 'await findUrl(code)'],
-      ],
-    },
-    {
       name: 'trusts-replica-miss',
       base: 3,
       stage: 3,
@@ -75,13 +65,6 @@ export const cases: ChallengeCases = {
       stage: 4,
       fails: 'click-counts',
       edits: [['lib/click-log.ts', 'lingerMs = 100', 'lingerMs = 0']],
-    },
-    {
-      name: 'redirects-before-logging',
-      base: 4,
-      stage: 4,
-      fails: 'click-counts',
-      edits: [['api.ts', 'await recordClick(code)', 'recordClick(code).catch(() => {})']],
     },
     {
       name: 'counts-twice',
@@ -190,19 +173,6 @@ export const cases: ChallengeCases = {
       fails: 'disabled-links',
       trial: 'basic',
       edits: [['lib/links.ts', 'set key = links.key', 'set url = excluded.url']],
-    },
-    {
-      name: 'deferred-takedown',
-      base: 2,
-      stage: 2,
-      fails: 'disabled-links',
-      edits: [
-        [
-          'api.ts',
-          'await disableLink(code)',
-          'setTimeout(() => disableLink(code).catch(() => {}), 100)',
-        ],
-      ],
     },
     {
       name: 'unbounded-cache-in-closure',

@@ -95,19 +95,6 @@ export const cases: ChallengeCases = {
       },
     },
     {
-      name: 'confirms-before-commit',
-      base: 2,
-      stage: 2,
-      fails: 'confirmed-uploads',
-      edits: [
-        [
-          videos,
-          `${insert}\n  ${enqueue}`,
-          `void (async () => {\n${insert}\n${enqueue}\n})().catch(() => {})`,
-        ],
-      ],
-    },
-    {
       name: 'drops-requests',
       ...basic,
       fails: 'availability',

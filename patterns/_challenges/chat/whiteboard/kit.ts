@@ -63,7 +63,7 @@ export const outlines = [
   'Make `key` unique, and add a second unique index on `conversation` and `sequence`. If you number the messages with the counter, put a transaction on `saveMessage`.',
   'Give `api` two instances, and put pub/sub from the **More** menu on `deliver`, with one channel for each user.',
   'Let the pub/sub on `deliver` ask the devices to catch up after an outage. Keep `listMessages` on the primary, without a cache.',
-  'Move both tables to a service with three shards by `conversation`, and two instances for each shard. Cache `findMembers`, and give `api` three medium instances. Give every database a standby in another zone.',
+  'Move both tables to a service with three shards by `conversation`, and two instances for each shard. Cache `findMembers`, and give `api` three medium instances. Give every database and the cache a standby in another zone.',
 ]
 
 interface ConversationId {

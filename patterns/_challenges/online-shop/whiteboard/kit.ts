@@ -220,10 +220,15 @@ async function readCart({ customer }: Customer, tx: Queryable = db): Promise<Ite
  * @tables products orders
  */
 async function placeOrder({ customer, key, cart }: NewOrder, tx: Queryable = db): Promise<Order[]> {
+  // The items of an order never change, so they need no lock.
+  const sql = `select key, status, items from orders
+    where customer = $1 and key <> all($2)`
+  const earlier = (await tx.query<Order>(sql, [customer, []])).rows
   // Other checkouts of this customer wait until the next commit.
+  // Under the lock, only the orders that they have added are read.
   await tx.query('select pg_advisory_xact_lock($1)', [customer])
-  const sql = 'select key, status, items from orders where customer = $1'
-  const earlier = (await tx.query<Order>(sql, [customer])).rows
+  const known = earlier.map((order) => order.key)
+  earlier.push(...(await tx.query<Order>(sql, [customer, known])).rows)
   const repeated = earlier.find((order) => order.key === key)
   if (repeated !== undefined) return [repeated]
 

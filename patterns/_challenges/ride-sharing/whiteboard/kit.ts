@@ -68,7 +68,7 @@ export const outlines = [
   'Make `active_driver` unique, so that the database decides between two riders who want the same driver.',
   'Also make `ride` unique. Put a transaction on `endRides` and an outbox on `charge`, and add a second instance of `api`.',
   'Move `positions` to a shared cache. The database still decides who gets a driver.',
-  'Store the positions in a geographic index in a large cache, and give `api` four cores in total. Give every database a standby in another zone.',
+  'Store the positions in a geographic index in a large cache, and give `api` four cores in total. Give every database and the cache a standby in another zone.',
 ]
 
 declare const positionsCache: RedisClientType

@@ -95,7 +95,7 @@ export const outlines = [
   'Take the seat with a conditional update, and put a transaction on `issueTicket`.',
   'Give `tickets` one unique index on both `show` and `key`, and keep the transaction on `issueTicket`. Add a second instance of `api`.',
   'Move both tables to a service with three shards by show and two instances each.',
-  'Put `holds` with the tickets and `buyers` in a shared cache. Start `admitBuyers` with a timer that admits 20 buyers per second, in a service with one instance. Let a new hold overwrite an expired one, and give `api` six cores in total. Give every database a standby in another zone.',
+  'Put `holds` with the tickets and `buyers` in a shared cache. Start `admitBuyers` with a timer that admits 20 buyers per second, in a service with one instance. Let a new hold overwrite an expired one, and give `api` six cores in total. Give every database and the cache a standby in another zone.',
 ]
 
 declare const buyersCache: RedisClientType

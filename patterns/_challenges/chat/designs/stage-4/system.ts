@@ -8,6 +8,6 @@ export default {
     main: { zone: 'a', standby: 'b' },
   },
   caches: {
-    cache: { zone: 'a', size: 'small' },
+    cache: { zone: 'a', standby: 'b', size: 'small' },
   },
 }

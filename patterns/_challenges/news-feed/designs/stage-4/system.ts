@@ -5,6 +5,6 @@ export default {
     worker: { replicas: 2, size: 'small', zones: ['a', 'b'] },
   },
   databases: { main: { zone: 'a', standby: 'b' } },
-  caches: { cache: { zone: 'a', size: 'small' } },
+  caches: { cache: { zone: 'a', standby: 'b', size: 'small' } },
   broker: { zones: ['a', 'b', 'c'] },
 }

@@ -7,5 +7,5 @@ export default {
     sales: { shards: 3, replicas: 2, size: 'small', zones: ['a', 'b'], database: 'main' },
   },
   databases: { main: { zone: 'a', standby: 'b' } },
-  caches: { cache: { zone: 'a', size: 'small' } },
+  caches: { cache: { zone: 'a', standby: 'b', size: 'small' } },
 }
