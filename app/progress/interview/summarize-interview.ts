@@ -3,6 +3,7 @@
 import { gradeQuestion } from '../../content/guide/grade-question.ts'
 import type { InterviewRecord } from '../../contract/interviews.ts'
 import type { ChallengeSpec } from '../../design/challenge/challenge-types.ts'
+import { isSystematic } from '../../design/challenge/plan-runs.ts'
 import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { Interview } from './parse-interview.ts'
 
@@ -71,7 +72,7 @@ function summarizeStage(spec: ChallengeSpec, record: InterviewRecord, stage: num
     isCopied: record.copied.includes(stage),
     /** The last pass, or else the last submission. */
     final: submissions.findLast(({ passed }) => passed) ?? submissions.at(-1),
-    review: spec.trials[trials.at(-1)!]!.remedy,
+    review: trials.map((id) => spec.trials[id]!).findLast((trial) => !isSystematic(trial))!.remedy,
     failures: [...groups].map(([key, group]) => {
       const { requirement } = group.at(-1)!
       return {

@@ -305,7 +305,7 @@ export default {
       title: 'Interrupted writes',
       rate: 0,
       probedWrites: ['send', 'create'],
-      seconds: 70,
+      seconds: 90,
       setup: 1,
       faults: ['each-effect'],
       ending: 'power-cut',

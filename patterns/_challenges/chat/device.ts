@@ -77,7 +77,7 @@ export class Device {
     const socket = this.#socket
     if (socket?.readyState !== WebSocket.OPEN) return
     const report: HalfOpenReport = { device: this.#name, openedMs: this.#openedMs }
-    for (const event of ['message', 'ping', 'close']) socket.removeAllListeners(event)
+    for (const event of ['message', 'ping', 'close'] as const) socket.removeAllListeners(event)
     this.#socket = undefined
     this.#offlineUntilMs = performance.now() + durationMs
     await sleep(durationMs)

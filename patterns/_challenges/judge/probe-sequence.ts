@@ -177,7 +177,9 @@ export class ProbeSequence {
       if (watch.crashedInstance !== null) {
         const crashed = `The instance ${watch.crashedInstance} crashed`
         probe.circumstance = `${crashed} ${moment} ${describeEffect(effect)}${sequel}`
-        await sleep(faultGapMs)
+        // The next crash could repair a transient result, for example by reconnecting a device.
+        const transient = this.#listPromises(write).filter(({ isTransient }) => isTransient)
+        await sleep(Math.max(faultGapMs, ...transient.map(({ withinMs }) => withinMs)))
       }
       stopWatching()
     }
