@@ -76,7 +76,11 @@ function findStaleReads(
       `had been confirmed ${Math.round(read.sentMs - missed.endMs!)} ms earlier.` +
       describeSource(run, read, missed)
     // When the visit ends, the map shows the saved and the displayed address.
-    return { event: Math.max(read.endEvent, read.parent?.endEvent ?? 0), because }
+    return {
+      event: Math.max(read.endEvent, read.parent?.endEvent ?? 0),
+      because,
+      related: [missed.event],
+    }
   })
 }
 
@@ -109,6 +113,7 @@ export function listLostWrites(run: Run) {
 export const findLostWrites = (run: Run): Witness[] =>
   listLostWrites(run).map(({ write, replicas }) => ({
     event: write.endEvent,
+    isFinal: true,
     because:
       `The confirmed write of "${write.payload.address}" to ${write.payload.id} is on ` +
       `${replicas} of the 3 stores at the end. It must be on at least 2.`,
