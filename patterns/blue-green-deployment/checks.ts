@@ -4,6 +4,7 @@ import {
   compare,
   type EventView,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -184,6 +185,7 @@ export default [
       return (
         failed[0] && {
           event: getEvent(failed[0]),
+          ...evidence.count('Failed requests', failed, { atMost: 0 }),
           because: `${failed.length} of ${run.requests().length} requests failed. Expected no failures.`,
         }
       )
