@@ -1,0 +1,26 @@
+/** The probes decide a promise by themselves, without any invariant of the challenge. */
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { readChallenges } from '../../workers/read-challenges.ts'
+import { repositoryRoot } from '../support/source-files.ts'
+import { createCaseJudge } from './design-cases.ts'
+
+const { judge, close } = createCaseJudge(repositoryRoot)
+afterAll(close)
+
+test('reports each promise as held, broken, or untested', { timeout: 300_000 }, async () => {
+  const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
+  const shop = challenges.find(({ id }) => id === 'online-shop')!
+  const library = { ...shop.library, 'online-shop/invariants.ts': 'export const invariants = []' }
+  const board = { 'tables.cart_items.unique': null, 'routes.charge': [{ part: 'afterCommit' }] }
+  const item = { name: 'two-mistakes', base: 2, stage: 2, trial: 'interruptions', board }
+  const { promises } = await judge({ ...shop, library }, item, 1)
+  expect(promises).toMatchObject([
+    { id: 'fresh-prices', status: 'held', probes: 6 },
+    { id: 'cart-items', status: 'broken', reason: expect.stringContaining('3 times') },
+    { id: 'order-history', status: 'held' },
+    { id: 'charged-once', status: 'broken' },
+    { id: 'payment-deadline', status: 'broken', reason: expect.stringContaining('a commit') },
+    { id: 'found-offers', status: 'untested', reason: 'None of these trials probes it.' },
+  ])
+})
