@@ -13,7 +13,7 @@ import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-libra
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-import { type BoardCase, changeBoard } from './board-changes.ts'
+import { type BoardCase, changeBoard, queue } from './board-changes.ts'
 import { listOutcomes } from './design-cases.ts'
 
 const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
@@ -61,7 +61,7 @@ test.each([
   ['news-feed', 'offset', ''],
   ['news-feed', 'long-ttl', 'fills cachedFor'],
   ['online-shop', 'no-unique-item', 'sameRow'],
-  ['online-shop', 'charge-after-commit', 'interrupted'],
+  ['online-shop', 'charge-after-commit', 'unsent skips'],
   ['online-shop', 'long-ttl', 'fills cachedFor'],
   ['ride-sharing', 'charge-in-background', 'changesNothing neverStarts'],
   ['ride-sharing', 'one-ride-ever', 'insertsNothing'],
@@ -89,6 +89,14 @@ test.each([
   const events = failure.story.rows.map(({ event }) => event)
   expect(events).toEqual(expect.arrayContaining(failure.findings.map(({ event }) => event)))
   expect(events.length).toBeLessThanOrEqual(12)
+})
+
+test('shows only the crash that separated a dual write', { timeout }, async () => {
+  const changes = { 'system.broker': { zone: 'a' }, 'routes.charge': [queue('api', 10)] }
+  const { verdict, failure } = await judge('online-shop', { stage: 2, changes }, 'interruptions')
+  expect(listViolations({ ...verdict, failure })).toMatchObject([{ lab: 'transactional-outbox' }])
+  expect(failure.story.faults).toHaveLength(1)
+  expect(failure.places).toContainEqual(expect.objectContaining({ route: 'charge' }))
 })
 
 test('marks a database on which redirects wait', { timeout }, async () => {

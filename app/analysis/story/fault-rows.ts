@@ -149,10 +149,12 @@ function touches(
 const maxFaultRows = 3
 
 export function listFaultRows(focus: Focus, steps: readonly Step[]): StoryRow[] {
-  const { trace, anchor } = focus
+  const { trace, anchor, aimedCrashes } = focus
   const getDistance = ({ from }: MachineFault) => Math.abs(from - getLastEvent(anchor))
   const sorted = listMachineFaults(trace).sort((a, b) => getDistance(a) - getDistance(b))
-  const touching = sorted.filter((fault) => touches(focus, fault, steps, sorted))
+  const touching = sorted.filter(
+    (fault) => aimedCrashes?.includes(fault.from) ?? touches(focus, fault, steps, sorted),
+  )
   const rows = touching.slice(0, maxFaultRows).map(({ kind, lane, from, to }) => {
     const reason = formatReason(trace, from)
     const notes: StoryNote[] = [
@@ -177,7 +179,7 @@ export function listFaultRows(focus: Focus, steps: readonly Step[]): StoryRow[] 
       ) &&
       trace.lane(lane).kind === 'service',
   )
-  if (restarted === undefined || focus.curve || touching.length > 0) return rows
+  if (restarted === undefined || focus.curve || aimedCrashes || touching.length > 0) return rows
   const notes: StoryNote[] = [{ kind: 'restart', value: trace.lane(restarted.lane).name }]
   return [createRow(focus, 'local', restarted.to, [restarted.lane], { notes })]
 }

@@ -26,6 +26,8 @@ export interface Focus extends Evidence {
   readonly counted: readonly Step[]
   /** The steps that the witness asks the history to show. */
   readonly related: readonly Step[]
+  /** Present if the judge of a challenge knows which crashes were aimed at the subject. */
+  readonly aimedCrashes: readonly number[] | undefined
   /** The request that ends with the run's last event, if the witness can refer to it. */
   readonly lastRequest: Step | undefined
 }
@@ -130,6 +132,7 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
     isTimed: unit ? unit === 'ms' : message !== '' && !witness.isFinal && named.length === 0,
     counted,
     related: findSteps(witness.related),
+    aimedCrashes: run.client === undefined ? undefined : witness.related,
     lastRequest: isTotal ? undefined : last,
   }
 }

@@ -129,7 +129,8 @@ export interface ChallengeTrial {
   readonly success: number
   /** The ID of the lab that teaches the remedy for missing these objectives. */
   readonly remedy: string
-  /** Overrides the setting of the challenge. */
+  /** These override the settings of the challenge. */
+  readonly remedies?: ChallengeSpec['remedies']
   readonly previewsFullTrial?: boolean
   /** Set by a preview, which has no other faults, no ending, no audit, and no checks. */
   readonly preview?: {

@@ -41,7 +41,7 @@ export function listTrialRequirements(
   bottleneck: { readonly lab?: string; readonly cache?: string } | null,
   overload?: Overload,
 ): RequirementResult[] {
-  const { remedy, overlappingTransactions, faults, stall } = spec.trials[trial]!
+  const { remedy, remedies, overlappingTransactions, faults, stall } = spec.trials[trial]!
   // If requests fail without a fault, overload, or concurrency, the cause is a bug in a handler.
   const hasBug =
     !(faults || stall || bottleneck || overlappingTransactions) &&
@@ -49,7 +49,7 @@ export function listTrialRequirements(
   const chooseLab = (id: string): string | undefined => {
     if (objectiveIds.includes(id)) return hasBug ? undefined : (bottleneck?.lab ?? remedy)
     if (bottleneck?.cache !== undefined) return bottleneck.lab
-    return overlappingTransactions ? remedy : (spec.remedies[id] ?? remedy)
+    return overlappingTransactions ? remedy : (remedies?.[id] ?? spec.remedies[id] ?? remedy)
   }
   const worst = new Map<string, RequirementResult>()
   for (const result of results) {

@@ -349,6 +349,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'one-outcome': 'transactional-outbox' },
     },
     'database-loss': {
       title: 'Database loss',

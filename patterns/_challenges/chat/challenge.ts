@@ -314,6 +314,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'complete-history': 'transactional-outbox' },
     },
     'lost-signal': {
       title: 'Phones without a signal',

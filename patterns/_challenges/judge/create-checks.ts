@@ -43,12 +43,21 @@ export function createChecks(setup: ChallengeLabSetup, invariants: readonly Inva
           event: at.event,
           because: `${reason}.`,
           ...(subject && { subject }),
+          ...(evidence.context.trial.probedWrites && {
+            related: [at.event, ...listAimedCrashes(run, at.event)],
+          }),
         }))
     }
     return always(name, test, {
       ...{ id, role: 'invariant' },
       ...(appliesTo && { when: (run) => appliesTo(read(run).context.trial) }),
-      ...(measure && { measure: (run) => measure(read(run).history, read(run).context) }),
+      ...(measure && {
+        measure(run) {
+          const { history, context } = read(run)
+          if (!context.trial.probedWrites) return measure(history, context)
+          return { value: test(run).length, limit: 0, unit: 'violations' }
+        },
+      }),
     })
   })
   return [
@@ -117,7 +126,11 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
       const read = attempts.findLast(
         (call) => call.request === request && call.endMs! < atMs + 0.0005,
       )
-      return { ...broken, at: { event: read?.endEvent ?? endEvent, startMs: atMs, endMs: atMs } }
+      const deadline = run
+        .events('state')
+        .find((item) => item.request === request && Math.abs(item.atMs - atMs) < 0.0005)
+      const event = deadline?.event ?? read?.endEvent ?? endEvent
+      return { ...broken, at: { event, startMs: atMs, endMs: atMs } }
     }),
   )
   // A request that the final power cut can interrupt is exempt, and so is the warm-up.
@@ -140,6 +153,17 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
       ?.to ?? setup.system.entry
   const context = { trial, timeline, incidents, externalRecords, findInstance }
   return { context, incidents, actions, history, brokenPromises, measured }
+}
+
+/** A run has many crashes, but only those of one probe explain what that probe observed. */
+function listAimedCrashes(run: Run, event: number): number[] {
+  const request = [...run.events('resume'), ...run.events('state')].find(
+    (item) => item.event === event,
+  )?.request
+  const action = run.requests('act').find((item) => item.request === request)
+  const { crashedAfterMs = Number.POSITIVE_INFINITY }: Partial<ActionResult> = action?.result ?? {}
+  const later = run.outages().filter(({ fromMs }) => fromMs >= crashedAfterMs)
+  return later.filter(({ fromMs }) => fromMs === later[0]!.fromMs).map((crash) => crash.event)
 }
 
 /** A fault explains a request that failed during it, but rarely a wrong response. */

@@ -126,8 +126,9 @@ export class ProbeSequence {
   }
 
   #planPowerCut(write: string, index: number): Turn {
-    const run: Turn['run'] = async (probe) => {
+    const run: Turn['run'] = async (probe, session) => {
       await sleepUntil(this.#settings.timeline.endingMs - 60 - 30 * index)
+      session.crashedAfterMs = performance.now()
       probe.circumstance = 'The user sent it just before the power cut'
       await probe.write()
     }
@@ -167,6 +168,7 @@ export class ProbeSequence {
       // The background work of earlier writes must end first, or the crash could hit it instead.
       if (isLate) await sleep(backgroundMs - faultGapMs)
       await this.#fillCaches(probe, write, 1)
+      const startMs = performance.now()
       const watch = watchEffects(crash)
       session.isSingleAttempt = mode === 'abandoned'
       await probe.write()
@@ -175,6 +177,7 @@ export class ProbeSequence {
       const untilMs = performance.now() + (isLate ? backgroundMs : 0)
       while (watch.crashedInstance === null && performance.now() < untilMs) await sleep(50)
       if (watch.crashedInstance !== null) {
+        session.crashedAfterMs = startMs
         const crashed = `The instance ${watch.crashedInstance} crashed`
         probe.circumstance = `${crashed} ${moment} ${describeEffect(effect)}${sequel}`
         // The next crash could repair a transient result, for example by reconnecting a device.

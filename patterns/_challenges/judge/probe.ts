@@ -1,5 +1,5 @@
 /** Sends one write, reads it back, and compares the results with the declared promises. */
-import { metric } from 'orrery'
+import { metric, state } from 'orrery'
 import type { ChallengePromise } from '../../../app/design/challenge/challenge-types.ts'
 import { formatTime } from './history.ts'
 import type { Session } from './session.ts'
@@ -86,6 +86,9 @@ export class Probe {
     const { key } = this.subject
     const sentences = [`The call to ${write} for ${key} ${predicate}`, this.circumstance]
     const reason = sentences.filter(Boolean).join('. ')
+    // A read that sends no request needs its own event, to which the failure can refer.
+    const idleMs = performance.now() - (this.#session.requests.at(-1)?.endMs ?? 0)
+    if (idleMs > 100) state.deadlinePassed = key
     this.#session.brokenPromises.push({ id, subject: key, reason, atMs: performance.now() })
   }
 }

@@ -24,6 +24,8 @@ export interface WorkloadSettings {
 export class Session {
   readonly requests: SentRequest[] = []
   readonly brokenPromises: BrokenPromise[] = []
+  /** If this is set, the first crash after this time was aimed at the action. */
+  crashedAfterMs: number | undefined
   /** While this is set, the user gives up after one attempt. */
   isSingleAttempt = false
   readonly trial: ChallengeTrial

@@ -19,6 +19,7 @@ export interface Action {
 export interface ActionResult {
   readonly requests: readonly SentRequest[]
   readonly brokenPromises?: readonly BrokenPromise[]
+  readonly crashedAfterMs?: number
   readonly error?: string
 }
 
@@ -94,8 +95,12 @@ export function runWorkload(workload: Workload): void {
     const session = new Session(settings)
     try {
       await act(session, action)
-      const { requests, brokenPromises } = session
-      return { requests, ...(brokenPromises.length > 0 && { brokenPromises }) }
+      const { requests, brokenPromises, crashedAfterMs } = session
+      return {
+        requests,
+        ...(brokenPromises.length > 0 && { brokenPromises }),
+        ...(crashedAfterMs && { crashedAfterMs }),
+      }
     } catch (error) {
       return { requests: session.requests, error: (error as Error).message }
     }

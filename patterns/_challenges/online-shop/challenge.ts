@@ -334,6 +334,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'charged-once': 'transactional-outbox' },
     },
     imports: {
       title: 'Searches after imports',
@@ -348,6 +349,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'found-offers': 'caching' },
     },
     'database-loss': {
       title: 'Database loss',

@@ -353,6 +353,7 @@ export default {
       p99Ms: 1200,
       success: 0.995,
       remedy: 'redundancy',
+      remedies: { 'charged-once': 'transactional-outbox' },
     },
     'database-loss': {
       title: 'Database loss',

@@ -98,9 +98,10 @@ const subjects: Record<string, SubjectFactory> = {
     const pickup = session.trial.probedWrites
       ? await addFreeAndBusyDriver(session)
       : pickPoint(random.pick(cars), 0)
-    const request = createRequest(pickup)
+    let request: RideRequest | undefined
     let match: Awaited<ReturnType<typeof startRide>>
     async function write() {
+      request ??= createRequest(pickup)
       match = (await startRide(session, request)) ?? match
       return match !== undefined
     }
@@ -109,7 +110,14 @@ const subjects: Record<string, SubjectFactory> = {
       receipt: async () => match && session.read('receipt', { ride: match.ride }, Boolean),
     }
     const release = async () => match && finishRide(session, match.ride)
-    return { key: request.key, write, reads, release }
+    return {
+      get key() {
+        return request!.key
+      },
+      write,
+      reads,
+      release,
+    }
   },
   async finish(session) {
     const { driver, pickup } = await addDriver(session)
