@@ -321,10 +321,14 @@ export const observeMissedPush: Rule = (evidence) => {
   const last = route.stops.findLast((stop) => stop.type === 'hop')
   const history = followSubject(evidence)
   const unheard = history.steps.find(({ name, output }) => name === 'PUBLISH' && output === '0')
-  const start = Math.min(...history.steps.map(({ event }) => event))
-  const crash = evidence.outages.all.findLast(
-    ({ kind, lane, from }) =>
-      kind === 'crash' && lane === unheard?.to && start < from && from < unheard.event,
+  const { trace, outages } = evidence
+  // A subscriber reconnects within a second, so the outage can end before the request starts.
+  const crash = outages.all.findLast(
+    ({ kind, lane, to }) =>
+      kind === 'crash' &&
+      lane === unheard?.to &&
+      to < unheard.event &&
+      trace.time(unheard.event) - trace.time(to) < 1_000_000,
   )
   return {
     ...history,

@@ -77,12 +77,12 @@ export const subjects: Record<string, SubjectFactory> = {
     return { key, write: () => session.write('checkout', { key, customer }), reads }
   },
   async importOffers(session) {
-    const [id, dearerId] = [++lastOffer, ++lastOffer]
-    const dearer = { id: dearerId, category: 1, price: dearerId, title: saltedToken() }
-    if (!(await session.write('importOffers', { offers: [dearer] }))) return undefined
+    const [id, earlierId] = [++lastOffer, ++lastOffer]
+    const earlier = { id: earlierId, category: 1, price: earlierId, title: saltedToken() }
+    if (!(await session.write('importOffers', { offers: [earlier] }))) return undefined
     // A replica needs this time to receive the first offer.
     await sleep(200)
-    const offer = { ...dearer, id, price: id, title: saltedToken() }
+    const offer = { ...earlier, id, price: id, title: saltedToken() }
     const searchOffers = () =>
       session.read<{ id: number }[]>(
         'searchOffers',
