@@ -46,8 +46,8 @@ function listQuestionIds(question: Question): string[] {
 }
 
 function listChallengeIds({ id, spec, library }: Challenge): string[] {
-  const { clarify, estimate, discuss } = parseInterview(id, library[getInterviewPath(id)]!)
-  const questions = [...estimate, ...discuss].flatMap((question) =>
+  const { clarify, estimate, model, discuss } = parseInterview(id, library[getInterviewPath(id)]!)
+  const questions = [...estimate, ...model, ...discuss].flatMap((question) =>
     question.graded ? listQuestionIds(question.graded) : question.id,
   )
   const followUps = spec.stages.flatMap(({ debrief }) => debrief.followUps)

@@ -3,8 +3,18 @@ import { z } from 'zod'
 import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
 import { board, designResultSchema, stageKey } from './challenges.ts'
 
-const phase = z.enum(['clarify', 'estimate', 'design', 'discuss'])
+const phase = z.enum(['clarify', 'estimate', 'model', 'design', 'discuss'])
 export type InterviewPhase = z.infer<typeof phase>
+
+/** An interview of version 1 has no model phase. */
+const byPhase = (value: z.ZodNumber) =>
+  z.strictObject({
+    clarify: value,
+    estimate: value,
+    model: value.optional(),
+    design: value,
+    discuss: value,
+  })
 
 const questionId = z.string().max(100)
 const { stage } = stageKey
@@ -14,15 +24,19 @@ const record = createTitledObjectSchema('InterviewRecord', {
   /** Identifies the interview within its challenge. */
   startedAt: z.iso.datetime(),
   at: z.iso.datetime(),
+  /** Decides which phases and questions the interview has. The default is 1. */
+  version: z.int().min(1).optional(),
   isTimed: z.boolean(),
   isFinished: z.boolean(),
   phase,
   /** How many questions or stages of each phase the user has seen. */
-  reached: z.record(phase, z.int().min(0)),
-  elapsedMs: z.record(phase, z.number().min(0)),
+  reached: byPhase(z.int().min(0)),
+  elapsedMs: byPhase(z.number().min(0)),
   /** The attempts at each question. Free text is a single attempt. */
   answers: z.record(questionId, z.array(z.string().max(10_000)).max(1_000).readonly()),
   board,
+  /** The kinds of risk that the interviewer asks about, chosen when the design phase ends. */
+  risks: z.array(questionId).max(20).optional(),
   /** The stage of each hint that the user asked for. */
   hints: z.array(stage),
   /** The stages whose reference design the user copied. */

@@ -41,6 +41,9 @@ test('3ea13a43: opens a board, its pass, and an interview without changing them'
   expect(records).toMatchObject(samples.parseLines('interviews.jsonl'))
   expect(summarizeInterview(parseInterview(challenge, markdown), spec, records[0]!)).toMatchObject({
     notAsked: [{ id: 'durability' }],
+    unhelpful: [{ text: 'Which hash function should make the codes?' }],
+    totals: { estimate: { done: 1, count: 3 } },
+    models: [],
     stages: [{ submissions: 1 }],
     followUps: [{ isCorrect: false }, { answer: 'A counter' }],
   })

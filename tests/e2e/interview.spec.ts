@@ -21,7 +21,7 @@ test('an interview survives a restart and its clock, and reports mistakes', asyn
     await click('Rehearse an interview', 'link')
     await click('Start the interview')
     await click('How often are links')
-    await click('SQL or NoSQL')
+    await click('QR code')
     await expect(page.getByRole('list', { name: 'Your notes' })).toContainText('100 million links')
     await expectAccessible()
     await click('Stop asking')
@@ -31,6 +31,30 @@ test('an interview survives a restart and its clock, and reports mistakes', asyn
       await click('Continue')
     }
     await click('Skip the question')
+    for (const [name, value] of [
+      ['Ratio of the peak', '50'],
+      ['Your estimate', '200k'],
+    ] as const) {
+      await expect(page.getByRole('textbox', { name })).toBeFocused()
+      await page.keyboard.type(`${value}\n`)
+    }
+    await expect(page.getByText('Size the system for the peak')).toBeHidden()
+    await click('Continue')
+  })
+
+  await test.step('the user proposes an API and tables before seeing those of the kit', async () => {
+    for (const text of ['POST /links', 'urls(id, target)']) {
+      await expect(page.getByText('shorten({ key, url })')).toBeHidden()
+      await page.getByRole('textbox').fill(text)
+      await click('Continue')
+    }
+    await expect(page.locator('.interview-answers')).toHaveText([
+      /POST \/links.*shorten\(/,
+      /urls\(id, target\).*links\(code/,
+    ])
+    await expect(page.getByText('clicks({ code })')).toBeHidden()
+    await expectAccessible()
+    await click('Continue')
   })
 
   await test.step('the naive board fails, and the user moves on', async () => {
@@ -57,6 +81,10 @@ test('an interview survives a restart and its clock, and reports mistakes', asyn
     await expect(region('Architecture')).toContainText('Hash of the key')
     await click('Move on')
     await click('follow-up questions', 'menuitem')
+    for (const risk of ['has no standby', 'Every machine is in zone']) {
+      await expect(page.locator('.interview-context')).toContainText(risk)
+      await click('Continue')
+    }
     await click('About 3 s')
     await click('Continue')
     await page.getByRole('textbox').fill('A **counter**')
@@ -66,11 +94,14 @@ test('an interview survives a restart and its clock, and reports mistakes', asyn
 
   await test.step('the debrief links the mistakes, and a new interview starts over', async () => {
     await expect(region('Clarify')).toContainText('Not asked: Can a link change')
-    await expect(region('Estimate')).toContainText(/1 of 3.*0\.25 TB.*Skipped/)
+    await expect(region('Estimate')).toContainText(/2 of 4.*0\.25 TB.*Skipped.*you assumed 50, but/)
     await expect(region('Design')).toContainText(/1 submission · 1 hint · P99 latency \d+ ms.*\$50/)
     const link = region('Design').getByRole('link').first()
     await expect(link).toHaveAttribute('href', '#idempotency')
     await expect(region('Final board')).toContainText('from the reference design of stage 1')
+    await expect(page.getByRole('list', { name: 'Remaining risks' })).toContainText('no standby')
+    await page.getByText('Reference design of stage 2').click()
+    await expect(region('Reference design of stage 2')).toBeVisible()
     await expect(region('Discuss')).toContainText(/A \*\*counter\*\*.*Model answer.*base 62/)
     await expectAccessible()
     await click('Rehearse again', 'link')

@@ -68,7 +68,7 @@ test('the debrief counts first attempts, and omits what the user has not seen', 
     ...addSubmission(addSubmission(start(1), result!), result!),
     reached: { clarify: 1, estimate: 3, design: 1, discuss: 2 },
     answers: {
-      clarify: ['traffic', 'hash', 'clicks', 'retries'],
+      clarify: ['traffic', 'qr-code', 'clicks', 'retries'],
       reads: ['3.9k'],
       storage: ['3 GB'],
       staleness: ['about-3-s', 'about-4-s'],
@@ -77,7 +77,7 @@ test('the debrief counts first attempts, and omits what the user has not seen', 
   })
   expect(summary).toMatchObject({
     notAsked: [{ id: 'durability' }, { id: 'takedown' }],
-    unhelpful: [{ id: 'hash' }],
+    unhelpful: [{ id: 'qr-code' }],
     estimates: [{ isCorrect: true }, { isCorrect: false }, { isCorrect: undefined }],
     stages: [
       { submissions: 2, failures: [{ numbers: [1, 2], review: 'estimation/count-the-servers' }] },

@@ -1,18 +1,35 @@
 /** Verifies the interview of every challenge. Parsing also evaluates each calculation. */
+
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
+import { gradeQuestion } from '../../app/content/guide/grade-question.ts'
 import { findGuideHeading } from '../../app/content/guide/parse-guide.ts'
+import type { InterviewRecord } from '../../app/contract/interviews.ts'
+import { getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
+import {
+  advance,
+  createRecord,
+  getAgenda,
+  totalMinutes,
+} from '../../app/progress/interview/interview-progress.ts'
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
+import { chooseRisks, riskQuestions } from '../../app/progress/interview/risk-questions.ts'
+import { getAssumptionKey, selectQuestions } from '../../app/progress/interview/select-questions.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
+import { readContentIdTable } from '../../scripts/released-content-ids.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 
 const patterns = path.join(import.meta.dirname, '../../patterns')
 const guides = readGuides(patterns)
-const files = readChallenges(patterns).map(({ id, library }) => ({
-  id,
-  markdown: library[getInterviewPath(id)] ?? '',
-}))
+const files = readChallenges(patterns).map((challenge) => {
+  const { id, library } = challenge
+  const markdown = library[getInterviewPath(id)] ?? ''
+  const record = createRecord(getStartingBoard(challenge), '2026-01-01T00:00:00.000Z', true)
+  const select = (changes: Partial<InterviewRecord> = {}) =>
+    selectQuestions(parseInterview(id, markdown), { ...record, ...changes })
+  return { id, markdown, record, select }
+})
 
 function canReview(review: string): boolean {
   const [id, section] = review.split('/')
@@ -21,11 +38,14 @@ function canReview(review: string): boolean {
 }
 
 test.each(files)('the interview of $id is complete, and its links exist', ({ id, markdown }) => {
-  const { clarify, reasons, estimate, discuss } = parseInterview(id, markdown)
-  const explanations = [...estimate, ...discuss].map(({ explanation }) => explanation)
+  const { clarify, reasons, estimate, model, discuss } = parseInterview(id, markdown)
+  const explanations = [...estimate, ...model, ...discuss, ...riskQuestions].map(
+    ({ explanation }) => explanation,
+  )
   const reviews = [...Object.values(reasons), ...explanations].map(({ review }) => review)
   expect(reviews.filter((review) => !canReview(review))).toEqual([])
   expect(clarify.items.length - clarify.count).toBeGreaterThanOrEqual(3)
+  expect(model).toHaveLength(2)
   // A calculation shows its conversion to seconds.
   const answers = estimate.map(
     ({ graded }) =>
@@ -35,7 +55,75 @@ test.each(files)('the interview of $id is complete, and its links exist', ({ id,
   expect(discuss.some(({ graded }) => graded === null)).toBe(true)
 })
 
+test.each(files)(
+  'an interview of $id without a version has only released questions',
+  ({ id, select }) => {
+    const { clarify, estimate, discuss } = select({ version: undefined })
+    const keys = [
+      ...clarify.items.map((item) => `clarify/${item.id}`),
+      ...[...estimate, ...discuss].map((question) => question.id),
+    ]
+    const { released } = readContentIdTable(patterns)
+    expect(keys.filter((key) => !released.includes(`interview/${id}/${key}`))).toEqual([])
+    expect([clarify.items.length, estimate.length, discuss.length]).toEqual([9, 3, 4])
+  },
+)
+
+test('only a new interview has the model phase, and both agendas fill the clock', () => {
+  const record = { ...files[0]!.record, phase: 'estimate' } as const
+  expect(advance(record, true)).toMatchObject({ phase: 'model', reached: { model: 1 } })
+  expect(advance({ ...record, version: undefined }, true).phase).toBe('design')
+  for (const version of [1, 2])
+    expect(getAgenda(version).reduce((sum, { minutes }) => sum + minutes, 0)).toBe(totalMinutes)
+})
+
+test('no word or length reveals which clarifying questions matter', () => {
+  const items = files.flatMap(({ select }) => select().clarify.items)
+  const rules = [
+    /should|have to|\bI\b/i,
+    ...items
+      .flatMap(({ text }) => text.match(/\w+/g)!)
+      .map((word) => new RegExp(`\\b${word}\\b`, 'i')),
+    ...items.map(({ text }) => new RegExp(`.{${text.length}}`)),
+  ]
+  for (const rule of rules) {
+    const right = items.filter(({ text, isCorrect }) => rule.test(text) === isCorrect).length
+    expect(Math.max(right, items.length - right) / items.length, rule.source).toBeLessThan(0.7)
+  }
+})
+
+test.each(files)('one estimate of $id is graded by the learner’s assumption', ({ select }) => {
+  const questions = select().estimate.filter(({ assumption }) => assumption)
+  expect(questions).toHaveLength(1)
+  const { id, assumption, graded: typical } = questions[0]!
+  const answers = { [getAssumptionKey(id)]: [String(assumption!.typical * 10)] }
+  const graded = select({ answers }).estimate.find((question) => question.id === id)!.graded!
+  expect(gradeQuestion(graded, [graded.items[0]!.feedback]).isExact).toBe(true)
+  expect(gradeQuestion(graded, [typical!.items[0]!.text]).isMissed).toBe(true)
+})
+
+test('the two most harmful risks of a board come before the other follow-up questions', () => {
+  const risks = chooseRisks([
+    { kind: 'zone' },
+    { kind: 'scan' },
+    { kind: 'scan' },
+    { kind: 'standby' },
+  ])
+  const { select } = files[0]!
+  expect(select({ risks }).discuss).toMatchObject([
+    { id: 'risk-standby' },
+    { id: 'risk-scan' },
+    ...select().discuss,
+  ])
+  // Answers are stored under these IDs.
+  expect(riskQuestions.map(({ id }) => id).join(' ')).toBe(
+    'risk-standby risk-duplicate risk-shards risk-scan risk-zone risk-cache',
+  )
+})
+
 test.each([
+  ['× {assumed}', '× 3', 'needs "× {assumed}"'],
+  ['{#schema}', '{#tables}', 'Model needs'],
   ['## Discuss', '## Questions', 'Estimate and Discuss'],
   ['- {#takedown}', '- {#take-down}', '{#takedown} needs an explanation'],
   ['{review=clocks-and-ids}', '', '{#codes} needs an explanation'],

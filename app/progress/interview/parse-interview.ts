@@ -9,6 +9,18 @@ export interface Explanation {
   readonly review: string
 }
 
+/** A factor of an estimate that the learner chooses. */
+export interface Assumption {
+  readonly label: string
+  readonly unit: string
+  readonly typical: number
+  /** The usual range. The learner can also choose a value outside it. */
+  readonly min: number
+  readonly max: number
+  /** The calculation of the answer, with `{assumed}` in place of the factor. */
+  readonly calculation: string
+}
+
 export interface InterviewQuestion {
   readonly id: string
   /** The facts that lead to the question, in Markdown. */
@@ -17,29 +29,39 @@ export interface InterviewQuestion {
   /** Null if the answer is free text. The explanation is then a model answer. */
   readonly graded: Question | null
   readonly explanation: Explanation
+  readonly assumption?: Assumption
 }
 
+/** The questions of all versions. `selectQuestions` returns those of one interview. */
 export interface Interview {
   readonly opening: string
   readonly clarify: ChoiceQuestion
   /** Why each useful clarifying question matters, by its ID. */
   readonly reasons: Readonly<Record<string, Explanation>>
   readonly estimate: readonly InterviewQuestion[]
+  readonly model: readonly InterviewQuestion[]
   readonly discuss: readonly InterviewQuestion[]
+  /** The versions that have a question or a clarifying option, if not all of them do. */
+  readonly versions: ReadonlyMap<string, { readonly since: number; readonly until: number }>
 }
 
 export const getInterviewPath = (challenge: string): string => `${challenge}/interview.md`
 
-const outline = /^# (.+)\s+## Clarify\n([\s\S]+)\n## Estimate\n([\s\S]+)\n## Discuss\n([\s\S]+)$/
+const outline =
+  /^# ([^\n]+)\s+## Clarify\n(.+)\n## Estimate\n(.+?)(?:\n## Model\n(.+))?\n## Discuss\n(.+)$/s
+const versionMarkers =
+  /(\{#([\w-]+)\})(?= \{(?:since|until)=)(?: \{since=(\d+)\})?(?: \{until=(\d+)\})?/g
+const assumptionMarker =
+  /^> \{assume="(.+)" typical="(([\d.]+) ?(.*))" min=([\d.]+) max=([\d.]+)\}\n/m
 
 /** Interviews ship with the app, so an invalid one throws an error that lists its problems. */
 export function parseInterview(challenge: string, markdown: string): Interview {
   const problems: string[] = []
   const createError = (...more: string[]): Error =>
     new Error([`${getInterviewPath(challenge)} is not valid:`, ...problems, ...more].join('\n'))
-  const [, opening, ...sections] = outline.exec(markdown) ?? []
-  const [first = [], ...others] = sections.map(splitAtQuotes)
-  if (opening === undefined || first.length !== 1 || others.some(({ length }) => length === 0))
+  const [, opening, ...sections] = outline.exec(markdown.replace(versionMarkers, '$1')) ?? []
+  const [first = [], ...others] = sections.map((section = '') => splitAtQuotes(section))
+  if (opening === undefined || first.length !== 1 || !others[0]?.length || !others[2]?.length)
     throw createError('Write a title, one question in Clarify, and others in Estimate and Discuss.')
   const clarify = readGraded(first[0]!.quote, problems)
   if (clarify?.kind !== 'ask') throw createError('Clarify needs a valid question with {ask}.')
@@ -53,17 +75,40 @@ export function parseInterview(challenge: string, markdown: string): Interview {
     })
   if (reasons.length !== clarify.count)
     problems.push(`Mark exactly ${clarify.count} clarifying questions as {correct}.`)
-  const [estimate = [], discuss = []] = others.map((parts) =>
+  const [estimate = [], model = [], discuss = []] = others.map((parts) =>
     parts.map((part) => readQuestion(part, problems)),
   )
   for (const { id, graded } of estimate)
     if (graded?.kind !== 'estimate') problems.push(`{#${id}} must be an estimate with {within}.`)
   for (const { id, graded } of discuss)
     if (graded && graded.kind !== 'choice') problems.push(`{#${id}} must be a choice or free text.`)
-  const ids = [clarify, ...estimate, ...discuss].map(({ id }) => id)
+  if (model.length > 0 && model.map(({ id }) => id).join() !== 'api,schema')
+    problems.push('Model needs the questions {#api} and {#schema}, in that order.')
+  const ids = [clarify, ...estimate, ...model, ...discuss].map(({ id }) => id)
   problems.push(...validateMarkerIds(ids, 'question'))
   if (problems.length > 0) throw createError()
-  return { opening, clarify, reasons: Object.fromEntries(reasons), estimate, discuss }
+  const versions = readVersions(markdown)
+  return {
+    opening,
+    clarify,
+    reasons: Object.fromEntries(reasons),
+    estimate,
+    model,
+    discuss,
+    versions,
+  }
+}
+
+/** An option can have the same ID as a question, so its key is `clarify/ID`. */
+function readVersions(markdown: string): Interview['versions'] {
+  const clarifyEnd = markdown.indexOf('\n## Estimate')
+  return new Map(
+    [...markdown.matchAll(versionMarkers)].map((match) => {
+      const [, , id = '', since = 1, until = Infinity] = match
+      const key = match.index < clarifyEnd ? `clarify/${id}` : id
+      return [key, { since: Number(since), until: Number(until) }]
+    }),
+  )
 }
 
 interface QuotedPart {
@@ -87,9 +132,17 @@ function readQuestion({ quote, after }: QuotedPart, problems: string[]): Intervi
   const line = quote.replace(/^>/gm, '').replace(/\s+/g, ' ')
   const [, context = '', text = '', id = ''] = /^(.*?)\*\*([^*]+)\*\* \{#(.+?)\}/.exec(line) ?? []
   if (id === '') problems.push(`"${line.trim()}" needs a bold question that is followed by an ID.`)
-  const graded = /^> - /m.test(quote) ? readGraded(quote, problems) : null
+  const [marker = '', label, quantity, typical, unit = '', min, max] =
+    assumptionMarker.exec(quote) ?? []
+  const example = quantity ? quote.replace(marker, '').replace('{assumed}', quantity) : quote
+  const graded = /^> - /m.test(quote) ? readGraded(example, problems) : null
   const explanation = readExplanation(id, after, problems)
-  return { id, context: context.trim(), text, graded, explanation }
+  const question = { id, context: context.trim(), text, graded, explanation }
+  if (label === undefined) return question
+  const [, calculation = ''] = /- (.*× \{assumed\}.*)/.exec(quote) ?? []
+  if (calculation === '') problems.push(`The calculation of {#${id}} needs "× {assumed}".`)
+  const range = { typical: Number(typical), min: Number(min), max: Number(max) }
+  return { ...question, assumption: { label, unit, calculation, ...range } }
 }
 
 function readExplanation(id: string, text: string, problems: string[]): Explanation {

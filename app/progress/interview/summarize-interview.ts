@@ -6,6 +6,7 @@ import type { ChallengeSpec } from '../../design/challenge/challenge-types.ts'
 import { isSystematic } from '../../design/challenge/plan-runs.ts'
 import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { Interview } from './parse-interview.ts'
+import { selectQuestions } from './select-questions.ts'
 
 export type InterviewSummary = ReturnType<typeof summarizeInterview>
 
@@ -18,14 +19,15 @@ export function summarizeInterview(
   spec: ChallengeSpec,
   record: InterviewRecord,
 ) {
-  const { clarify, reasons } = interview
+  const questions = selectQuestions(interview, record)
+  const { clarify } = questions
   const asked = gradeQuestion(clarify, record.answers[clarify.id]).items
   const notAsked = clarify.items
     .filter(({ id, isCorrect }) => isCorrect && !asked.includes(id))
-    .map((item) => ({ ...item, explanation: reasons[item.id]! }))
+    .map((item) => ({ ...item, explanation: interview.reasons[item.id]! }))
   // A question that the user has not seen stays new for the next interview.
-  const listAnswers = (phase: 'estimate' | 'discuss') =>
-    interview[phase].slice(0, record.reached[phase]).map((question) => {
+  const listAnswers = (phase: 'estimate' | 'model' | 'discuss') =>
+    questions[phase].slice(0, record.reached[phase] ?? 0).map((question) => {
       // Only the first attempt counts, because its feedback gives the answer away.
       const attempts = record.answers[question.id]?.slice(0, 1) ?? []
       const grade = question.graded && gradeQuestion(question.graded, attempts)
@@ -40,13 +42,14 @@ export function summarizeInterview(
     notAsked,
     unhelpful: clarify.items.filter(({ id, isCorrect }) => !isCorrect && asked.includes(id)),
     estimates,
+    models: listAnswers('model'),
     stages,
     followUps: listAnswers('discuss'),
     totals: {
       clarify: { done: clarify.count - notAsked.length, count: clarify.count },
       estimate: {
         done: estimates.filter(({ isCorrect }) => isCorrect).length,
-        count: interview.estimate.length,
+        count: questions.estimate.length,
       },
       design: {
         done: stages.filter(({ final }) => final?.passed).length,

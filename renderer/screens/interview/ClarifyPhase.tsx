@@ -1,11 +1,12 @@
 import { gradeQuestion } from '../../../app/content/guide/grade-question.ts'
+import { selectQuestions } from '../../../app/progress/interview/select-questions.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { QuestionControl } from '../../panes/worksheet/QuestionControl.tsx'
 import { InterviewLayout, StepFooter } from './InterviewLayout.tsx'
 import { type InterviewProps, saveAttempts } from './interview-store.ts'
 
 export function ClarifyPhase({ material, record }: InterviewProps) {
-  const { clarify } = material.interview
+  const { clarify } = selectQuestions(material.interview, record)
   const { id, count } = clarify
   const attempts = record.answers[id] ?? []
   const { items, isComplete } = gradeQuestion(clarify, attempts)
@@ -15,7 +16,7 @@ export function ClarifyPhase({ material, record }: InterviewProps) {
     </StepFooter>
   )
   return (
-    <InterviewLayout material={material} phase="clarify" footer={footer}>
+    <InterviewLayout material={material} record={record} footer={footer}>
       <QuestionControl
         question={clarify}
         attempts={attempts}

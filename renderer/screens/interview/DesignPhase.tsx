@@ -1,7 +1,8 @@
 /** Shows the challenge's whiteboard with the interview's own board and results. */
+
 import { useEffect, useLayoutEffect, useMemo } from 'react'
 import type { DesignResult } from '../../../app/contract/challenges.ts'
-import { addSubmission, advance } from '../../../app/progress/interview/interview-progress.ts'
+import { addSubmission } from '../../../app/progress/interview/interview-progress.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
@@ -15,6 +16,7 @@ import {
 import { analyzeBoard } from '../whiteboard/model/design.ts'
 import { type StageState, toVerdict } from '../whiteboard/model/use-stage-state.ts'
 import { resetView } from '../whiteboard/model/view-store.ts'
+import { leaveStage } from './board-risks.ts'
 import { type InterviewProps, interviewStore, updateInterview } from './interview-store.ts'
 import { StageHelp } from './StageHelp.tsx'
 
@@ -58,7 +60,7 @@ function Stage({ material, record, stage }: InterviewProps & { stage: number }) 
       inToolbar
       weight="primary"
       autoFocus={document.activeElement?.closest('.design-panel') === null}
-      onClick={() => updateInterview((now) => advance(now, !title))}
+      onClick={() => leaveStage(material, !title)}
     >
       {title ? t('challenge.stageTitle', { stage: stage + 1, title }) : t('interview.toFollowUps')}
     </Button>

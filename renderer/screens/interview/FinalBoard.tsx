@@ -6,7 +6,11 @@ import { buildDesignGraph } from '../whiteboard/model/design-graph.ts'
 import type { InterviewProps } from './interview-store.ts'
 
 /** Draws the board as the user left it. */
-export function FinalBoard({ material, record: { board, reached, copied } }: InterviewProps) {
+export function FinalBoard({
+  material,
+  record: { board, reached, copied },
+  label,
+}: InterviewProps & { label?: string }) {
   const { kit } = material.boards
   // Typing an answer must not lay out the drawing again.
   const drawing = useMemo(() => {
@@ -17,7 +21,7 @@ export function FinalBoard({ material, record: { board, reached, copied } }: Int
   }, [kit, board, reached.design])
   const stage = copied.at(-1)
   return (
-    <section className="board" aria-label={t('interview.finalBoard')}>
+    <section className="board" aria-label={label ?? t('interview.finalBoard')}>
       {stage && <p className="board-first-steps">{t('interview.copiedBoard', { stage })}</p>}
       {drawing}
     </section>

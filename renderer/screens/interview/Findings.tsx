@@ -1,7 +1,9 @@
 /** The rows of the debrief. Each mistake links to the lab or the guide that teaches its subject. */
+
 import type { ReactNode } from 'react'
 import { formatGuideUrlHash } from '../../../app/content/guide/guide-url.ts'
 import { formatEstimate } from '../../../app/content/guide/units.ts'
+import { riskQuestions } from '../../../app/progress/interview/risk-questions.ts'
 import {
   clarifyingReview,
   type InterviewSummary,
@@ -16,6 +18,12 @@ import { VerdictIcon } from '../../panes/worksheet/control-parts.tsx'
 import { formatLatency } from '../whiteboard/drawing/Heading.tsx'
 import { BriefText } from '../whiteboard/panel/BriefText.tsx'
 import { formatValues } from '../whiteboard/panel/RequirementList.tsx'
+import { AnswerComparison, ModelAnswer } from './AnswerComparison.tsx'
+import { AssumedValue } from './AssumptionForm.tsx'
+import { describeRisk, listBoardRisks } from './board-risks.ts'
+import type { InterviewProps } from './interview-store.ts'
+import { KitComparison } from './ModelComparison.tsx'
+import { StageReference } from './StageReference.tsx'
 
 const joinFacts = (...facts: (string | false | undefined)[]): string =>
   facts.filter(Boolean).join(' · ')
@@ -77,7 +85,9 @@ export function ClarifyFindings({ notAsked, unhelpful }: InterviewSummary) {
           title={t('interview.unhelpful', { count: unhelpful.length })}
           review={clarifyingReview}
         >
-          <BriefText markdown={unhelpful.map(({ text }) => text).join(' ')} />
+          <BriefText
+            markdown={unhelpful.map(({ text, feedback }) => `${text} “${feedback}”`).join('\n\n')}
+          />
         </Finding>
       )}
     </>
@@ -85,7 +95,8 @@ export function ClarifyFindings({ notAsked, unhelpful }: InterviewSummary) {
 }
 
 export function EstimateFindings({ estimates }: InterviewSummary) {
-  return estimates.map(({ id, graded, grade, isCorrect, explanation }) => {
+  return estimates.map((question) => {
+    const { id, graded, grade, isCorrect, explanation } = question
     if (graded?.kind !== 'estimate') return null
     const { text, feedback } = graded.items.find((item) => item.isCorrect)!
     const own =
@@ -100,13 +111,47 @@ export function EstimateFindings({ estimates }: InterviewSummary) {
         review={explanation.review}
       >
         <p>{joinFacts(own, !isCorrect && t('interview.calculation', { text: feedback }))}</p>
-        {!isCorrect && <BriefText markdown={grade?.last?.item.feedback ?? explanation.markdown} />}
+        <AssumedValue question={question} />
+        {grade?.last && <BriefText markdown={grade.last.item.feedback} />}
+        <BriefText markdown={explanation.markdown} />
       </Finding>
     )
   })
 }
 
-export function DesignFindings({ stages }: InterviewSummary) {
+export function ModelFindings({ models, material, record }: InterviewSummary & InterviewProps) {
+  return models.map(({ id, text, explanation }) => (
+    <Finding key={id} title={text} review={explanation.review}>
+      <BriefText markdown={explanation.markdown} />
+      <KitComparison question={id} {...{ material, record }} />
+    </Finding>
+  ))
+}
+
+export function RiskFindings(props: InterviewProps) {
+  const risks = listBoardRisks(props)
+  if (risks.length === 0) return <li>{t('interview.noRisks')}</li>
+  return riskQuestions.map(({ kind, explanation }) => {
+    const texts = risks.filter((risk) => risk.kind === kind).map(({ text }) => text)
+    if (texts.length === 0) return null
+    return (
+      <Finding
+        key={kind}
+        title={t(`interviewRisks.${kind}`)}
+        isCorrect={false}
+        review={explanation.review}
+      >
+        {texts.map((text) => (
+          <p key={text}>
+            <CodeText text={text} />
+          </p>
+        ))}
+      </Finding>
+    )
+  })
+}
+
+export function DesignFindings({ stages, material, record }: InterviewSummary & InterviewProps) {
   return stages.map((summary) => {
     const { stage, title, budget, submissions, hints, isCopied, final, failures } = summary
     const { passed, complete, bill, latency, error } = final ?? {}
@@ -145,33 +190,24 @@ export function DesignFindings({ stages }: InterviewSummary) {
             </Finding>
           ))}
         </ul>
+        <StageReference {...{ material, record, stage }} />
       </Finding>
     )
   })
 }
 
-export function DiscussFindings({ followUps }: InterviewSummary) {
-  return followUps.map(({ id, context, text, graded, answer, isCorrect, explanation }) => (
+export function DiscussFindings(props: InterviewSummary & InterviewProps) {
+  return props.followUps.map((question) => (
     <Finding
-      key={id}
-      title={text}
-      context={context}
-      isCorrect={isCorrect}
-      review={explanation.review}
+      key={question.id}
+      title={question.text}
+      context={describeRisk(props, question.id) ?? question.context}
+      isCorrect={question.isCorrect}
+      review={question.explanation.review}
     >
-      <div className="interview-answers">
-        {answer.trim() && (
-          <div>
-            <small>{t('interview.yourAnswer')}</small>
-            <p data-own>{answer}</p>
-          </div>
-        )}
-        <div data-model>
-          <small>{t('interview.modelAnswer')}</small>
-          {graded && <BriefText markdown={graded.items.find((item) => item.isCorrect)!.text} />}
-          <BriefText markdown={explanation.markdown} />
-        </div>
-      </div>
+      <AnswerComparison answer={question.answer}>
+        <ModelAnswer question={question} />
+      </AnswerComparison>
     </Finding>
   ))
 }

@@ -1,16 +1,19 @@
 import { useEffect } from 'react'
-import {
-  phases,
-  plannedMinutes,
-  sumPhases,
-} from '../../../app/progress/interview/interview-progress.ts'
+import { getAgenda, sumPhases } from '../../../app/progress/interview/interview-progress.ts'
 import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { summarizeInterview } from '../../../app/progress/interview/summarize-interview.ts'
 import { useScrollMemory } from '../../base/controls/use-scroll-memory.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { formatLabUrlHash } from '../../base/store/url-state.ts'
 import { FinalBoard } from './FinalBoard.tsx'
-import { ClarifyFindings, DesignFindings, DiscussFindings, EstimateFindings } from './Findings.tsx'
+import {
+  ClarifyFindings,
+  DesignFindings,
+  DiscussFindings,
+  EstimateFindings,
+  ModelFindings,
+  RiskFindings,
+} from './Findings.tsx'
 import { formatClock } from './format-clock.ts'
 import type { InterviewProps } from './interview-store.ts'
 import './interview-debrief.css'
@@ -18,6 +21,7 @@ import './interview-debrief.css'
 const findings = {
   clarify: ClarifyFindings,
   estimate: EstimateFindings,
+  model: ModelFindings,
   design: DesignFindings,
   discuss: DiscussFindings,
 }
@@ -26,9 +30,11 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
   const { interview, challenge, contents } = material
   const { elapsedMs, reached, startedAt } = record
   const summary = summarizeInterview(interview, challenge.spec, record)
-  const longest = Math.max(
-    ...phases.flatMap((phase) => [plannedMinutes[phase], elapsedMs[phase] / 60_000]),
-  )
+  const agenda = getAgenda(record.version).map((item) => ({
+    ...item,
+    usedMs: elapsedMs[item.phase] ?? 0,
+  }))
+  const longest = Math.max(...agenda.flatMap(({ minutes, usedMs }) => [minutes, usedMs / 60_000]))
   const toWidth = (minutes: number) => ({ width: `${(100 * minutes) / longest}%` })
   const report = useScrollMemory(startedAt)
   useEffect(() => {
@@ -46,17 +52,17 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
           })}
         </p>
         <ol className="interview-times">
-          {phases.map((phase) => (
+          {agenda.map(({ phase, minutes, usedMs }) => (
             <li key={phase}>
               <b>{t(`interviewPhases.${phase}`)}</b>
               <small>
                 {t('interview.timeOfPlan', {
-                  time: formatClock(elapsedMs[phase]),
-                  minutes: plannedMinutes[phase],
+                  time: formatClock(usedMs),
+                  minutes,
                 })}
               </small>
-              <span style={toWidth(elapsedMs[phase] / 60_000)} />
-              <span style={toWidth(plannedMinutes[phase])} data-planned />
+              <span style={toWidth(usedMs / 60_000)} />
+              <span style={toWidth(minutes)} data-planned />
             </li>
           ))}
         </ol>
@@ -75,22 +81,32 @@ export function InterviewDebrief({ material, record }: InterviewProps) {
         tabIndex={-1}
         data-chords="Space Home End"
       >
-        {phases.map((phase) => {
+        {agenda.map(({ phase }) => {
           const Findings = findings[phase]
           const total =
-            phase === 'discuss'
+            phase === 'discuss' || phase === 'model'
               ? t('interviewTotals.discuss')
               : t(`interviewTotals.${phase}`, summary.totals[phase])
           return (
             <section key={phase} aria-label={t(`interviewPhases.${phase}`)}>
               <header>
                 <h3>{t(`interviewPhases.${phase}`)}</h3>
-                <small>{reached[phase] > 0 ? total : t('interview.notReached')}</small>
+                <small>{reached[phase] ? total : t('interview.notReached')}</small>
               </header>
               <ul>
-                <Findings {...summary} />
+                <Findings {...summary} {...{ material, record }} />
               </ul>
-              {phase === 'design' && reached.design > 0 && <FinalBoard {...{ material, record }} />}
+              {phase === 'design' && reached.design > 0 && (
+                <>
+                  <FinalBoard {...{ material, record }} />
+                  <header>
+                    <h3>{t('interview.remainingRisks')}</h3>
+                  </header>
+                  <ul aria-label={t('interview.remainingRisks')}>
+                    <RiskFindings {...{ material, record }} />
+                  </ul>
+                </>
+              )}
             </section>
           )
         })}

@@ -1,10 +1,10 @@
 /** The parts that the pages of an interview share. */
 import { type ReactNode, useEffect, useRef } from 'react'
-import type { InterviewPhase } from '../../../app/contract/interviews.ts'
+import type { InterviewRecord } from '../../../app/contract/interviews.ts'
 import {
   advance,
-  phases,
-  plannedMinutes,
+  getAgenda,
+  interviewVersion,
 } from '../../../app/progress/interview/interview-progress.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
@@ -14,12 +14,14 @@ import { type InterviewMaterial, updateInterview } from './interview-store.ts'
 /** Shows the task and the agenda beside a page. */
 export function InterviewLayout(props: {
   material: InterviewMaterial
-  phase?: InterviewPhase
+  record?: InterviewRecord
   footer?: ReactNode
   children: ReactNode
 }) {
-  const { material, phase: current, footer, children } = props
-  const position = current ? phases.indexOf(current) : -1
+  const { material, record, footer, children } = props
+  const current = record?.phase
+  const agenda = getAgenda(record ? record.version : interviewVersion)
+  const position = agenda.findIndex(({ phase }) => phase === current)
   const sheet = useRef<HTMLDivElement>(null)
   useEffect(() => {
     const find = (selector: string) => sheet.current?.querySelector<HTMLElement>(selector)
@@ -32,13 +34,13 @@ export function InterviewLayout(props: {
         <small>{t('interview.interviewerSays')}</small>
         <h2 lang="en">{material.interview.opening}</h2>
         <ol className="interview-agenda">
-          {phases.map((phase, index) => (
+          {agenda.map(({ phase, minutes }, index) => (
             <li key={phase} aria-current={phase === current ? 'step' : undefined}>
               <i data-done={index < position}>
                 {index < position ? <Icon name="check" size={13} /> : index + 1}
               </i>
               <b>{t(`interviewPhases.${phase}`)}</b>
-              <small>{t('interview.minutes', { minutes: plannedMinutes[phase] })}</small>
+              <small>{t('interview.minutes', { minutes })}</small>
               {(current ?? phase) === phase && <p>{t(`interviewHelp.${phase}`)}</p>}
             </li>
           ))}

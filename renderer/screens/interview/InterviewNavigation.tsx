@@ -2,8 +2,8 @@
 import { useEffect, useState } from 'react'
 import {
   finish,
-  plannedMinutes,
   sumPhases,
+  totalMinutes,
 } from '../../../app/progress/interview/interview-progress.ts'
 import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { Button } from '../../base/controls/Button.tsx'
@@ -44,7 +44,7 @@ export function InterviewStatus({ challenge }: { challenge: string }) {
   const [isEnding, setEnding] = useState(false)
   if (record === null || record.isFinished) return null
   const { phase, reached, isTimed } = record
-  const leftMs = sumPhases(plannedMinutes) * 60_000 - sumPhases(elapsedMs)
+  const leftMs = totalMinutes * 60_000 - sumPhases(elapsedMs)
   const isOver = isTimed && leftMs < 0
   const time = formatClock(Math.abs(leftMs))
   const end = () => {

@@ -17,6 +17,7 @@ import {
   saveElapsedTime,
   showInterview,
 } from './interview-store.ts'
+import { ModelComparison } from './ModelComparison.tsx'
 import { QuestionPhase } from './QuestionPhase.tsx'
 import './interview.css'
 
@@ -25,7 +26,7 @@ export function InterviewScreen({ address }: { address: InterviewAddress }) {
   return <Loader key={`${address.challenge}/${address.startedAt}`} {...address} />
 }
 
-function Loader({ challenge, startedAt }: InterviewAddress) {
+function Loader({ challenge, startedAt, question }: InterviewAddress) {
   const [material, setMaterial] = useState<InterviewMaterial | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
   useEffect(() => {
@@ -33,7 +34,11 @@ function Loader({ challenge, startedAt }: InterviewAddress) {
   }, [challenge])
   if (material === null) return <EmptyState>{problem ?? t('note.loading')}</EmptyState>
   const record = material.records.find((item) => item.startedAt === startedAt)
-  return record ? <Phase {...{ material, record }} /> : <InterviewStart material={material} />
+  return record ? (
+    <Phase {...{ material, record }} />
+  ) : (
+    <InterviewStart {...{ material, question }} />
+  )
 }
 
 function Phase({ material, record: saved }: InterviewProps) {
@@ -46,5 +51,7 @@ function Phase({ material, record: saved }: InterviewProps) {
   if (isFinished) return <InterviewDebrief {...props} />
   if (phase === 'clarify') return <ClarifyPhase {...props} />
   if (phase === 'design') return <DesignPhase {...props} />
+  if (phase === 'model' && (reached.model ?? 0) > material.interview.model.length)
+    return <ModelComparison {...props} />
   return <QuestionPhase key={phase + reached[phase]} phase={phase} {...props} />
 }

@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import {
   createRecord,
-  plannedMinutes,
   sumPhases,
+  totalMinutes,
 } from '../../../app/progress/interview/interview-progress.ts'
 import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { summarizeInterview } from '../../../app/progress/interview/summarize-interview.ts'
@@ -10,16 +10,27 @@ import { Button } from '../../base/controls/Button.tsx'
 import { ToggleSwitch } from '../../base/controls/Switch.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { BriefText } from '../whiteboard/panel/BriefText.tsx'
+import { ModelAnswer } from './AnswerComparison.tsx'
 import { formatClock } from './format-clock.ts'
 import { InterviewLayout } from './InterviewLayout.tsx'
 import type { InterviewMaterial } from './interview-store.ts'
 
 /** Starts an interview, and lists the earlier ones. */
-export function InterviewStart({ material }: { material: InterviewMaterial }) {
+export function InterviewStart({
+  material,
+  question,
+}: {
+  material: InterviewMaterial
+  question: string | undefined
+}) {
   const { interview, challenge, boards } = material
   const records = material.records.toSorted((a, b) => b.startedAt.localeCompare(a.startedAt))
   const [isTimed, setTimed] = useState(records[0]?.isTimed ?? true)
   const open = records.find(({ isFinished }) => !isFinished)
+  const found = [...interview.estimate, ...interview.model, ...interview.discuss].find(
+    ({ id }) => id === question,
+  )
   const start = async () => {
     const record = createRecord(boards.start, new Date().toISOString(), isTimed)
     await getRpcClient().saveInterview({ record })
@@ -27,12 +38,18 @@ export function InterviewStart({ material }: { material: InterviewMaterial }) {
   }
   return (
     <InterviewLayout material={material}>
+      {found && (
+        <section className="ws-question" tabIndex={-1} aria-label={t('interview.modelAnswer')}>
+          <BriefText markdown={`${found.context} **${found.text}**`} />
+          <ModelAnswer question={found} />
+        </section>
+      )}
       <div className="interview-start">
         <section>
           <h3>{t('interview.rehearse')}</h3>
           <p>{t('interview.about')}</p>
           <ToggleSwitch checked={isTimed} onChange={setTimed}>
-            {t('interview.useClock', { minutes: sumPhases(plannedMinutes) })}
+            {t('interview.useClock', { minutes: totalMinutes })}
           </ToggleSwitch>
           <small>{t('interview.clockHelp')}</small>
           <Button

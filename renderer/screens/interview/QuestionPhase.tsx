@@ -1,53 +1,73 @@
 import { gradeQuestion } from '../../../app/content/guide/grade-question.ts'
 import type { InterviewQuestion } from '../../../app/progress/interview/parse-interview.ts'
+import { selectQuestions } from '../../../app/progress/interview/select-questions.ts'
 import { CodeText } from '../../base/controls/CodeText.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { EstimateResult } from '../../panes/worksheet/EstimateControl.tsx'
 import { QuestionControl } from '../../panes/worksheet/QuestionControl.tsx'
 import { BriefText } from '../whiteboard/panel/BriefText.tsx'
+import { AssumedValue, AssumptionForm } from './AssumptionForm.tsx'
+import { describeRisk } from './board-risks.ts'
 import { EstimateScale } from './EstimateScale.tsx'
 import { FinalBoard } from './FinalBoard.tsx'
 import { InterviewLayout, StepFooter } from './InterviewLayout.tsx'
 import { type InterviewProps, saveAttempts } from './interview-store.ts'
 
-/** Asks for one estimate, or asks one follow-up question below the user's board. */
-export function QuestionPhase(props: InterviewProps & { phase: 'estimate' | 'discuss' }) {
+/** Asks for an estimate, the API, the tables, or the answer to a follow-up question. */
+export function QuestionPhase(props: InterviewProps & { phase: 'estimate' | 'model' | 'discuss' }) {
   const { material, record, phase } = props
-  const questions = material.interview[phase]
+  const questions = selectQuestions(material.interview, record)[phase]
   const count = questions.length
-  const index = Math.max(1, Math.min(record.reached[phase], count))
+  const index = Math.max(1, Math.min(record.reached[phase] ?? 0, count))
   const question = questions[index - 1]!
-  const { id, context, graded, explanation } = question
+  const { id, graded, assumption, assumed } = question
+  const context = describeRisk(props, id) ?? question.context
+  const needsAssumption = assumption !== undefined && assumed === undefined
   const attempts = record.answers[id] ?? []
   const grade = graded && gradeQuestion(graded, attempts)
-  const isOpen = grade !== null && attempts.length === 0
+  const isOpen = phase === 'model' ? !attempts[0]?.trim() : grade !== null && attempts.length === 0
+  // The model phase ends with a comparison, which follows its last question.
+  const isLast = index === count && phase !== 'model'
   const footer = (
-    <StepFooter isLast={index === count} skip={isOpen && t('interview.skipQuestion')}>
+    <StepFooter isLast={isLast} skip={isOpen && t('interview.skipQuestion')}>
       {t('interview.questionOf', { index, count })}
     </StepFooter>
   )
   return (
-    <InterviewLayout material={material} phase={phase} footer={footer}>
+    // The key moves the focus from the assumption to the estimate.
+    <InterviewLayout key={assumed} material={material} record={record} footer={footer}>
       {phase === 'discuss' && <FinalBoard material={material} record={record} />}
-      {questions.slice(0, index - 1).map(({ graded: earlier }) => {
-        if (earlier?.kind !== 'estimate') return null
-        const result = gradeQuestion(earlier, record.answers[earlier.id])
-        if (result.value === undefined) return null
-        return (
-          <EstimateResult key={earlier.id} question={earlier} grade={result}>
-            <EstimateScale question={earlier} value={result.value} />
-          </EstimateResult>
-        )
-      })}
+      <div className="interview-history">
+        {questions.slice(0, index - 1).map(({ id: earlierId, graded: earlier }) => {
+          const [text] = record.answers[earlierId] ?? []
+          if (phase === 'model' && text)
+            return (
+              <p key={earlierId} className="interview-earlier">
+                {text}
+              </p>
+            )
+          if (earlier?.kind !== 'estimate') return null
+          const result = gradeQuestion(earlier, record.answers[earlier.id])
+          if (result.value === undefined) return null
+          return <EstimateResult key={earlier.id} question={earlier} grade={result} isCollapsed />
+        })}
+      </div>
       {context && (
         <div className="interview-context">
           <small>{t('interview.interviewerSays')}</small>
           <BriefText
-            markdown={phase === 'estimate' && !isOpen ? `${context} ${question.text}` : context}
+            markdown={
+              phase === 'estimate' && (needsAssumption || !isOpen)
+                ? `${context} ${question.text}`
+                : context
+            }
           />
         </div>
       )}
-      {graded ? (
+      <AssumedValue question={question} />
+      {needsAssumption ? (
+        <AssumptionForm id={id} assumption={assumption} />
+      ) : graded ? (
         <QuestionControl
           question={graded}
           attempts={attempts}
@@ -58,16 +78,15 @@ export function QuestionPhase(props: InterviewProps & { phase: 'estimate' | 'dis
           )}
         </QuestionControl>
       ) : (
-        <FreeText question={question} text={attempts[0] ?? ''} />
-      )}
-      {phase === 'estimate' && (
-        <div role="status">{!isOpen && <BriefText markdown={explanation.markdown} />}</div>
+        <FreeText question={question} text={attempts[0] ?? ''} isModel={phase === 'model'} />
       )}
     </InterviewLayout>
   )
 }
 
-function FreeText({ question, text }: { question: InterviewQuestion; text: string }) {
+function FreeText(props: { question: InterviewQuestion; text: string; isModel: boolean }) {
+  const { question, text, isModel } = props
+  const example = t(question.id === 'api' ? 'interview.apiExample' : 'interview.schemaExample')
   return (
     <section className="ws-question">
       <h3 lang="en">
@@ -75,12 +94,14 @@ function FreeText({ question, text }: { question: InterviewQuestion; text: strin
       </h3>
       <textarea
         aria-label={question.text}
-        placeholder={t('board.answerHelp')}
+        placeholder={isModel ? example : t('board.answerHelp')}
+        data-code={isModel}
+        spellCheck={!isModel}
         maxLength={10_000}
         defaultValue={text}
         onChange={({ target }) => saveAttempts(question.id, [target.value])}
       />
-      <small>{t('interview.notGraded')}</small>
+      <small>{t(isModel ? 'interview.comparedNext' : 'interview.notGraded')}</small>
     </section>
   )
 }

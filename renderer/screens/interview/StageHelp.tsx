@@ -9,6 +9,7 @@ import { adaptHints } from '../whiteboard/model/describe-cause.ts'
 import { BriefText } from '../whiteboard/panel/BriefText.tsx'
 import { Fold } from '../whiteboard/panel/Fold.tsx'
 import { HintList } from '../whiteboard/panel/HintList.tsx'
+import { leaveStage } from './board-risks.ts'
 import { type InterviewProps, updateInterview } from './interview-store.ts'
 
 /** Offers the interviewer's earlier answers, the hints, and the ways to leave a stage. */
@@ -24,7 +25,7 @@ export function StageHelp({ material, record, stage }: InterviewProps & { stage:
     0,
     record.hints.filter((item) => item === stage).length,
   )
-  const moveOn = (isLast: boolean) => updateInterview((now) => advance(now, isLast))
+  const moveOn = (isLast: boolean) => leaveStage(material, isLast)
   const continueFromReference = () => {
     endGesture()
     editBoard(boards.references[stage - 1]!)

@@ -86,7 +86,7 @@ export function showInterview(shown: InterviewRecord): () => void {
     const isPaused = document.hidden || challengeStore.get().submission !== null
     if (!record || record.isFinished || isPaused || gapMs < 0 || gapMs > maxGapMs) return
     const { phase } = record
-    interviewStore.set({ elapsedMs: { ...elapsedMs, [phase]: elapsedMs[phase] + gapMs } })
+    interviewStore.set({ elapsedMs: { ...elapsedMs, [phase]: (elapsedMs[phase] ?? 0) + gapMs } })
     if (++ticks % ticksPerSave === 0) void saveElapsedTime()
   }, tickMs)
   return () => {

@@ -79,8 +79,11 @@ async function submit({ design, stage, isJudging, interview }: StageState): Prom
 export function StageScreen({ state }: { state: StageState }) {
   const { tab, showsReference, load, crash } = useStore(viewStore, (view) => view)
   const showsSdk = useStore(sdkReferenceStore, ({ request }) => request !== null)
-  const verdict = tab === 'result' ? state.verdict : null
-  const isDebrief = showsReference || verdict?.result.passed
+  const latest = tab === 'result' ? state.verdict : null
+  const isDone = showsReference || latest?.result.passed
+  // An interview shows the references only at its end, so the user's board stays after a pass.
+  const isDebrief = isDone && !state.interview
+  const verdict = isDone ? null : latest
   const preview = usePreview(verdict || isDebrief ? null : toPreviewRequest(state))
   const onSubmit = () => void submit(state)
   useCommandHandlers({
@@ -111,11 +114,7 @@ export function StageScreen({ state }: { state: StageState }) {
             <LiveBoard state={state} preview={preview} />
           )}
         </div>
-        {isDebrief ? (
-          <DebriefTray state={state} />
-        ) : (
-          <EditingTray state={state} onSubmit={onSubmit} />
-        )}
+        {isDone ? <DebriefTray state={state} /> : <EditingTray state={state} onSubmit={onSubmit} />}
         {showsSdk && <Reference />}
       </section>
     </div>

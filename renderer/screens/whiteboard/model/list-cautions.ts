@@ -3,16 +3,25 @@ import { listStageTrials } from '../../../../app/design/challenge/challenge-libr
 import { challengePlatform } from '../../../../app/design/challenge/platform.ts'
 import { getOwn, selectDeclaration } from '../../../../app/design/whiteboard/board-lookup.ts'
 import type { KitTable } from '../../../../app/design/whiteboard/kit-types.ts'
+import type { RiskKind } from '../../../../app/progress/interview/risk-questions.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { listIndexes } from './board-edits.ts'
 import type { BoardDesign, Design } from './design.ts'
 
-export function listCautions(design: Design, stage: number): string[] {
+export interface Risk {
+  readonly kind: RiskKind
+  readonly text: string
+}
+
+export const listCautions = (design: Design, stage: number): string[] =>
+  listRisks(design, stage).map(({ text }) => text)
+
+export function listRisks(design: Design, stage: number): Risk[] {
   const indexes = design.mode === 'board' ? listIndexCautions(design) : []
   return [...indexes, ...listOutageCautions(design, stage)]
 }
 
-function listIndexCautions(design: BoardDesign): string[] {
+function listIndexCautions(design: BoardDesign): Risk[] {
   return design.kit.tables.flatMap((table) => {
     const steps = design.routes
       .filter(({ store, step }) => store?.kind === 'database' && step.stage <= design.stage)
@@ -22,21 +31,25 @@ function listIndexCautions(design: BoardDesign): string[] {
   })
 }
 
-function listDuplicates({ board, stage }: BoardDesign, table: KitTable): string[] {
+function listDuplicates({ board, stage }: BoardDesign, table: KitTable): Risk[] {
   const { at, unique = [] } = board.tables[table.name]!
   const key = getOwn(board.shardKeys, at) ?? ''
   const isDivided = table.shardKeys.includes(key) && Object.hasOwn(table.columns, key)
-  return (table.duplicates ?? []).flatMap(({ columns, harm, stage: firstStage = 1 }) => {
-    if (stage < firstStage) return []
-    const values = { table: table.name, harm }
-    if (!unique.some((index) => index.every((column) => columns.includes(column))))
-      return t('board.cautionDuplicate', values)
-    return isDivided && !columns.includes(key) ? t('board.cautionShards', values) : []
-  })
+  return (table.duplicates ?? []).flatMap(
+    ({ columns, harm, stage: firstStage = 1 }): Risk | Risk[] => {
+      if (stage < firstStage) return []
+      const values = { table: table.name, harm }
+      if (!unique.some((index) => index.every((column) => columns.includes(column))))
+        return { kind: 'duplicate', text: t('board.cautionDuplicate', values) }
+      return isDivided && !columns.includes(key)
+        ? { kind: 'shards', text: t('board.cautionShards', values) }
+        : []
+    },
+  )
 }
 
 /** A query by equality needs an index that starts with one of the columns that it compares. */
-function listScans({ kit, board }: BoardDesign, table: KitTable, steps: string[]): string[] {
+function listScans({ kit, board }: BoardDesign, table: KitTable, steps: string[]): Risk[] {
   const { name, primaryKey = [] } = table
   const leading = [primaryKey[0], ...listIndexes(board, name).map(({ columns }) => columns[0])]
   const lookup = /from (\w+)\s+where (\w+) = \S+(?: and (\w+) = )?/g
@@ -47,13 +60,14 @@ function listScans({ kit, board }: BoardDesign, table: KitTable, steps: string[]
       if (from === name && !isIndexed) stepByColumn.set(columns[0]!, step)
     }
   }
-  return [...stepByColumn].map(([column, step]) =>
-    t('board.cautionScan', { table: name, column, step }),
-  )
+  return [...stepByColumn].map(([column, step]) => ({
+    kind: 'scan',
+    text: t('board.cautionScan', { table: name, column, step }),
+  }))
 }
 
 /** These apply from the first stage in which every machine crashes. */
-function listOutageCautions(design: Design, stage: number): string[] {
+function listOutageCautions(design: Design, stage: number): Risk[] {
   const { spec, system, machines } = design
   const faults = listStageTrials(spec, stage).flatMap((id) => spec.trials[id]!.faults ?? [])
   if (!faults.includes('each-machine')) return []
@@ -62,14 +76,14 @@ function listOutageCautions(design: Design, stage: number): string[] {
   )
   const values = { names: single.join(', '), count: single.length }
   const [zone, otherZone] = new Set(machines.flatMap(({ zones }) => zones))
-  const cautions: string[] = []
+  const cautions: Risk[] = []
   if (single.length > 0)
-    cautions.push(t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }))
+    cautions.push({ kind: 'standby', text: t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }) })
   for (const [name, { standby }] of Object.entries(system.caches ?? {})) {
     if (!standby && design.mode === 'board' && requiresCache(design, name))
-      cautions.push(t('board.cautionCacheStandby', { name }))
+      cautions.push({ kind: 'cache', text: t('board.cautionCacheStandby', { name }) })
   }
-  if (zone && !otherZone) cautions.push(t('board.cautionZone', { zone }))
+  if (zone && !otherZone) cautions.push({ kind: 'zone', text: t('board.cautionZone', { zone }) })
   return cautions
 }
 

@@ -114,7 +114,10 @@ function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
             </p>
           ),
       )}
-      {passed && verdict.design && <Cautions design={verdict.design} stage={stage} />}
+      {passed && state.interview && <p>{t('interview.referenceLater')}</p>}
+      {passed && !state.interview && verdict.design && (
+        <Cautions design={verdict.design} stage={stage} />
+      )}
       {!passed && !error && <Violations state={state} result={result} />}
       {[...(error ? [error] : []), ...(result.warnings ?? [])].map((problem) => (
         <p key={problem.message} className="caveat">
@@ -134,7 +137,7 @@ function Details({ state, verdict }: { state: StageState; verdict: Verdict }) {
         </p>
       )}
       <div className="design-folds">
-        {passed ? <DebriefFolds state={state} /> : !state.interview && <Hints state={state} />}
+        {!state.interview && (passed ? <DebriefFolds state={state} /> : <Hints state={state} />)}
         {passed && estimate && !state.interview && (
           <Fold title={t('challenge.estimate')}>
             <ReferenceComparison {...{ challenge, stage, estimate, result }} />

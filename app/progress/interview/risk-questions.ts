@@ -1,0 +1,87 @@
+/** The follow-up questions about the weaknesses of a board, which all interviews share. */
+import type { InterviewQuestion } from './parse-interview.ts'
+
+export type RiskKind = 'standby' | 'duplicate' | 'shards' | 'scan' | 'zone' | 'cache'
+
+const maxRiskQuestions = 2
+
+/** Returns the most harmful kinds among the risks of a board. */
+export const chooseRisks = (risks: readonly { readonly kind: RiskKind }[]): RiskKind[] =>
+  riskQuestions
+    .map(({ kind }) => kind)
+    .filter((kind) => risks.some((risk) => risk.kind === kind))
+    .slice(0, maxRiskQuestions)
+
+function createQuestion(
+  kind: RiskKind,
+  text: string,
+  review: string,
+  answer: string,
+): InterviewQuestion & { readonly kind: RiskKind } {
+  const explanation = { markdown: answer.replace(/^ +/gm, ''), review }
+  return { kind, id: `risk-${kind}`, context: '', text, graded: null, explanation }
+}
+
+/** The most harmful risk comes first. */
+export const riskQuestions = [
+  createQuestion(
+    'standby',
+    'A database without a standby loses its disk. What is lost, and what do you change?',
+    'replication',
+    `Every request that needs this database fails until I restore a backup, and the writes after
+    the last backup or archived log are lost. I add a synchronous standby in another zone, so
+    that each confirmed commit is on two machines. A failover must fence the old primary.
+
+    The cost is a second server and a round trip for each commit. I still keep backups, because
+    a standby also copies an accidental deletion.`,
+  ),
+  createQuestion(
+    'duplicate',
+    'Is it enough to check for an existing row before the insert?',
+    'idempotency',
+    `No. Under read committed isolation, two concurrent requests can both find no row and both
+    insert one, unless they first lock the same row. I add a unique index on the columns that
+    must not repeat, so that the database enforces the rule for every writer.
+
+    The code must then handle the conflict. A retry returns the stored result, whereas a
+    different request chooses another value or is rejected.`,
+  ),
+  createQuestion(
+    'shards',
+    'How do you keep a value unique across shards?',
+    'sharding',
+    `I make sure that equal values reach the same shard, either by sharding on that value or by
+    including the shard in each value that I generate. The index of that shard then decides.
+
+    Otherwise, I first claim the value in a table that is sharded by it. That costs a second
+    write, and a crash between the two writes leaves a claim that a retry must complete.`,
+  ),
+  createQuestion(
+    'scan',
+    'What happens when this table is 1,000 times as large, and how do you fix it in production?',
+    'indexing',
+    `A scan then reads 1,000 times as many rows, which also delays every other query on that
+    database. I confirm the scan with \`explain analyze\`. I then add an index that starts with
+    the columns that the query compares for equality, followed by its sort column.
+
+    In PostgreSQL, \`create index concurrently\` builds it without blocking writes. The index
+    takes storage and adds work to each insert.`,
+  ),
+  createQuestion(
+    'zone',
+    'What must change for this system to survive the loss of a zone?',
+    'redundancy',
+    `I run each service in at least two zones behind a load balancer with health checks, and I
+    replicate each database and broker across zones. The remaining zones must handle the peak,
+    possibly with an empty cache.
+
+    With two zones, each can therefore be at most half busy, and with three, two thirds. Calls
+    between zones also add latency and transfer fees.`,
+  ),
+  createQuestion('cache', 'What do users see while this cache is down, and how do you shorten that time?', 'redundancy',
+    `The requests that need it fail until a replacement is running, and that server starts empty.
+    I add a standby in another zone with automatic failover, which keeps most of the data.
+
+    Redis replicates asynchronously, so a failover can still lose the latest writes. I therefore
+    keep only data there that I can rebuild or that clients send again.`),
+]
