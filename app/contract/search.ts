@@ -14,6 +14,8 @@ export const searchMethods = {
       query: z.string().max(200),
       /** The open lab, whose hits rank first. */
       lab: labIdSchema.nullable(),
+      /** The open course, whose notes rank first. It is empty on the list of courses. */
+      course: z.string().max(200).optional(),
       /** The visible file. Its lines rank above identical lines elsewhere. */
       shown: z.strictObject({ variant: variantIdSchema, file: z.string().max(200) }).optional(),
     }),
@@ -22,6 +24,6 @@ export const searchMethods = {
       /** False while labs are still being indexed after startup. The caller should retry. */
       isWhole: z.boolean(),
     }),
-    says: 'Searches lessons, code, cards, glossary terms, and user content. An empty query refreshes the index.',
+    says: 'Searches lessons, courses, challenges, interviews, code, cards, glossary terms, and user content. An empty query refreshes the index.',
   },
 }

@@ -234,6 +234,11 @@ export class LabRepository {
     return this.#glossary.terms
   }
 
+  /** Returns an empty text if the file cannot be read. */
+  searchPhrases(): Promise<string> {
+    return readFile(path.join(this.#folder, 'search-phrases.md'), 'utf8').catch(() => '')
+  }
+
   /** Returns the Markdown page about what the simulation models. Rejects if it cannot be read. */
   simulationPage(): Promise<string> {
     return readFile(path.join(this.#folder, 'simulation.md'), 'utf8')

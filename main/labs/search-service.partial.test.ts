@@ -17,6 +17,8 @@ test('partial results start with the open lab, even if it is indexed last', asyn
   const repository = {
     listLabs: async () => ({ labs }),
     guides: [],
+    challenges: { list: () => [] },
+    searchPhrases: async () => '',
     courseChapters: [],
     glossary: async () => [],
     getCachedDescription: () => undefined,

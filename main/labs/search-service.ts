@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto'
 import { setImmediate, setTimeout } from 'node:timers/promises'
 import { createCourseSearchDocuments } from '../../app/content/search/course-documents.ts'
-import { createGuideSearchDocuments } from '../../app/content/search/guide-documents.ts'
+import {
+  createGuideSearchDocuments,
+  createGuideSummaryDocument,
+} from '../../app/content/search/guide-documents.ts'
 import {
   createCardSearchDocument,
   createLabSearchDocuments,
@@ -10,12 +13,21 @@ import {
   type SearchHitLocation,
 } from '../../app/content/search/lab-documents.ts'
 import { searchContent } from '../../app/content/search/search-content.ts'
-import { type SearchDocument, SearchIndex } from '../../app/content/search/search-index.ts'
+import {
+  groupHitsByKind,
+  type SearchDocument,
+  SearchIndex,
+} from '../../app/content/search/search-index.ts'
+import { type Subject, SubjectIndex } from '../../app/content/search/subject-index.ts'
 import { TermIndex } from '../../app/content/search/term-index.ts'
 import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
 import type { GlossaryTerm } from '../../app/model/lab/glossary.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
+import {
+  createChallengeSearchDocuments,
+  createChallengeSummaryDocument,
+} from './challenge-documents.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabRepository } from './lab-repository.ts'
 
@@ -44,6 +56,7 @@ export class SearchService {
   readonly #user: UserState
   readonly #index = new SearchIndex<SearchHitLocation>()
   #terms = new TermIndex([], [])
+  #subjects = new SubjectIndex([], '')
   #glossary: readonly GlossaryTerm[] = []
   #labs: readonly LoadedLab[] = []
   /** The answered questions of each lab, which are read at most once per search. */
@@ -83,7 +96,7 @@ export class SearchService {
     return this.#initialIndexing
   }
 
-  async find({ query, lab, shown }: ApiParams<'find'>): Promise<ApiResult<'find'>> {
+  async find({ query, lab, course, shown }: ApiParams<'find'>): Promise<ApiResult<'find'>> {
     const isFirst = this.#initialIndexing === null
     const labs = this.prepare()
     if (query.trim() === '') {
@@ -103,11 +116,14 @@ export class SearchService {
       if (place.kind !== 'code' || place.variant !== shown?.variant) return 1
       return place.file === shown.file ? 9 : 3
     }
-    const hits = searchContent({ terms: this.#terms, texts: this.#index }, query, {
+    const indexes = { terms: this.#terms, subjects: this.#subjects, texts: this.#index }
+    const found = searchContent(indexes, query, {
       openLab: lab,
       getBoost,
+      isPreferred: (place) => place.kind === 'course' && place.course === course,
       isVisible: (place) => this.#isVisible(place),
     })
+    const hits = course === undefined ? found : groupHitsByKind(found, query, 'course')
     // A query that looks like a typo may match a lab that has not been indexed yet.
     const isWhole = this.#isComplete
     return { hits: hits.filter(({ suggestion }) => isWhole || suggestion === undefined), isWhole }
@@ -127,11 +143,10 @@ export class SearchService {
     this.#isIndexing = true
     try {
       const { labs } = await this.#catalogue.listLabs()
+      const phrases = await this.#catalogue.searchPhrases()
       this.#indexTerms(await this.#catalogue.glossary(), labs)
       // Terms and titles are indexed first so that they are searchable immediately.
-      if (!this.#isComplete)
-        for (const { id, note } of labs)
-          this.#index.setDocuments(`lab ${id}`, [createLabSummaryDocument(id, note)])
+      if (!this.#isComplete) this.#indexSubjects(labs, phrases)
       for (const guide of this.#catalogue.guides)
         await this.#updateIndex(`guide ${guide.id}`, guide.markdown, () => [
           ...createGuideSearchDocuments(guide.lab, guide),
@@ -142,11 +157,30 @@ export class SearchService {
         await this.#updateIndex(chapter.file, chapter.text, () =>
           createCourseSearchDocuments(chapter.course, chapter),
         )
+      for (const challenge of this.#catalogue.challenges.list())
+        await this.#updateIndex(`challenge ${challenge.id}`, challenge.id, () =>
+          createChallengeSearchDocuments(challenge),
+        )
       await this.#removeStale('lab ', new Set(labs.map(({ id }) => id)))
       this.#isComplete = true
     } finally {
       this.#isIndexing = false
     }
+  }
+
+  #indexSubjects(labs: readonly LoadedLab[], phrases: string): void {
+    const subjects: Subject[] = []
+    const add = (kind: string, id: string, summary: Documents[number]): void => {
+      const owner = `${kind} ${id}`
+      if (!this.#indexed.has(owner)) this.#index.setDocuments(owner, [summary])
+      subjects.push({ ...summary, id: kind === 'lab' ? id : `${kind}/${id}` })
+    }
+    for (const { id, note } of labs) add('lab', id, createLabSummaryDocument(id, note))
+    for (const guide of this.#catalogue.guides)
+      add('guide', guide.id, createGuideSummaryDocument(guide.lab, guide))
+    for (const challenge of this.#catalogue.challenges.list())
+      add('challenge', challenge.id, createChallengeSummaryDocument(challenge))
+    this.#subjects = new SubjectIndex(subjects, phrases)
   }
 
   #indexTerms(glossary: readonly GlossaryTerm[], labs: readonly LoadedLab[]): void {
@@ -205,6 +239,9 @@ export class SearchService {
     const documents = createDocuments()
     await setImmediate()
     this.#index.setDocuments(owner, documents)
+    const lab = documents.find(({ kind }) => kind === 'lab')?.lab
+    const prose = documents.flatMap(({ kind, text }) => (kind === 'code' ? [] : text))
+    if (lab) this.#subjects.setText(lab, prose.join('\n'))
     this.#indexed.set(owner, sourceHash)
   }
 }

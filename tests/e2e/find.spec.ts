@@ -75,8 +75,8 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   await expect(lesson.locator('.found')).toContainText('hot spot')
   await expect(lesson.getByText('hot spot').locator('visible=true').first()).toBeInViewport()
 
-  // This sentence answers the lesson's first prediction.
-  const spoiler = 'hash values same remainder'
+  // This sentence answers the lesson's first prediction. Quotes exclude the related labs.
+  const spoiler = '"hash values have the same remainder"'
   await search(spoiler)
   await expect(dialog).toContainText('Nothing matches', { timeout: 60_000 })
   await page.keyboard.press('Escape')

@@ -30,7 +30,7 @@ const layers: readonly Layer[] = [
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },
   { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },
   { files: 'app/progress/study/', from: ['app/'], packages: ['ts-fsrs'] },
-  { files: 'app/content/search/', from: ['app/'], packages: ['minisearch'] },
+  { files: 'app/content/search/', from: ['app/'], packages: ['minisearch', 'stemmer'] },
   // Only these files can use `diff`, because other files in their folder run inside the realm.
   { files: 'app/simulation/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },
   { files: 'app/simulation/exercise/solution-diff.ts', from: ['app/'], packages: ['diff'] },

@@ -7,10 +7,17 @@ import type { SearchDocument } from './search-index.ts'
 
 type GuideDocument = SearchDocument<SearchHitLocation>
 
+export function createGuideSummaryDocument(
+  lab: string,
+  { id, title, summary }: Guide,
+): GuideDocument {
+  return { kind: 'lab', lab, title, text: summary, place: { kind: 'guide', lab, guide: id } }
+}
+
 export function createGuideSearchDocuments(lab: string, guide: Guide): GuideDocument[] {
   let { title } = guide
   let place: SearchHitLocation = { kind: 'guide', lab, guide: guide.id }
-  const documents: GuideDocument[] = [{ kind: 'lab', lab, title, text: guide.summary, place }]
+  const documents: GuideDocument[] = [createGuideSummaryDocument(lab, guide)]
   for (const { block } of guide.blocks) {
     if (block.kind === 'heading') {
       title = inlinesToPlainText(block.children)

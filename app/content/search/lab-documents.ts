@@ -33,6 +33,7 @@ export type SearchHitLocation =
       readonly chapter: string
       readonly section: string
     }
+  | { readonly kind: 'interview'; readonly challenge: string; readonly question?: string }
   | PassageLocation
   | TermDefinitionLocation
   | { readonly kind: 'exercise'; readonly lab: string; readonly exercise: string }

@@ -1,4 +1,4 @@
-/** Combines the results of the term index and the full-text index. */
+/** Combines the results of the indexes of terms, subjects, and texts. */
 import type { SearchHitLocation } from './lab-documents.ts'
 import {
   groupHitsByKind,
@@ -6,25 +6,41 @@ import {
   type SearchIndex,
   type SearchOptions,
 } from './search-index.ts'
+import type { SubjectIndex } from './subject-index.ts'
 import type { TermIndex, TermSearchContext } from './term-index.ts'
 
 export interface ContentIndexes {
   readonly terms: TermIndex
+  readonly subjects?: SubjectIndex
   readonly texts: SearchIndex<SearchHitLocation>
 }
 
-type Context = TermSearchContext & Pick<SearchOptions<SearchHitLocation>, 'getBoost'>
+type Context = TermSearchContext &
+  Pick<SearchOptions<SearchHitLocation>, 'getBoost' | 'isPreferred'>
 type Hits = readonly SearchHit<SearchHitLocation>[]
 
 /** Returns the hits in display order. A query without hits can return one labeled suggestion. */
 export function searchContent(indexes: ContentIndexes, query: string, context: Context): Hits {
   const hits = findHits(indexes, query, context)
-  if (hits.length > 0) return hits
-  const suggestion = indexes.terms.suggest(query)
-  if (suggestion === undefined) return []
+  const subjects = findSubjects(indexes, query, hits)
+  const isFound = hits.length > 0 || subjects.some(({ isExact }) => isExact)
+  const suggestion = isFound ? undefined : indexes.terms.suggest(query)
+  // A partial match ranks below a passage that has every word, but above a long document that does.
+  const hasPassage = hits.some(
+    ({ kind }) => kind !== 'code' && kind !== 'course' && kind !== 'exercise',
+  )
+  const ranked = hasPassage ? subjects : subjects.map((hit) => ({ ...hit, isExact: true }))
+  if (suggestion === undefined) return groupHitsByKind([...hits, ...ranked], query)
   return findHits(indexes, suggestion, context)
     .slice(0, 1)
     .map((hit) => ({ ...hit, isExact: false, suggestion }))
+}
+
+/** A known term, a quotation, or code does not describe a problem. */
+function findSubjects({ subjects, terms }: ContentIndexes, query: string, hits: Hits): Hits {
+  if (terms.listNames(query).length > 0 || /["({=_]|[a-z]\.[a-z]| '/i.test(query)) return []
+  const listed = new Set(hits.filter(({ kind }) => kind === 'lab').map(({ lab }) => lab))
+  return subjects?.find(query).filter(({ lab }) => !listed.has(lab)) ?? []
 }
 
 /**

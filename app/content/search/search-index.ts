@@ -1,7 +1,7 @@
 /** Provides ranked full-text search. It never matches a different word, however similar. */
 import MiniSearch, { type Query, type SearchResult } from 'minisearch'
 import { extractSearchSnippet, extractSearchTerms } from './snippet.ts'
-import { containsPhrase, listWordForms, splitIntoWords } from './word-forms.ts'
+import { containsPhrase, listWordForms, splitIntoWords, startsWithPhrase } from './word-forms.ts'
 
 /** The document kinds, in the order in which equally ranked hits are shown. */
 export const searchDocumentKinds = [
@@ -9,8 +9,11 @@ export const searchDocumentKinds = [
   'action',
   'setting',
   'term',
+  'subject',
   'lesson',
   'course',
+  'challenge',
+  'interview',
   'exercise',
   'card',
   'own note',
@@ -51,6 +54,8 @@ export interface SearchHit<Place> {
 
 export interface SearchOptions<Place> {
   readonly openLab?: string | null
+  /** Returns true for a location that ranks as high as those in the open lab. */
+  readonly isPreferred?: (place: Place) => boolean
   /** Returns an additional ranking factor for a location in the open lab. */
   readonly getBoost?: (place: Place) => number
   /** Returns false for a location that must not appear in the results. */
@@ -80,7 +85,7 @@ const stopWords = new Set(
     'will with you'
   ).split(' '),
 )
-const isSignificant = (word: string) => word.length > 1 && !stopWords.has(word)
+export const isSignificant = (word: string): boolean => word.length > 1 && !stopWords.has(word)
 
 export class SearchIndex<Place> {
   readonly #search = new MiniSearch<IndexedDocument<Place>>({
@@ -121,6 +126,7 @@ export class SearchIndex<Place> {
         boost: { title: 3 },
         boostDocument: (id) => {
           const document = this.#documents.get(id as number)
+          if (document && options.isPreferred?.(document.place)) return openLabBoost
           if (openLab === null || document?.lab !== openLab) return 1
           return openLabBoost * getBoost(document.place)
         },
@@ -178,7 +184,8 @@ function createQuery(text: string, allowsPrefixes: boolean): Query | null {
 }
 
 /** A passage is not a hit if only the heading of its section matches. */
-const showsMatch = ({ kind, marks }: SearchHit<unknown>) => kind !== 'lesson' || marks.length > 0
+const showsMatch = ({ kind, marks }: SearchHit<unknown>) =>
+  (kind !== 'lesson' && kind !== 'challenge') || marks.length > 0
 
 function showsPhrase(hit: SearchHit<unknown>, phrases: readonly string[]): boolean {
   const text = hit.kind === 'lesson' ? hit.sentence : `${hit.title} ${hit.sentence}`
@@ -203,9 +210,9 @@ function isNamedBy(
   { kind, title }: Pick<SearchDocument<unknown>, 'kind' | 'title'>,
   query: string,
 ): boolean {
-  if (kind !== 'exercise' && kind !== 'lab') return false
+  if (kind !== 'exercise' && kind !== 'lab' && kind !== 'interview') return false
   const [typed, words] = [splitIntoWords(query), splitIntoWords(title)]
-  if (kind === 'lab') return typed.join(' ') === words.join(' ')
+  if (kind !== 'exercise') return typed.join(' ') === words.join(' ')
   return typed.length >= Math.min(3, words.length) && words.join(' ').startsWith(typed.join(' '))
 }
 
@@ -223,16 +230,20 @@ function createHit<Place>(
 /**
  * Puts the labs, terms, and exercises that the query names first, and groups the other hits by
  * kind. Kinds with an exact hit come first, and ties keep the default order. A suggestion is kept
- * only if there are no other hits.
+ * only if there are no other hits. The hits of `firstKind` precede all others, except for a command
+ * that starts with the query.
  */
 export function groupHitsByKind<Place>(
   hits: readonly SearchHit<Place>[],
   query: string,
+  firstKind?: SearchDocumentKind,
 ): readonly SearchHit<Place>[] {
   const matches = hits.filter(({ suggestion }) => suggestion === undefined)
   if (matches.length === 0) return hits
   const exact = new Set(matches.flatMap((hit) => (hit.isExact ? [hit.kind] : [])))
   const rank = (hit: SearchHit<Place>): number => {
+    if (firstKind && hit.kind === 'action' && startsWithPhrase(hit.title, query)) return -5
+    if (hit.kind === firstKind) return -4
     if (hit.kind === 'lab' && isNamedBy(hit, query)) return -3
     if (hit.isTermMatch) return -2
     if (isNamedBy(hit, query)) return -1

@@ -38,7 +38,7 @@ interface Snippet {
  */
 export function extractSearchSnippet(text: string, terms: ReadonlySet<string>): Snippet {
   let best: Snippet & { readonly found: number } = { sentence: '', marks: [], found: -1 }
-  for (const sentence of text.split(/\n+|(?<=[.!?:])\s+(?=\p{Lu})/u)) {
+  for (const sentence of text.split(/\n+|(?<=[.!?])\s+(?=\p{Lu})/u)) {
     const marked = markMatches(sentence.trim(), terms)
     if (marked.found > best.found) best = marked
   }

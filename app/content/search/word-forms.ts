@@ -8,7 +8,7 @@ export const splitIntoWords = (text: string): readonly string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? []
 
-const toUsSpelling = (word: string) =>
+export const toUsSpelling = (word: string): string =>
   word
     .replace(/(?<=\p{L}{3}[iy])s(?=(?:e[drs]?|ing|ations?|abl[ey]|ability)$)/u, 'z')
     .replace(/(?<=\p{L}{3})our(?=s?$)/u, 'or')

@@ -1,5 +1,6 @@
 import { Autocomplete } from '@base-ui/react/autocomplete'
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { parseCourseUrlHash } from '../../../app/content/course/course-url.ts'
 import type { TermDefinitionLocation } from '../../../app/content/search/lab-documents.ts'
 import {
   groupHitsByKind,
@@ -128,6 +129,9 @@ const getKindLabels = (): Readonly<Record<SearchDocumentKind, string>> => ({
   action: '',
   setting: t('palette.setting'),
   term: t('palette.term'),
+  subject: t('palette.lab'),
+  challenge: t('palette.challenge'),
+  interview: t('interview.link'),
   course: t('course.label'),
   lesson: t('palette.lesson'),
   exercise: t('palette.exercise'),
@@ -142,6 +146,8 @@ const titledKinds: ReadonlySet<SearchDocumentKind> = new Set([
   'action',
   'setting',
   'term',
+  'subject',
+  'course',
   'exercise',
   'card',
 ])
@@ -151,9 +157,10 @@ function HitContent({ hit }: { hit: PaletteHit }) {
   const { kind, lab, title, place, suggestion } = hit
   const sentence = <HighlightedSentence hit={hit} />
   const isNamed = titledKinds.has(kind)
-  const labTitle = lab === null || kind === 'lab' ? '' : getLabTitle(catalogue, lab)
+  const isSubject = kind === 'lab' || kind === 'subject'
+  const labTitle = lab === null || isSubject ? '' : getLabTitle(catalogue, lab)
   const from = place.kind === 'course' ? getCourseTitle(place.course) : labTitle
-  const isChallenge = kind === 'lab' && findChallenge(catalogue, lab) !== undefined
+  const isChallenge = isSubject && findChallenge(catalogue, lab) !== undefined
   const kindLabel = place.kind === 'guide' ? t('guide.label') : getKindLabels()[kind]
   const where = isNamed ? from : [from, title].filter(Boolean).join(' · ')
   return (
@@ -198,6 +205,8 @@ const immediateKinds: readonly SearchDocumentKind[] = ['lab', 'action', 'setting
 /** Returns the results. Local and remote results update together when the main process responds. */
 function useSearchResults(query: string): SearchResults {
   const { searchIndex, all } = useLocalEntries()
+  const address = parseCourseUrlHash(location.hash)
+  const course = address ? (address.course ?? '') : undefined
   const [found, setFound] = useState<{
     query: string
     items: readonly PaletteHit[]
@@ -207,13 +216,14 @@ function useSearchResults(query: string): SearchResults {
     let isActive = true
     let timer: ReturnType<typeof setTimeout> | undefined
     const { id, variant, file } = labStore.get()
-    const request = { query, lab: id, shown: { variant, file } }
+    const request = { query, lab: id, course, shown: { variant, file } }
     const search = () =>
       getRpcClient()
         .find(request)
         .then(({ hits, isWhole }) => {
           if (!isActive) return
-          const items = groupHitsByKind([...searchIndex.find(query), ...hits], query)
+          const firstKind = course === undefined ? undefined : 'course'
+          const items = groupHitsByKind([...searchIndex.find(query), ...hits], query, firstKind)
           // An empty result is final only after all labs have been indexed.
           if (isWhole || items.length > 0) setFound({ query, items, isWhole })
           if (!isWhole) timer = setTimeout(search, pollMs)
@@ -223,11 +233,11 @@ function useSearchResults(query: string): SearchResults {
       isActive = false
       clearTimeout(timer)
     }
-  }, [query, searchIndex])
+  }, [query, course, searchIndex])
   if (query.trim() === '') return { items: all, isCurrent: true, isSettled: true }
   const { items = none, isWhole = false } = found ?? {}
   const isCurrent = found?.query === query
-  const isImmediate = immediateKinds.some((kind) => kind === items[0]?.kind)
+  const isImmediate = course === undefined && immediateKinds.some((kind) => kind === items[0]?.kind)
   return { items, isCurrent, isSettled: isCurrent && (isWhole || isImmediate) }
 }
 
@@ -251,7 +261,7 @@ function useLocalEntries(): {
     ]
     const searchIndex = new SearchIndex<PaletteTarget>()
     const challenges = getChallengePaletteEntries(catalogue)
-    searchIndex.setDocuments('window', [...entries, ...challenges])
+    searchIndex.setDocuments('window', entries)
     const labs = (catalogue?.labs ?? []).map(({ id, title, summary }) => {
       const place = { kind: 'lab', lab: id } as const
       return { kind: 'lab', lab: id, title, text: summary, place } as const

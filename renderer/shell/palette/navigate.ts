@@ -4,6 +4,7 @@ import type {
   SearchHitLocation,
   TermDefinitionLocation,
 } from '../../../app/content/search/lab-documents.ts'
+import { formatInterviewUrlHash } from '../../../app/progress/interview/interview-url.ts'
 import { runCommand } from '../../base/commands/command-registry.ts'
 import { catalogueStore } from '../../base/store/catalogue.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
@@ -44,6 +45,9 @@ export async function openPaletteTarget(
     case 'course':
       location.hash = formatCourseUrlHash(target)
       return
+    case 'interview':
+      location.hash = formatInterviewUrlHash(target)
+      return
     case 'language':
       updatePreferences({ language: target.language })
       return
@@ -70,7 +74,7 @@ function resumeLab(lab: string): void {
 }
 
 async function openLocation(
-  location: Exclude<Destination<SearchHitLocation>, { kind: 'course' }>,
+  location: Exclude<Destination<SearchHitLocation>, { kind: 'course' | 'interview' }>,
   sentence: string,
 ): Promise<void> {
   if (location.kind === 'card') return showFlashcard(location)

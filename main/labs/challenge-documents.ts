@@ -1,0 +1,58 @@
+/** Converts a challenge and its interview into search documents, without hints or references. */
+import { parseMarkdownBlocks } from '../../app/content/lesson/parse-markdown-blocks.ts'
+import { blocksToPlainText } from '../../app/content/lesson/plain-text.ts'
+import type { SearchHitLocation } from '../../app/content/search/lab-documents.ts'
+import type { SearchDocument } from '../../app/content/search/search-index.ts'
+import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
+import { formatRequirements, splitRequirements } from '../../app/design/challenge/format-brief.ts'
+import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
+import { getChallengeLabId } from './challenge-labs.ts'
+
+type ChallengeDocument = SearchDocument<SearchHitLocation>
+
+const toPlainText = (markdown: string): string => blocksToPlainText(parseMarkdownBlocks(markdown))
+
+export function createChallengeSummaryDocument(challenge: Challenge): ChallengeDocument {
+  const lab = getChallengeLabId(challenge)
+  const { title, summary } = challenge.spec
+  return {
+    kind: 'lab',
+    lab,
+    title,
+    text: `Design challenge: ${summary}`,
+    place: { kind: 'lab', lab },
+  }
+}
+
+export function createChallengeSearchDocuments(challenge: Challenge): ChallengeDocument[] {
+  const summary = createChallengeSummaryDocument(challenge)
+  const { product, sections } = splitRequirements(formatRequirements(challenge))
+  const stages = challenge.spec.stages.map(({ title, about }) => ({ title, markdown: about }))
+  const passages = [{ title: '', markdown: product }, ...sections, ...stages].flatMap(
+    ({ title, markdown }) =>
+      toPlainText(markdown)
+        .split(/\n+/)
+        .map((text): ChallengeDocument => ({ ...summary, kind: 'challenge', title, text })),
+  )
+  return [summary, ...passages, ...createInterviewDocuments(challenge)]
+}
+
+function createInterviewDocuments(challenge: Challenge): ChallengeDocument[] {
+  const markdown = challenge.library[getInterviewPath(challenge.id)]
+  if (markdown === undefined) return []
+  const { opening, estimate, model, discuss } = parseInterview(challenge.id, markdown)
+  const lab = getChallengeLabId(challenge)
+  const place = { kind: 'interview', challenge: challenge.id } as const
+  return [
+    { kind: 'interview', lab, title: `${challenge.spec.title} interview`, text: opening, place },
+    ...[...estimate, ...model, ...discuss].map(
+      ({ id, context, text, explanation }): ChallengeDocument => ({
+        kind: 'interview',
+        lab,
+        title: '',
+        text: toPlainText(`${context} ${text}\n\n${explanation.markdown}`.trim()),
+        place: { ...place, question: id },
+      }),
+    ),
+  ]
+}

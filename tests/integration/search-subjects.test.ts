@@ -1,0 +1,67 @@
+/** Tests the search service with all shipped content, as a new user sees it. */
+import path from 'node:path'
+import { beforeAll, expect, test } from 'vitest'
+import { parseSearchPhrases } from '../../app/content/search/subject-index.ts'
+import { getChallengeLabId } from '../../main/labs/challenge-labs.ts'
+import { LabRepository } from '../../main/labs/lab-repository.ts'
+import { SearchService } from '../../main/labs/search-service.ts'
+
+const patterns = path.join(import.meta.dirname, '../../patterns')
+const repository = new LabRepository(patterns, path.join(patterns, 'no-cache.json'), () =>
+  Promise.reject(new Error('A search must not evaluate a lab.')),
+)
+const service = new SearchService(
+  repository,
+  { listLabsWithUserContent: () => [] } as never,
+  { cards: { all: () => [] } } as never,
+  { findWorkspace: async (lab) => lab, listAnsweredQuestions: () => [] },
+)
+const search = async (query: string, course?: string) =>
+  (await service.find({ query, lab: null, course })).hits
+
+beforeAll(() => service.prepare(), 120_000)
+
+test('every lab, guide, and challenge has phrases in search-phrases.md that find it', async () => {
+  const phrases = parseSearchPhrases(await repository.searchPhrases())
+  const subjects = [
+    ...(await repository.listLabs()).labs.map(({ id }) => ({ id, lab: id })),
+    ...repository.guides.map(({ id, lab }) => ({ id: `guide/${id}`, lab })),
+    ...repository.challenges
+      .list()
+      .map((item) => ({ id: `challenge/${item.id}`, lab: getChallengeLabId(item) })),
+  ]
+  expect(new Set(phrases.keys())).toEqual(new Set(['synonyms', ...subjects.map(({ id }) => id)]))
+  for (const { id, lab } of subjects) {
+    expect(phrases.get(id)!.length, id).toBeGreaterThanOrEqual(3)
+    const hits = await search(phrases.get(id)![0]!)
+    expect(
+      hits.slice(0, 3).map((hit) => hit.lab),
+      id,
+    ).toContain(lab)
+  }
+})
+
+test.each([
+  ['why did we bill a shopper twice?', 'idempotency'],
+  ["our workers can't keep up and requests are piling up", 'backpressure'],
+  ['closest coffee places', 'geographic-search'],
+])('"%s" finds %s despite other words and endings', async (query, lab) => {
+  expect((await search(query))[0]).toMatchObject({ kind: 'subject', lab })
+})
+
+test.each([
+  ['base 62', { kind: 'interview', challenge: 'url-shortener', question: 'codes' }],
+  ['double-entry', { kind: 'interview', challenge: 'bank', question: 'reconcile' }],
+  ['chat interview', { kind: 'interview', challenge: 'chat' }],
+  ['waiting room', { kind: 'lab', lab: expect.stringContaining('ticket-sale') }],
+])('"%s" finds a challenge or its interview', async (query, place) => {
+  expect((await search(query)).slice(0, 5).map((hit) => hit.place)).toContainEqual(place)
+})
+
+test('notes rank first only on a course page, starting with those of that course', async () => {
+  const hits = await search('CQRS')
+  expect(hits[0]?.kind).toBe('lab')
+  expect(hits.map(({ sentence }) => sentence)).not.toContain('CQRS:')
+  for (const course of ['cloud-patterns', 'microservices-patterns'])
+    expect((await search('CQRS', course))[0]?.place).toMatchObject({ kind: 'course', course })
+})
