@@ -247,6 +247,7 @@ export function groupHitsByKind<Place>(
     if (hit.kind === 'lab' && isNamedBy(hit, query)) return -3
     if (hit.isTermMatch) return -2
     if (isNamedBy(hit, query)) return -1
+    if (hit.kind === 'subject' && !hit.isExact) return 2 * searchDocumentKinds.length
     const offset = exact.has(hit.kind) ? 0 : searchDocumentKinds.length
     return offset + searchDocumentKinds.indexOf(hit.kind)
   }
