@@ -78,10 +78,14 @@ export const riskQuestions = [
     With two zones, each can therefore be at most half busy, and with three, two thirds. Calls
     between zones also add latency and transfer fees.`,
   ),
-  createQuestion('cache', 'What do users see while this cache is down, and how do you shorten that time?', 'redundancy',
+  createQuestion(
+    'cache',
+    'What do users see while this cache is down, and how do you shorten that time?',
+    'redundancy',
     `The requests that need it fail until a replacement is running, and that server starts empty.
     I add a standby in another zone with automatic failover, which keeps most of the data.
 
     Redis replicates asynchronously, so a failover can still lose the latest writes. I therefore
-    keep only data there that I can rebuild or that clients send again.`),
+    keep only data there that I can rebuild or that clients send again.`,
+  ),
 ]

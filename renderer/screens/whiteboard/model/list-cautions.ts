@@ -78,7 +78,10 @@ function listOutageCautions(design: Design, stage: number): Risk[] {
   const [zone, otherZone] = new Set(machines.flatMap(({ zones }) => zones))
   const cautions: Risk[] = []
   if (single.length > 0)
-    cautions.push({ kind: 'standby', text: t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }) })
+    cautions.push({
+      kind: 'standby',
+      text: t('board.cautionStandby', { ...values, ms: challengePlatform.recoveryMs }),
+    })
   for (const [name, { standby }] of Object.entries(system.caches ?? {})) {
     if (!standby && design.mode === 'board' && requiresCache(design, name))
       cautions.push({ kind: 'cache', text: t('board.cautionCacheStandby', { name }) })
