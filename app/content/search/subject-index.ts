@@ -29,7 +29,7 @@ const fillerWords = new Set(
   (
     'about am any because cannot cant could did does doesnt dont get gets getting go goes got how ' +
     'im isnt just me my need our really should some them these up us very want we were where ' +
-    'why wont would your'
+    'too why wont would your'
   ).split(' '),
 )
 
