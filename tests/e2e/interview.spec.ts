@@ -42,7 +42,7 @@ test('an interview survives a restart and its clock, and reports mistakes', asyn
     await click('Continue')
   })
 
-  await test.step('the user proposes an API and tables before seeing those of the kit', async () => {
+  await test.step('the user proposes an API and tables before the kit appears', async () => {
     for (const text of ['POST /links', 'urls(id, target)']) {
       await expect(page.getByText('shorten({ key, url })')).toBeHidden()
       await page.getByRole('textbox').fill(text)

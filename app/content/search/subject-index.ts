@@ -27,9 +27,9 @@ const minShareOfBest = 0.65
 
 const fillerWords = new Set(
   (
-    'about am any because cannot cant could did does doesnt dont get gets getting go goes got how ' +
+    'about am any because cannot cant could did does doesnt dont get gets getting go goes ' +
     'im isnt just me my need our really should some them these up us very want we were where ' +
-    'too why wont would your'
+    'got how too why wont would your'
   ).split(' '),
 )
 
