@@ -54,7 +54,7 @@ export interface SearchHit<Place> {
 
 export interface SearchOptions<Place> {
   readonly openLab?: string | null
-  /** Returns true for a location that ranks as high as those in the open lab. */
+  /** Returns true for a location that ranks above the other hits of its kind. */
   readonly isPreferred?: (place: Place) => boolean
   /** Returns an additional ranking factor for a location in the open lab. */
   readonly getBoost?: (place: Place) => number
@@ -126,7 +126,6 @@ export class SearchIndex<Place> {
         boost: { title: 3 },
         boostDocument: (id) => {
           const document = this.#documents.get(id as number)
-          if (document && options.isPreferred?.(document.place)) return openLabBoost
           if (openLab === null || document?.lab !== openLab) return 1
           return openLabBoost * getBoost(document.place)
         },
@@ -135,7 +134,8 @@ export class SearchIndex<Place> {
     const scored = results.map((result) => {
       const isExact = isTerm || !isCode(query) || this.#containsText(result.id, query)
       const document = this.#documents.get(result.id as number)!
-      const priority = isNamedBy(document, query) ? 1 : document.isCitation ? -1 : 0
+      const isFirst = isNamedBy(document, query) || options.isPreferred?.(document.place)
+      const priority = isFirst ? 1 : document.isCitation ? -1 : 0
       return Object.assign(result, { isExact, priority })
     })
     const counts = new Map<SearchDocumentKind, number>()
