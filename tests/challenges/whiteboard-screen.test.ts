@@ -24,7 +24,6 @@ import {
 import { layOutTrees, type Tree } from '../../renderer/screens/whiteboard/model/lay-out-trees.ts'
 import { listCautions } from '../../renderer/screens/whiteboard/model/list-cautions.ts'
 import { listDifferences } from '../../renderer/screens/whiteboard/model/list-differences.ts'
-import { parseAmount } from '../../renderer/screens/whiteboard/model/parse-amount.ts'
 import { type Held, planDrop } from '../../renderer/screens/whiteboard/model/plan-drop.ts'
 import { type Target, toMachinePlace } from '../../renderer/screens/whiteboard/model/targets.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
@@ -149,22 +148,11 @@ describe('edits', () => {
     const start = { board: plain, undo: [], redo: [] }
     expect(recordEdit(start, structuredClone(plain))).toBe(start)
     const edited = recordEdit(recordEdit(start, setShards(plain, 'api', 2), 'drop'), cached, 'drop')
+    expect(recordEdit(edited, plain, 'drop')).toEqual(start)
     const undone = stepHistory(edited, 'undo')
     expect(undone).toEqual({ board: plain, undo: [], redo: [cached] })
     expect(stepHistory(undone, 'redo').board).toBe(cached)
     expect(recordEdit(undone, cached).redo).toEqual([])
-  })
-
-  test.each([
-    ['2.4 s', 2400],
-    ['2,4', 2400],
-    ['60', 60_000],
-    ['250', 250],
-    ['60 ms', null],
-    ['-1', null],
-    ['', null],
-  ])('reads the duration "%s"', (text, ms) => {
-    expect(parseAmount(text, { name: 'ttlMs', type: 'number', min: 100, max: 60_000 })).toBe(ms)
   })
 })
 

@@ -43,7 +43,7 @@ export function gradeQuestion(question: Question, attempts: Attempts = []): Ques
 export const getErrorFactor = (a: number, b: number): number => Math.max(a / b, b / a)
 
 function gradeEstimate(question: EstimateQuestion, text: string): QuestionGrade {
-  const parsed = parseEstimate(text, question.unit, question.per)
+  const parsed = parseEstimate(text, question.unit, question.per, question.text)
   if (!parsed.ok) return unanswered
   const { value } = parsed
   const isMissed = getErrorFactor(value, question.value) > question.within

@@ -19,6 +19,9 @@ const readable: readonly (readonly [unit: string, value: number, inputs: string]
   ['GB/day', 86.4, '1 MB/s|86.4 GB'],
   ['min', 43.2, '30 days * 0.1%|1 month * (1 - 99.9%)|43 min 12 s|0.72 hours|2592 s'],
   ['ms', 0.5, '500 µs|500us|5e5 ns|5 * 10^-4 s|1/2'],
+  ['s', 0.25, '0,25|0,250'],
+  ['min', 43.2, '43,2|43,20 min'],
+  ['views/s', 4000, '100M*100/2.5M = 4000|10B / 2.6M ≈ 4k'],
   ['rides/s', 1, '1 ride/s|60 Rides per minute'],
 ]
 
@@ -27,10 +30,16 @@ test.each(readable)('reads %s as %d from %s', (unit, value, inputs) => {
     expect(parseEstimate(input, unit), input).toEqual({ ok: true, value })
 })
 
+test('counts the things that the question names', () => {
+  const read = (text: string) => parseEstimate(text, 'requests/s', '', 'How many redirects arrive?')
+  expect(read('4000 redirects/s')).toEqual({ ok: true, value: 4000 })
+  expect(read('4 milion/s')).toMatchObject({ problem: 'unknownWord' })
+})
+
 const refused: readonly (readonly [EstimateProblem, unit: string, inputs: string])[] = [
   ['empty', 'TB', '|  '],
   ['tooLong', 'TB', '1+'.repeat(101)],
-  ['separator', 'views/s', '1,5|15.000|1.000.000|1,50k|0,500|1.500,5|1000 500'],
+  ['separator', 'views/s', '15.000|1.000.000|1,5000|1.500,5|1000 500'],
   ['bitsOrBytes', 'Gbit/s', '3 gb/s|3 GBPS'],
   ['bitsOrBytes', 'TB', '730 Tb'],
   ['billionOrBytes', 'TB', '500 B|500B * 1M'],

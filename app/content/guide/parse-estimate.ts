@@ -1,4 +1,4 @@
-/** Reads a typed estimate, such as `2 MB * 1M`. The text is never evaluated as code. */
+/** Reads every typed number, such as `2 MB * 1M`. The text is never evaluated as code. */
 import {
   createCount,
   findDataUnit,
@@ -42,18 +42,40 @@ class EstimateError extends Error {
   }
 }
 
+/** Reads a positive quantity. */
+export function parseEstimate(
+  input: string,
+  unit: string,
+  per = '',
+  question = '',
+): ParsedEstimate {
+  const parsed = parseQuantity(input, unit, per, question)
+  return parsed.ok && parsed.value <= 0 ? { ok: false, problem: 'outOfRange', text: '' } : parsed
+}
+
 /**
  * Returns the value in `unit`, such as `TB` or `views/s`. A bare number already has that unit. The
- * total of the period `per`, such as `year`, can also be written as a rate for that period.
+ * total of the period `per`, such as `year`, can also be written as a rate for that period. The
+ * input can count the things that the `question` names.
  */
-export function parseEstimate(input: string, unit: string, per = ''): ParsedEstimate {
+export function parseQuantity(
+  input: string,
+  unit: string,
+  per = '',
+  question = '',
+): ParsedEstimate {
   try {
     if (input.length > maxEstimateLength) throw new EstimateError('tooLong')
-    const tokens = tokenize(input)
+    const all = tokenize(input)
+    // In a calculation with its result, such as 2 * 3 = 6, the result is the answer.
+    const tokens = all.slice(all.findLastIndex((token) => '=≈'.includes(token)) + 1)
     if (tokens.length === 0) throw new EstimateError('empty')
-    const value = convert(tokens, unit, per)
-    if (value > 0 && value < 1e30) return { ok: true, value: Number(value.toPrecision(12)) }
-    throw new EstimateError('outOfRange')
+    const isNegative = tokens[0] === '-' && tokens.filter(isNumber).length === 1
+    const nouns = question.toLowerCase().match(/\p{L}{3,}/gu) ?? []
+    const size = convert(tokens.slice(Number(isNegative)), unit, per, nouns)
+    if (!(size < 1e30)) throw new EstimateError('outOfRange')
+    const value = Number.isSafeInteger(size) ? size : Number(size.toPrecision(12))
+    return { ok: true, value: isNegative ? 0 - value : value }
   } catch (error) {
     if (!(error instanceof EstimateError)) throw error
     return { ok: false, problem: error.problem, text: error.message }
@@ -77,18 +99,27 @@ function tokenize(input: string): string[] {
 }
 
 function readNumber(token: string): number {
+  // A comma that cannot separate thousands is a decimal comma.
+  if (/^(?:0,\d+|\d+,\d{1,2})$/.test(token)) return Number(token.replace(',', '.'))
   const isValid = /^(?:\d*|[1-9]\d{0,2}(?:[,'’_ ]\d{3})+)(?:\.\d+)?(?:e.*)?$/i.test(token)
   // In many languages, 15.000 is fifteen thousand.
   if (!isValid || /^[1-9]\d{0,2}\.\d\d0$/.test(token)) throw new EstimateError('separator', token)
   return Number(token.replace(/[,'’_ ]/g, ''))
 }
 
-function convert(tokens: readonly string[], unit: string, per = ''): number {
+function convert(
+  tokens: readonly string[],
+  unit: string,
+  per: string,
+  nouns: readonly string[],
+): number {
   const unitTokens = tokenize(`1 ${unit}`)
   const target = evaluate(unitTokens, (word) => findUnit(word) ?? createCount(1))
   rejectAmbiguity(tokens, target, /bit|bps/.test(unit))
   const readWord = (word: string): Quantity => {
-    const isOwnNoun = [word, `${word}s`].some((form) => unitTokens.includes(form.toLowerCase()))
+    const isOwnNoun = [word, `${word}s`].some((form) =>
+      [...unitTokens, ...nouns].includes(form.toLowerCase()),
+    )
     const found = findUnit(word) ?? (isOwnNoun ? createCount(1) : null)
     if (found === null) throw new EstimateError('unknownWord', word)
     return found
@@ -99,7 +130,8 @@ function convert(tokens: readonly string[], unit: string, per = ''): number {
     // A product such as 1M * 2 * 365 is probably in the unit of one of its factors.
     if (target.data !== 0 && target.value > 1 && result.value >= 1e5 && result.value < Infinity)
       throw new EstimateError('missingUnit')
-    return result.value
+    const isPercentage = unit === '%' && /^(%|percent)$/.test(tokens.at(-1)!)
+    return isPercentage && tokens.filter(isNumber).length === 1 ? result.value * 100 : result.value
   }
   if (hasSameDimension(result, target)) return result.value / target.value
   const periods = new Set(units.filter(({ time }) => time !== 0).map(({ value }) => value))
@@ -110,7 +142,7 @@ function convert(tokens: readonly string[], unit: string, per = ''): number {
   }
   // People omit the "per second" of a rate, as in 15k * 200 KB.
   if (result.data === target.data && periods.size === 0 && target.time === -1)
-    return convert(tokens, unit.replace(/\/.*|ps$/, ''))
+    return convert(tokens, unit.replace(/\/.*|ps$/, ''), '', nouns)
   // They also name a period only once, as in 1M * 2 MB * 365 days, which makes it a count.
   const [period = 0] = periods
   const isCount = periods.size === 1 && (period === 1 || period === secondsPerDay)

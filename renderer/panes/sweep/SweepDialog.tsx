@@ -147,8 +147,10 @@ function Field(props: {
         value={value}
         min={1}
         max={props.max}
+        unit={props.unit}
+        isInteger
         width={props.width ?? 6}
-        onChange={(changed) => updateSweepOptions({ [props.option]: Math.floor(changed) })}
+        onChange={(changed) => updateSweepOptions({ [props.option]: changed })}
       />
       {props.unit && <span className="unit">{props.unit}</span>}
     </span>

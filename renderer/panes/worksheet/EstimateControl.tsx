@@ -14,7 +14,7 @@ export function EstimateControl(props: ControlProps<EstimateQuestion> & { childr
   const [text, setText] = useState('')
   const [isSubmitted, setSubmitted] = useState(false)
   const helpId = useId()
-  const parsed = parseEstimate(text, unit, question.per)
+  const parsed = parseEstimate(text, unit, question.per, question.text)
   const problem = isSubmitted && !parsed.ok ? parsed : null
   return (
     <div className="ws-estimate">

@@ -95,6 +95,7 @@ function CardSettings() {
             value={usePreference('cardsADay')}
             min={0}
             max={999}
+            isInteger
             width={3}
             onChange={(cardsADay) => updatePreferences({ cardsADay })}
           />

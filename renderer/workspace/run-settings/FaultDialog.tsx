@@ -164,6 +164,8 @@ function FaultField(props: {
           label={label}
           value={Number(value)}
           min={field.isSigned ? -1e12 : 0}
+          max={1e12}
+          unit={field.kind === 'ms' ? 'ms' : ''}
           onChange={onChange}
         />
       )}

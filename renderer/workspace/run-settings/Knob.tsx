@@ -74,6 +74,7 @@ function NumberKnob(props: {
         min={min}
         max={max}
         step={step}
+        unit={knob.unit}
         width={6}
         onChange={onChange}
       />

@@ -17,7 +17,8 @@ export function SeedField({ seed, scenario }: { seed: number; scenario: Scenario
         min={0}
         max={Number.MAX_SAFE_INTEGER}
         width={Math.max(2, String(seed).length)}
-        onChange={(value) => setSeed(Math.floor(value))}
+        isInteger
+        onChange={setSeed}
       />
       <IconButton
         icon="dice"

@@ -1,5 +1,4 @@
 /** The decisions of a part, which the catalog defines. */
-import { useState } from 'react'
 import type { SystemPart } from '../../../../app/design/challenge/edit-system.ts'
 import { findStep } from '../../../../app/design/whiteboard/board-lookup.ts'
 import type { Hop } from '../../../../app/design/whiteboard/board-types.ts'
@@ -11,12 +10,12 @@ import {
   type OptionDecision,
 } from '../../../../app/design/whiteboard/part-catalog.ts'
 import { Button } from '../../../base/controls/Button.tsx'
+import { NumberField } from '../../../base/controls/NumberField.tsx'
 import { Select } from '../../../base/controls/Select.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { editBoard, endGesture } from '../model/board-store.ts'
 import { explainHop, formatBoxName, formatDecision } from '../model/describe-parts.ts'
 import type { BoardDesign } from '../model/design.ts'
-import { parseAmount } from '../model/parse-amount.ts'
 import { viewStore } from '../model/view-store.ts'
 import { select } from './board-actions.ts'
 
@@ -123,33 +122,24 @@ function listStops({ min, max }: NumberDecision): number[] {
 
 function Amount({ design, slot, hop, decision }: PartProps & { decision: NumberDecision }) {
   const { name, min, max } = decision
-  const [draft, setDraft] = useState<string | null>(null)
   const value = hop[name] as number | undefined
   const text = value === undefined ? '' : formatDecision(name, value)
   const label = t(`boardDecision.${name}`)
   const stops = listStops(decision)
-  const isInvalid = draft !== null && parseAmount(draft, decision) === null
-  const change = (next: number | null) =>
-    next !== null && editBoard(changeHop(design.board, slot, { [name]: next }), name)
-  const finish = () => {
-    setDraft(null)
-    endGesture(name)
-  }
+  const change = (next?: number) => editBoard(changeHop(design.board, slot, { [name]: next }), name)
+  const finish = () => endGesture(name)
   return (
     <>
-      <input
+      <NumberField
+        {...{ label, value, min, max }}
+        {...(name.endsWith('Ms') && { unit: 'ms', needsUnit: true })}
+        isInteger
         className="board-amount"
-        aria-label={label}
-        aria-invalid={isInvalid}
-        placeholder="?"
-        value={draft ?? text}
-        onFocus={({ target }) => target.select()}
-        onChange={({ target }) => {
-          setDraft(target.value)
-          change(parseAmount(target.value, decision))
-        }}
-        onKeyDown={({ key }) => key === 'Enter' && !isInvalid && finish()}
-        onBlur={finish}
+        step={min}
+        format={(amount) => formatDecision(name, amount)}
+        onChange={change}
+        onClear={change}
+        onFinish={finish}
       />
       <input
         type="range"
@@ -161,11 +151,6 @@ function Amount({ design, slot, hop, decision }: PartProps & { decision: NumberD
         onPointerUp={finish}
         onBlur={finish}
       />
-      {isInvalid && (
-        <small role="status">
-          {t('board.range', { min: formatDecision(name, min), max: formatDecision(name, max) })}
-        </small>
-      )}
     </>
   )
 }

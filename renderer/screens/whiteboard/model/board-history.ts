@@ -15,6 +15,9 @@ const maxSteps = 100
 export function recordEdit(history: BoardHistory, board: Board, gesture?: string): BoardHistory {
   if (isSameData(board, history.board)) return history
   const continues = gesture !== undefined && gesture === history.gesture
+  // A gesture that returns to its start leaves nothing to undo.
+  if (continues && isSameData(board, history.undo.at(-1)))
+    return { board, undo: history.undo.slice(0, -1), redo: [] }
   const undo = continues ? history.undo : [...history.undo, history.board].slice(-maxSteps)
   return { board, undo, redo: [], gesture }
 }

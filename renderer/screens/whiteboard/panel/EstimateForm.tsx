@@ -2,6 +2,7 @@ import { type FormEvent, useState } from 'react'
 import type { CapacityEstimate, ChallengeContents } from '../../../../app/contract/challenges.ts'
 import { findEstimatedTrial } from '../../../../app/design/challenge/design-workspace.ts'
 import { Button } from '../../../base/controls/Button.tsx'
+import { NumberField } from '../../../base/controls/NumberField.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { saveEstimate } from '../model/challenge-store.ts'
@@ -16,34 +17,35 @@ export function EstimateForm(props: {
 }) {
   const { challenge, stage, saved } = props
   const [isChanged, setChanged] = useState(false)
+  const [values, setValues] = useState<Partial<CapacityEstimate>>(saved ?? {})
+  const change = (name: string, value?: number) => {
+    setValues({ ...values, [name]: value })
+    setChanged(true)
+  }
   const { title } = challenge.spec.trials[findEstimatedTrial(challenge.spec, stage)]!
   const save = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault()
-    const form = new FormData(event.currentTarget)
-    const read = (name: string) => Number(form.get(name))
-    const values = { cores: read('cores'), databases: read('databases'), bill: read('bill') }
-    saveEstimate({ challenge: challenge.id, stage, ...values }).then(
+    const { cores = 0, databases = 0, bill = 0 } = values
+    saveEstimate({ challenge: challenge.id, stage, cores, databases, bill }).then(
       () => setChanged(false),
       showError,
     )
   }
   return (
-    <form className="estimate" onSubmit={save} onChange={() => setChanged(true)}>
+    <form className="estimate" onSubmit={save}>
       <h2>{t('challenge.estimate')}</h2>
       <p>{t('challenge.estimateHelp', { title })}</p>
       <div className="estimate-fields">
         {estimatedQuantities.map((name) => (
           <label key={name}>
             {t(`challenge.${name}`)}
-            <input
-              className="field num"
-              type="number"
-              name={name}
+            <NumberField
+              label={t(`challenge.${name}`)}
+              value={values[name]}
               min={0}
               max={1_000_000}
-              step="any"
-              required
-              defaultValue={saved?.[name]}
+              onChange={(value) => change(name, value)}
+              onClear={() => change(name)}
             />
           </label>
         ))}
