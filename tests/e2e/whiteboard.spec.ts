@@ -44,9 +44,22 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await expect(board).toContainText('$70 of $60')
     await expect(board).not.toContainText('% busy')
     await choose('In an outage', 'skip it')
-    await page.getByRole('textbox', { name: 'TTL' }).fill('soon')
-    await expect(page.getByRole('dialog')).toContainText('Enter a value from 100 ms to 60 s.')
-    await page.getByRole('textbox', { name: 'TTL' }).fill('2.4 s')
+    const ttl = page.getByRole('textbox', { name: 'TTL' })
+    const type = async (text: string) => {
+      await ttl.selectText()
+      await ttl.pressSequentially(text)
+    }
+    await type('2 soon\n')
+    await expect(page.locator('.number-problem')).toContainText('from 100 ms to 60 s.')
+    await press('Tab')
+    await expect(ttl).toHaveValue('')
+    await type('2,400 ms\n')
+    for (const text of ['5 min', '300 s', '50 ms', '300', '5 s * 60']) {
+      await type(text)
+      await press('Tab')
+      await expect(page.getByText('“TTL” was not changed.')).toContainText(text)
+      await expect(ttl).toHaveValue('2.4 s')
+    }
     await expect(page.locator('[data-here=true]')).toContainText('2400')
     await expectAccessible()
     await press('Escape')
@@ -62,8 +75,9 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
   })
 
   await test.step('the keyboard follows a route, and adds and removes a part', async () => {
-    await button(/^shorten/).focus()
-    await press('ArrowDown', 'ArrowDown', 'ArrowRight', 'ArrowRight')
+    await button('Resolve').press('Enter')
+    await button(/^Service api/).focus()
+    await press('ArrowRight', 'ArrowRight')
     await expect(button(/^Arrow findLink/)).toBeFocused()
     await button('Replica').press('Space')
     await expect(button(/^Arrow findLink/)).toBeFocused()
@@ -76,6 +90,43 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await press('Delete')
     await expect(button(/^Arrow findLink/)).toBeFocused()
     await expect(board).toContainText('$50 of $60')
+  })
+
+  await test.step('boxes and notes move without a new preview, and are stored', async () => {
+    const readDrawing = () => JSON.parse(readFileSync(file, 'utf8')).drawing
+    const database = button(/^Database main/)
+    const getTop = async () => (await database.boundingBox())!.y
+    await expect(board).toContainText('The busiest machine is', { timeout: 120_000 })
+    const { x, y } = (await database.boundingBox())!
+    await page.mouse.move(x + 9, y + 9)
+    await page.mouse.down()
+    await page.mouse.move(x + 9, y + 69, { steps: 3 })
+    await page.mouse.up()
+    await expect.poll(getTop).toBeCloseTo(y + 60, -1)
+    await database.press('Shift+ArrowUp')
+    await expect.poll(getTop).toBeLessThan(y + 45)
+    expect(await board.textContent()).toContain('The busiest machine is')
+    await press('ControlOrMeta+z')
+    await expect.poll(getTop).toBeCloseTo(y + 60, -1)
+    await expect.poll(() => readDrawing()?.positions['database/main'].y).toBeGreaterThan(45)
+    await button('Arrange automatically').click()
+    await expect.poll(getTop).toBeCloseTo(y, -1)
+    await button('Note').press('Space')
+    await expect(button('Any empty space')).toBeFocused()
+    await press('Space')
+    await expect(page.getByRole('textbox', { name: 'Text of the note' })).toBeFocused()
+    await page.keyboard.type('Reads dominate')
+    await press('Escape')
+    await expect(button('Reads dominate')).toBeFocused()
+    await expect.poll(readDrawing).toMatchObject({ notes: [{ text: 'Reads dominate' }] })
+  })
+
+  await test.step('the lanes show only the selected operation', async () => {
+    await button('Routes').click()
+    await expect(page.locator('.board-label')).toHaveText(['findLink'])
+    await button('Shorten').click()
+    await expect(page.locator('.board-label')).toHaveText(['saveLink'])
+    await button('Overview').click()
   })
 
   await test.step('a failure lists its decisions, and an edit closes it', async () => {
@@ -99,7 +150,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     await button('Export and other actions').click()
     const download = page.waitForEvent('download')
     await page.getByRole('menuitem', { name: 'Save as SVG' }).click()
-    expect(readFileSync(await (await download).path(), 'utf8')).toContain('findLink')
+    expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/balancer.*Reads dominate/s)
   })
 
   await test.step('a damaged file is kept until the user replaces it', async () => {

@@ -1,8 +1,7 @@
 import { useMemo } from 'react'
 import { t } from '../../base/i18n/translate.ts'
-import { Drawing, listLitKeys } from '../whiteboard/drawing/Drawing.tsx'
 import { analyzeBoard } from '../whiteboard/model/design.ts'
-import { buildDesignGraph } from '../whiteboard/model/design-graph.ts'
+import { Overview } from '../whiteboard/overview/Overview.tsx'
 import type { InterviewProps } from './interview-store.ts'
 
 /** Draws the board as the user left it. */
@@ -15,9 +14,7 @@ export function FinalBoard({
   // Typing an answer must not lay out the drawing again.
   const drawing = useMemo(() => {
     const design = analyzeBoard(kit, board, Math.max(1, reached.design))
-    const graph = buildDesignGraph(design, undefined)
-    const lit = new Set(listLitKeys(graph, design.routes))
-    return <Drawing scene={{ design, readings: null, lit }} graph={graph} />
+    return <Overview scene={{ design, readings: null, lit: new Set() }} />
   }, [kit, board, reached.design])
   const stage = copied.at(-1)
   return (

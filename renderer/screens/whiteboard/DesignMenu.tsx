@@ -24,7 +24,7 @@ async function saveImage({ challenge, stage }: StageState, format: 'png' | 'svg'
   const run = t('challenge.stageTitle', { stage, title: stages[stage - 1]!.title })
   const description = view.querySelector('[role=status]')?.textContent ?? run
   // The view grows to the size of its content while it is read, so that nothing is cut off.
-  const scrolled = view.querySelector('.scroll, .board-frame') ?? view
+  const scrolled = view.querySelector('.scroll') ?? view.querySelector('.board-frame') ?? view
   view.style.minHeight = `${view.clientHeight + scrolled.scrollHeight - scrolled.clientHeight}px`
   view.style.minWidth = `${view.clientWidth + scrolled.scrollWidth - scrolled.clientWidth}px`
   const pending = renderElementAsSvg(view, { title, run, description }, false)

@@ -3,6 +3,7 @@ import type { ResolvedRoute } from '../../../../app/design/whiteboard/route-type
 import { useElementSize } from '../../../base/controls/use-element-size.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { formatRate } from '../model/describe-parts.ts'
+import type { BoardDesign } from '../model/design.ts'
 import { type DesignGraph, getBoxKey } from '../model/design-graph.ts'
 import { layOutTrees, type Tree } from '../model/lay-out-trees.ts'
 import { toMachinePlace } from '../model/targets.ts'
@@ -42,10 +43,6 @@ export function Drawing(props: { scene: Scene; graph: DesignGraph; isExcerpt?: b
   const store = main?.children.length === 1 && !isExcerpt ? main.children[0]!.box : undefined
   const standby = store?.kind === 'database' && design.system.databases?.[store.name]?.standby
   const space = { type: 'board' } as const
-  const unplaced =
-    design.mode === 'board'
-      ? design.kit.tables.filter(({ name }) => !design.board.tables[name])
-      : []
   return (
     <SceneContext value={scene}>
       <div
@@ -71,20 +68,7 @@ export function Drawing(props: { scene: Scene; graph: DesignGraph; isExcerpt?: b
               </div>
             )}
             <div className="board-spare">
-              {design.mode === 'board' && !isExcerpt && unplaced.length > 0 && (
-                <div className="board-unplaced">
-                  <small>
-                    {t(
-                      unplaced.some(({ stage }) => stage <= design.stage)
-                        ? 'board.dragTable'
-                        : 'board.laterTables',
-                    )}
-                  </small>
-                  {unplaced.map((table) => (
-                    <TableBox key={table.name} design={design} table={table} />
-                  ))}
-                </div>
-              )}
+              {design.mode === 'board' && !isExcerpt && <UnplacedTables design={design} />}
               {others.map((tree) => (
                 <Subtree key={getBoxKey(tree.box)} tree={tree} />
               ))}
@@ -101,6 +85,26 @@ export function Drawing(props: { scene: Scene; graph: DesignGraph; isExcerpt?: b
   )
 }
 
+export function UnplacedTables({ design }: { design: BoardDesign }) {
+  const unplaced = design.kit.tables.filter(({ name }) => !design.board.tables[name])
+  return (
+    unplaced.length > 0 && (
+      <div className="board-unplaced">
+        <small>
+          {t(
+            unplaced.some(({ stage }) => stage <= design.stage)
+              ? 'board.dragTable'
+              : 'board.laterTables',
+          )}
+        </small>
+        {unplaced.map((table) => (
+          <TableBox key={table.name} design={design} table={table} />
+        ))}
+      </div>
+    )
+  )
+}
+
 function Users({ entry }: { entry: Tree }) {
   const { design, readings, lit, isEditable } = useScene()
   const measured = readings?.operations ?? []
@@ -109,11 +113,11 @@ function Users({ entry }: { entry: Tree }) {
   const operations =
     design.mode === 'board'
       ? design.operations
+          .filter(({ name }) => lit.has(`operation/${name}`))
           .map((item) => ({
             ...item,
             lane: lanes.findIndex(({ route }) => item.calls.some(({ id }) => id === route?.id)),
           }))
-          .sort((a, b) => a.lane - b.lane)
       : measured.map(({ method }) => ({ name: method, summary: '', lane: -1 }))
   return (
     <div className="board-users">

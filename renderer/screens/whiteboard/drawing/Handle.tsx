@@ -18,6 +18,7 @@ export function getTargetAttributes(scene: Scene, target: Target) {
     'data-key': key,
     'data-selected': key === scene.selectedKey,
     'data-accepts': scene.accepts?.(target),
+    'data-faulty': scene.faulty?.includes(key),
     'data-problem': problem && (problem.isBlank ? 'blank' : 'invalid'),
   }
 }

@@ -123,7 +123,7 @@ export function MachineBox({ box, isReference }: { box: Box; isReference: boolea
 }
 
 /** Shows the shards of a service, and the choices that select its code. */
-function ServiceDecisions({ name }: { name: string }) {
+export function ServiceDecisions({ name }: { name: string }) {
   const { design } = useScene()
   const hasShards = getOwn(design.system.services, name)?.shards !== undefined
   if (design.mode === 'code')

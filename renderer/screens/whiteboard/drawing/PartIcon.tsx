@@ -23,6 +23,7 @@ const paths = {
   pubsub: 'M11 11h2v2h-2zM8 8c-2 2-2 6 0 8M16 8c2 2 2 6 0 8M5 5c-4 4-4 10 0 14M19 5c4 4 4 10 0 14',
   users:
     'M9 4a3.5 3.5 0 1 0 0 7 3.5 3.5 0 0 0 0-7zM2 20c0-8 14-8 14 0M16 4c4 1 4 6 0 7M18 14c3 1 4 3 4 6',
+  note: 'M4 4h16v10l-6 6H4zM20 14h-6v6M8 9h8M8 13h3',
   more: 'M4.5 11.5h1v1h-1zM11.5 11.5h1v1h-1zM18.5 11.5h1v1h-1z',
   grip: 'M8 5h1v1H8zM15 5h1v1h-1zM8 12h1v1H8zM15 12h1v1h-1zM8 19h1v1H8zM15 19h1v1h-1z',
 }

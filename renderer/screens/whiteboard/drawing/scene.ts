@@ -15,6 +15,8 @@ export interface Scene {
   readonly selectedKey?: string | undefined
   /** While the user holds something, this returns whether a target opens a slot for it. */
   readonly accepts?: ((target: Target) => boolean) | undefined
+  /** The keys of the targets that caused a failure. */
+  readonly faulty?: readonly string[] | undefined
   /** The keys of the targets that the debrief numbers. */
   readonly numbered?: readonly string[]
 }

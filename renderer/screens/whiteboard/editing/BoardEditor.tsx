@@ -5,19 +5,23 @@ import {
   type PointerEvent,
   useEffect,
   useMemo,
+  useState,
 } from 'react'
 import type { CallRate } from '../../../../app/design/challenge/count-calls.ts'
+import type { BoardDrawing, BoardPlace } from '../../../../app/design/whiteboard/board-types.ts'
 import { partCatalog } from '../../../../app/design/whiteboard/part-catalog.ts'
 import { flattenRoutes } from '../../../../app/design/whiteboard/resolve-board.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { useStore } from '../../../create-store.ts'
 import { Drawing, listLitKeys } from '../drawing/Drawing.tsx'
 import type { BoardDesign, Design } from '../model/design.ts'
-import { buildDesignGraph } from '../model/design-graph.ts'
+import { buildDesignGraph, buildRouteGraph } from '../model/design-graph.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
 import type { Readings } from '../model/readings.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
+import { Overview } from '../overview/Overview.tsx'
+import { findMovable, moveWithKey, moveWithPointer } from './arrange-actions.ts'
 import {
   closePopover,
   drop,
@@ -31,11 +35,12 @@ import {
 import { findNeighbor, listHandles, readTarget } from './board-elements.ts'
 import { HeldCard } from './HeldCard.tsx'
 import { SettingsPopover } from './SettingsPopover.tsx'
+import { ViewBar } from './ViewBar.tsx'
 import './editing.css'
 
 /** Both pieces of a divided slot accept a part, but only the one on which it will lie opens. */
 function opensSlot(design: BoardDesign, held: Held, target: Target): boolean {
-  if (target.type === 'table') return false
+  if (target.type === 'table' || (held.type === 'note' && target.type !== 'board')) return false
   if (held.type === 'part' && target.type === 'slot' && target.side)
     if ((target.side === 'owner') !== (partCatalog[held.kind].isAtDatabase === true)) return false
   return 'board' in planDrop(design, held, target)
@@ -52,37 +57,50 @@ export function BoardEditor(props: {
   readings: Readings | null
   calls: readonly CallRate[] | undefined
   isEditable: boolean
+  /** The decisions that caused a failure. */
+  causes?: readonly BoardPlace[] | undefined
 }) {
-  const { design, readings, calls, isEditable } = props
-  const { operation, selected, isOpen, held } = useStore(viewStore, (view) => view)
+  const { design, readings, calls, isEditable, causes } = props
+  const [draft, setDraft] = useState<BoardDrawing | null>(null)
+  const { operation, selected, isOpen, held, drawing } = useStore(viewStore, (view) => view)
   const board = design.mode === 'board' ? design : null
-  const graph = useMemo(() => buildDesignGraph(design, calls), [design, calls])
-  const current = board?.operations.find(({ name }) => name === operation)
+  const chosen = board?.operations.find(({ name }) => name === operation)
+  const current = chosen ?? (drawing === 'routes' ? board?.operations[0] : undefined)
+  // A job belongs to no operation, so the lanes always include it.
+  const graph = useMemo(
+    () =>
+      design.mode === 'board'
+        ? buildRouteGraph(design, flattenRoutes([...(current?.calls ?? []), ...design.jobs]))
+        : buildDesignGraph(design, calls),
+    [design, calls, current],
+  )
   const lit = new Set(
     current && [`operation/${current.name}`, ...listLitKeys(graph, flattenRoutes(current.calls))],
   )
   const accepts = board && held ? (target: Target) => opensSlot(board, held, target) : undefined
   useEffect(() => {
-    if (current || !readings) return
+    if (chosen || !readings) return
     const [busiest] = readings.operations.toSorted((a, b) => b.perSecond - a.perSecond)
     viewStore.set({
       operation:
         findOperation(design, readings.exhausted?.step, readings) ?? busiest?.method ?? null,
     })
-  }, [current, readings, design])
+  }, [chosen, readings, design])
   useEffect(() => setTabStop(listHandles('[tabindex="0"]')[0] ?? listHandles()[0]))
 
   const onClick = (event: MouseEvent) => {
     const target = readTarget(event.target)
     if (target === null) return
-    if (board && held) return drop(board, held, target)
+    if (board && held) return drop(board, held, target, event.detail > 0 ? event : undefined)
     select(design, target, true)
     if (viewStore.get().isOpen) leaveResult()
   }
   const onPointerDown = (event: PointerEvent) => {
     const target = readTarget(event.target)
     const item = board && target && !held && toHeld(board, target)
+    const movable = board && !held && findMovable(event.target)
     if (item) watchDrag(event, board, item)
+    else if (movable) moveWithPointer(event, board.board, movable, setDraft)
   }
   const onFocus = ({ target }: FocusEvent<HTMLElement>) => {
     if (target.dataset.target) setTabStop(target)
@@ -93,14 +111,14 @@ export function BoardEditor(props: {
     const { key } = event
     if (target === null || event.altKey || event.ctrlKey || event.metaKey) return
     const item = board && toHeld(board, target)
-    if (key.startsWith('Arrow')) {
+    const movable = board && !held && event.shiftKey && findMovable(element)
+    if (key.startsWith('Arrow') && movable) moveWithKey(board.board, movable, key)
+    else if (key.startsWith('Arrow')) {
       const slots = listHandles('[data-accepts=true]')
       const step = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : -1
       const next =
         slots.at((slots.indexOf(element) + step) % slots.length) ?? findNeighbor(element, key)
       next?.focus()
-      if (next && !held && readTarget(next)?.type === 'operation')
-        select(design, readTarget(next)!, false)
     } else if (key === ' ' && board && held) drop(board, held, target)
     else if (key === ' ' && item) pickUp(item)
     else if ((key === 'Delete' || key === 'Backspace') && !held) remove(design, target)
@@ -109,8 +127,11 @@ export function BoardEditor(props: {
     event.preventDefault()
   }
   const selectedKey = selected ? getTargetKey(selected) : undefined
+  const faulty = causes?.map(getTargetKey)
+  const scene = { design, readings, lit, isEditable, selectedKey, accepts, faulty }
   return (
     <>
+      <ViewBar design={design} operation={current?.name ?? ''} isEditable={isEditable} />
       <section
         className="board-editor"
         aria-label={t('challenge.diagram')}
@@ -118,10 +139,11 @@ export function BoardEditor(props: {
         {...(isEditable && { onClick, onPointerDown, onFocus, onKeyDown })}
       >
         {isEditable && <p className="hidden-text">{t('board.keyboardHelp')}</p>}
-        <Drawing
-          scene={{ design, readings, lit, isEditable, selectedKey, accepts }}
-          graph={graph}
-        />
+        {drawing === 'overview' ? (
+          <Overview scene={scene} calls={calls} draft={draft} />
+        ) : (
+          <Drawing scene={scene} graph={graph} />
+        )}
       </section>
       {board && held && <HeldCard design={board} held={held} />}
       {isEditable && isOpen && selected && <SettingsPopover design={design} target={selected} />}

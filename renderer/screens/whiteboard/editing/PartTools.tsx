@@ -24,7 +24,7 @@ const machines: Tool[] = [
   { type: 'machine', kind: 'service' },
   { type: 'machine', kind: 'database' },
 ]
-const commonParts = listParts(true)
+const commonParts: Tool[] = [...listParts(true), { type: 'note', kind: 'note' }]
 const otherParts: Tool[] = [...listParts(false), { type: 'machine', kind: 'objectStore' }]
 
 export function PartTools({ design }: { design: BoardDesign }) {

@@ -1,6 +1,7 @@
 import { Popover } from '@base-ui/react/popover'
 import { type KeyboardEvent, useLayoutEffect, useRef, useState } from 'react'
 import { hasPart } from '../../../../app/design/challenge/edit-system.ts'
+import { drawingLimits } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { findStep } from '../../../../app/design/whiteboard/board-lookup.ts'
 import { setBoardValue } from '../../../../app/design/whiteboard/edit-machines.ts'
 import type { Slot } from '../../../../app/design/whiteboard/edit-routes.ts'
@@ -41,6 +42,27 @@ function createForm(design: Design, target: Target) {
         form: <PartSettings design={design} slot={target} hop={hop} />,
       }
     }
+    case 'note': {
+      const notes = design.board.drawing?.notes ?? []
+      const note = notes[target.index]
+      if (note === undefined) return null
+      const write = (text: string) => {
+        const changed = notes.with(target.index, { ...note, text })
+        editBoard(setBoardValue(design.board, ['drawing', 'notes'], changed), 'note')
+      }
+      return {
+        title: t('boardPart.note'),
+        form: (
+          <textarea
+            className="field"
+            aria-label={t('overview.noteText')}
+            maxLength={drawingLimits.noteLength}
+            value={note.text}
+            onChange={(event) => write(event.target.value)}
+          />
+        ),
+      }
+    }
     case 'table':
       return {
         title: `${t('boardPart.table')} ${target.table}`,
@@ -77,7 +99,7 @@ function useAnchor(target: Target) {
     isOnArrow: boolean
     getBoundingClientRect: () => DOMRect
   } | null>(null)
-  useLayoutEffect(() => {
+  const update = () => {
     const handle = findHandle(target) ?? (anchor ? null : document.querySelector('.board-caption'))
     const element = handle?.closest('.board-part') ?? handle?.querySelector('.board-slot') ?? handle
     if (!element) return
@@ -88,12 +110,16 @@ function useAnchor(target: Target) {
     if (last && Math.hypot(rect.x - last.x, rect.y - last.y) < tolerancePx) return
     setAnchor({
       key,
-      isOnArrow: element.closest('.board-lane') !== null,
+      isOnArrow: element.closest('.board-lane, .overview-label, .overview-note') !== null,
       getBoundingClientRect: () => rect,
     })
-  })
+  }
+  // The overview positions a new element in a second render, which ends before the microtask.
+  useLayoutEffect(() => queueMicrotask(update))
   return anchor
 }
+
+const findFirstFocus = (pane: HTMLElement | null) => pane?.querySelector('textarea') ?? pane
 
 /** Edits the selected target, beside its element. */
 export function SettingsPopover({ design, target }: { design: Design; target: Target }) {
@@ -103,7 +129,7 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
   // The form of a machine must survive a change of its name, so the key cannot identify it.
   const selectionCount = useStore(viewStore, (view) => view.selectionCount)
   useLayoutEffect(() => {
-    if (selectionCount > 0) pane.current?.focus()
+    if (selectionCount > 0) findFirstFocus(pane.current)?.focus()
   }, [selectionCount])
   const content = createForm(design, target)
   if (content === null || anchor === null) return null
@@ -144,7 +170,7 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
           <Popover.Popup
             ref={pane}
             className="board-popover"
-            initialFocus={pane}
+            initialFocus={() => findFirstFocus(pane.current)}
             finalFocus={false}
             onKeyDown={onKeyDown}
           >

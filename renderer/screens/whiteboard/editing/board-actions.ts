@@ -14,11 +14,16 @@ import { type Held, planDrop } from '../model/plan-drop.ts'
 import type { Readings } from '../model/readings.ts'
 import { findRouteId, type Target } from '../model/targets.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
-import { focusTarget, listHandles, readTarget } from './board-elements.ts'
+import {
+  focusTarget,
+  listHandles,
+  type Pointer,
+  readTarget,
+  toDrawingPoint,
+} from './board-elements.ts'
+import { trackDrag } from './track-drag.ts'
 
 const topic = 'board'
-/** A pointer that moves less than this is clicking. */
-const dragThresholdPx = 5
 
 /** Returns an operation that uses a route. It prefers the busiest one, or else the lit one. */
 export function findOperation(
@@ -43,7 +48,7 @@ export function select(design: Design, target: Target, isOpen: boolean): void {
   endGesture()
   const operation =
     target.type === 'operation' ? target.operation : findOperation(design, findRouteId(target))
-  const hasPopover = target.type !== 'operation' && target.type !== 'board'
+  const hasPopover = !['operation', 'board', 'shape'].includes(target.type)
   viewStore.set({
     selectionCount: viewStore.get().selectionCount + 1,
     selected: hasPopover ? target : null,
@@ -61,13 +66,15 @@ export function pickUp(held: Held): void {
   closePopover()
   leaveResult()
   dismissNoticesByTopic(topic)
-  viewStore.set({ held })
+  // The lanes show neither notes nor machines that are still unused.
+  const needsOverview = held.type === 'note' || held.type === 'machine'
+  viewStore.set({ held, ...(needsOverview && { drawing: 'overview' }) })
   requestAnimationFrame(() => {
     const slots = listHandles('[data-accepts=true]')
     const first =
       slots.find(({ dataset }) => dataset.lit === 'true') ??
       slots[0] ??
-      listHandles('.board-piece')[0]
+      listHandles(':is(.board-piece, .overview-slot)')[0]
     first?.focus({ preventScroll: true })
   })
 }
@@ -79,8 +86,8 @@ export function toHeld({ board }: BoardDesign, target: Target): Held | null {
   return { type: 'part', kind: board.routes[target.route]![target.index]!.part, from: target }
 }
 
-export function drop(design: BoardDesign, held: Held, target: Target): void {
-  const plan = planDrop(design, held, target)
+export function drop(design: BoardDesign, held: Held, target: Target, pointer?: Pointer): void {
+  const plan = planDrop(design, held, target, pointer && toDrawingPoint(pointer))
   viewStore.set({ held: null })
   if ('refusal' in plan) {
     showNotice(plan.refusal, { topic })
@@ -90,7 +97,7 @@ export function drop(design: BoardDesign, held: Held, target: Target): void {
   const hop = place.type === 'hop' && board.routes[place.route]?.[place.index]
   const hasSettings = hop
     ? listDecisions(design.kit, board, place.route, hop).length > 0
-    : place.type === 'machine'
+    : place.type === 'machine' || place.type === 'note'
   select(design, place, hasSettings)
   if (!editBoard(board, hasSettings ? 'drop' : undefined)) closePopover()
   else if (!hasSettings) focusTarget(place)
@@ -123,30 +130,15 @@ export function watchDrag(
   held: Held,
   onStart?: () => void,
 ): void {
-  if (start.button !== 0) return
-  const listeners = new AbortController()
-  const options = { signal: listeners.signal, capture: true }
-  let isDragging = false
-  const move = ({ clientX, clientY }: PointerEvent) => {
-    if (
-      isDragging ||
-      Math.hypot(clientX - start.clientX, clientY - start.clientY) < dragThresholdPx
-    )
-      return
-    isDragging = true
-    onStart?.()
-    pickUp(held)
-  }
-  const release = ({ type, clientX, clientY }: PointerEvent) => {
-    setTimeout(() => listeners.abort())
-    if (!isDragging) return
-    // The browser reports the end of a drag as a click too.
-    addEventListener('click', (event) => event.stopPropagation(), options)
-    const target = type === 'pointerup' && readTarget(document.elementFromPoint(clientX, clientY))
-    if (target && viewStore.get().held === held) drop(design, held, target)
-    else viewStore.set({ held: null })
-  }
-  addEventListener('pointermove', move, options)
-  addEventListener('pointerup', release, options)
-  addEventListener('pointercancel', release, options)
+  trackDrag(start, {
+    onStart() {
+      onStart?.()
+      pickUp(held)
+    },
+    onEnd(event) {
+      const target = event && readTarget(document.elementFromPoint(event.clientX, event.clientY))
+      if (target && viewStore.get().held === held) drop(design, held, target, event)
+      else viewStore.set({ held: null })
+    },
+  })
 }

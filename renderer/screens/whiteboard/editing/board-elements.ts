@@ -1,4 +1,6 @@
 /** Finds the elements of the editable drawing, and moves the focus between them. */
+import type { Point } from '../../../../app/design/whiteboard/board-types.ts'
+import { limitPoint } from '../model/board-edits.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 
 export const listHandles = (filter = ''): HTMLElement[] => [
@@ -10,6 +12,18 @@ export function readTarget(element: EventTarget | null): Target | null {
   if (!(element instanceof Element) || !element.closest('.board-editor')) return null
   const text = element.closest<HTMLElement>('[data-target]')?.dataset.target
   return text === undefined ? { type: 'board' } : JSON.parse(text)
+}
+
+export type Pointer = Pick<MouseEvent, 'clientX' | 'clientY'>
+
+/** Returns the point of the overview below the pointer, except on "Any empty space". */
+export function toDrawingPoint({ clientX, clientY }: Pointer): Point | undefined {
+  const plane = document.querySelector<HTMLElement>('.board-editor .overview-plane')
+  if (!plane || document.elementFromPoint(clientX, clientY)?.closest('.board-space'))
+    return undefined
+  const { left, top } = plane.getBoundingClientRect()
+  const scale = Number(plane.dataset.scale)
+  return limitPoint({ x: (clientX - left) / scale, y: (clientY - top) / scale })
 }
 
 export function findHandle(target: Target): HTMLElement | undefined {
@@ -28,7 +42,8 @@ export function focusTarget(target: Target): void {
 export function findNeighbor(from: HTMLElement, key: string): HTMLElement | undefined {
   const sign = key === 'ArrowRight' || key === 'ArrowDown' ? 1 : -1
   const isHorizontal = key === 'ArrowLeft' || key === 'ArrowRight'
-  const route = listHandles('[data-lit=true]')
+  // The overview has no rows, so these keys visit every box and then its arrows.
+  const route = listHandles(from.closest('.overview') ? '' : '[data-lit=true]')
   if (isHorizontal && route.includes(from)) return route[route.indexOf(from) + sign]
   const measure = (element: HTMLElement) => {
     const { left, right, top, bottom } = element.getBoundingClientRect()

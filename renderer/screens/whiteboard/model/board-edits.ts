@@ -1,10 +1,12 @@
 /** The edits that combine several changes to a board. */
+
+import { drawingLimits } from '../../../../app/design/whiteboard/board-drawing.ts'
 import {
   findStore,
   getOwn,
   listSharingServices,
 } from '../../../../app/design/whiteboard/board-lookup.ts'
-import type { Board } from '../../../../app/design/whiteboard/board-types.ts'
+import type { Board, Point } from '../../../../app/design/whiteboard/board-types.ts'
 import {
   editMachines,
   findFreeName,
@@ -92,8 +94,22 @@ export function setShards(
   return setBoardValue(result, ['shardKeys', service], count > 1 ? key : undefined)
 }
 
-/** Returns the board without a part, a machine, or a table, or null if it cannot be removed. */
+/** Returns the nearest point that a board can store. */
+export function limitPoint({ x, y }: Point): Point {
+  const { coordinatePx } = drawingLimits
+  const limit = (value: number) =>
+    Math.round(Math.max(-coordinatePx, Math.min(coordinatePx, value)))
+  return { x: limit(x), y: limit(y) }
+}
+
+/** Returns the board without a note, a part, a machine, or a table, or null if it cannot be removed. */
 export function removeTarget({ kit, board, system }: BoardDesign, target: Target): Board | null {
+  if (target.type === 'note')
+    return setBoardValue(
+      board,
+      ['drawing', 'notes'],
+      board.drawing?.notes?.toSpliced(target.index, 1),
+    )
   if (target.type === 'hop') return removeHop(kit, board, target)
   if (target.type === 'table')
     return board.tables[target.table] ? placeTable(board, target.table, null) : null

@@ -10,7 +10,7 @@ import type {
   ResolvedRoute,
 } from '../../../../app/design/whiteboard/route-types.ts'
 import { getServiceOfInstance } from '../../../../app/model/trace/fault-target-names.ts'
-import type { Design } from './design.ts'
+import type { BoardDesign, Design } from './design.ts'
 
 export interface Box {
   /** `unplaced` is a table without a machine, and `local` is a step that stores nothing. */
@@ -42,7 +42,7 @@ export const getBoxKey = ({ kind, name }: Box): string => `${kind}/${name}`
 export const isSameBox = (a: Box, b: Box | undefined): boolean =>
   a.kind === b?.kind && a.name === b.name
 
-const toService = (name: string): Box => ({ kind: 'service', name })
+export const toService = (name: string): Box => ({ kind: 'service', name })
 
 const boxKinds = {
   instance: 'service',
@@ -96,6 +96,19 @@ export function buildDesignGraph(design: Design, calls: readonly CallRate[] = []
   }
 }
 
+/** Returns only the arrows of some routes, and the services in which they start. */
+export function buildRouteGraph(
+  design: BoardDesign,
+  routes: readonly ResolvedRoute[],
+): DesignGraph {
+  const graph = buildDesignGraph({ ...design, routes })
+  const arrows = graph.arrows.filter(({ route }) => route)
+  const boxes = graph.boxes.filter(
+    (box, index) => index === 0 || arrows.some(({ from }) => isSameBox(box, from)),
+  )
+  return { boxes, arrows }
+}
+
 export function listSystemParts({ system }: Design): SystemPart[] {
   const named = (['service', 'database', 'cache', 'log'] as const).flatMap((kind) =>
     Object.keys(system[`${kind}s`] ?? {}).map((name) => ({ kind, name })),
@@ -123,7 +136,7 @@ function splitRoute(board: Board, route: ResolvedRoute): Arrow[] {
   return hasArrived ? arrows : [...arrows, { ...open, to }]
 }
 
-function findDestination(board: Board, { store, step, stops, service }: ResolvedRoute): Box {
+export function findDestination(board: Board, { store, step, stops, service }: ResolvedRoute): Box {
   if (store !== null) {
     const readsReplica = stops.some((stop) => stop.type === 'hop' && stop.hop.part === 'replica')
     return readsReplica && store.kind === 'database' ? { ...store, kind: 'replicas' } : store

@@ -1,7 +1,8 @@
 /** Decides what happens when the user drops something on the board. */
 import type { SystemPart } from '../../../../app/design/challenge/edit-system.ts'
+import { drawingLimits } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { findStore } from '../../../../app/design/whiteboard/board-lookup.ts'
-import type { Board, BoardPlace, PartKind } from '../../../../app/design/whiteboard/board-types.ts'
+import type { Board, PartKind, Point } from '../../../../app/design/whiteboard/board-types.ts'
 import {
   addMachine,
   editMachines,
@@ -18,19 +19,42 @@ import {
 import { t } from '../../../base/i18n/translate.ts'
 import { describeProblem } from './describe-parts.ts'
 import type { BoardDesign } from './design.ts'
-import type { Target } from './targets.ts'
+import { getTargetKey, type Target } from './targets.ts'
 
 /** What the user has picked up. A part that is already on the board has a slot. */
 export type Held =
   | { readonly type: 'part'; readonly kind: PartKind; readonly from?: Slot }
   | { readonly type: 'machine'; readonly kind: 'service' | 'database' | 'objectStore' }
   | { readonly type: 'table'; readonly kind: 'table'; readonly table: string }
+  | { readonly type: 'note'; readonly kind: 'note' }
 
-export type Drop =
-  | { readonly board: Board; readonly place: BoardPlace }
-  | { readonly refusal: string }
+export type Drop = { readonly board: Board; readonly place: Target } | { readonly refusal: string }
 
-export function planDrop(design: BoardDesign, held: Held, target: Target): Drop {
+/** `point` is the position of the pointer on the overview. */
+export function planDrop(design: BoardDesign, held: Held, target: Target, point?: Point): Drop {
+  if (held.type === 'note') return dropNote(design.board, point)
+  const plan = planChange(design, held, target)
+  if ('refusal' in plan || target.type !== 'board' || !point) return plan
+  const path = ['drawing', 'positions', getTargetKey(plan.place)]
+  return { ...plan, board: setBoardValue(plan.board, path, point) }
+}
+
+/** Without a pointer, a note starts below the load balancer. */
+function dropNote(board: Board, point: Point = { x: -170, y: 110 }): Drop {
+  const notes = board.drawing?.notes ?? []
+  if (notes.length >= drawingLimits.notes)
+    return { refusal: t('overview.tooManyNotes', { limit: drawingLimits.notes }) }
+  return {
+    board: setBoardValue(board, ['drawing', 'notes'], [...notes, { ...point, text: '' }]),
+    place: { type: 'note', index: notes.length },
+  }
+}
+
+function planChange(
+  design: BoardDesign,
+  held: Exclude<Held, { type: 'note' }>,
+  target: Target,
+): Drop {
   if (held.type === 'table') return dropTable(design, held.table, target)
   const isStore = held.type === 'machine' || (held.kind === 'cache' && !held.from)
   if (isStore && target.type === 'table' && !design.board.tables[target.table]) {

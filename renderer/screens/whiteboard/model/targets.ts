@@ -6,6 +6,9 @@ import type { Slot } from '../../../../app/design/whiteboard/edit-routes.ts'
 /** A slot is a piece of an arrow. If a call divides it, one piece leads to the tables' owner. */
 export type Target =
   | BoardPlace
+  | { readonly type: 'note'; readonly index: number }
+  /** A box or an arrow of the overview that has no settings. */
+  | { readonly type: 'shape'; readonly key: string }
   | (Slot & { readonly type: 'slot'; readonly side?: 'caller' | 'owner' | undefined })
 
 export const toMachinePlace = (kind: SystemPart['kind'], name: string): BoardPlace => ({
@@ -18,6 +21,10 @@ export function getTargetKey(target: Target): string {
   switch (target.type) {
     case 'board':
       return 'board'
+    case 'note':
+      return `note/${target.index}`
+    case 'shape':
+      return target.key
     case 'machine':
       return `${target.machine.kind}/${target.machine.name}`
     case 'shardKey':

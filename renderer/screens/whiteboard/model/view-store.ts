@@ -7,6 +7,7 @@ import type { Target } from './targets.ts'
 interface ViewState {
   /** The tab of the side panel. With `result`, the board shows the last submission. */
   readonly tab: string
+  readonly drawing: 'overview' | 'routes'
   /** The operation whose route is lit. */
   readonly operation: string | null
   readonly selected: Target | null
@@ -25,6 +26,7 @@ interface ViewState {
 
 const initial: ViewState = {
   tab: 'brief',
+  drawing: 'overview',
   operation: null,
   selected: null,
   selectionCount: 0,

@@ -1,0 +1,158 @@
+import { type CSSProperties, useEffect, useMemo, useReducer, useState } from 'react'
+import type { CallRate } from '../../../../app/design/challenge/count-calls.ts'
+import type { BoardDrawing } from '../../../../app/design/whiteboard/board-types.ts'
+import { t } from '../../../base/i18n/translate.ts'
+import { UnplacedTables } from '../drawing/Drawing.tsx'
+import { Handle } from '../drawing/Handle.tsx'
+import { type Scene, SceneContext } from '../drawing/scene.ts'
+import { getTargetKey } from '../model/targets.ts'
+import { ArrowLabel } from './ArrowLabel.tsx'
+import { findArrowTarget, isHarmful } from './describe-legs.ts'
+import { getOverviewKey } from './list-legs.ts'
+import { OverviewMachine } from './OverviewMachine.tsx'
+import { buildOverviewGraph, numberLegs } from './overview-graph.ts'
+import type { Path } from './route-arrows.ts'
+import { StepLabel } from './StepLabel.tsx'
+import { useLayout } from './use-layout.ts'
+import './overview.css'
+
+/** A drawing with more boxes than this has no room for indexes. */
+const maxDetailedBoxes = 5
+
+/** Draws the whole system, and numbers the route of the operation that the scene highlights. */
+export function Overview(props: {
+  scene: Scene
+  calls?: readonly CallRate[] | undefined
+  /** Replaces the board's positions and notes while the user drags one of them. */
+  draft?: BoardDrawing | null
+}) {
+  const { scene, calls, draft } = props
+  const { design, lit } = scene
+  const board = design.mode === 'board' ? design : null
+  const graph = useMemo(() => buildOverviewGraph(design, calls), [design, calls])
+  const drawing = draft ?? board?.board.drawing ?? {}
+  const { ref, layout } = useLayout(graph, drawing, Boolean(draft))
+  const [expanded, setExpanded] = useState<string | null>(null)
+  const [, measureAgain] = useReducer((count: number) => count + 1, 0)
+  useEffect(() => void document.fonts.ready.then(measureAgain), [])
+  const operation = board?.operations.find(({ name }) => lit.has(`operation/${name}`))
+  const numbers = operation ? numberLegs(board!, graph, operation.calls) : new Map<string, number>()
+  const { x = 0, y = 0, width = 0, height = 0, scale = 1 } = layout?.view ?? {}
+  const place = (key: string, isLabel = false) => {
+    const rect = layout?.rects.get(key)
+    const style: CSSProperties | undefined = rect && {
+      left: rect.x - rect.width / 2,
+      top: rect.y - rect.height / 2,
+      // The measured width is rounded, and a label must wrap as it did then.
+      ...(isLabel && { maxWidth: rect.width + 0.5 }),
+    }
+    return { 'data-item': key, style }
+  }
+  const isMovable = scene.isEditable === true && board !== null
+  const space = { type: 'board' } as const
+  return (
+    <SceneContext value={scene}>
+      <div className="board-frame overview" data-crowded={graph.boxes.size > maxDetailedBoxes}>
+        <div ref={ref} className="overview-frame scroll" tabIndex={scene.isEditable ? -1 : 0}>
+          <div style={{ width: width * scale - 1, height: height * scale - 1 }}>
+            <div
+              className="overview-plane"
+              data-scale={scale}
+              style={{
+                transform: `scale(${scale}) translate(${Math.round(width / 2 - x)}px, ${Math.round(height / 2 - y)}px)`,
+              }}
+            >
+              <svg width={1} height={1} aria-hidden="true">
+                {graph.arrows.map((arrow) => (
+                  <g
+                    key={arrow.key}
+                    className="overview-arrow"
+                    data-kind={arrow.kind}
+                    data-lit={
+                      arrow.kind === 'entry'
+                        ? operation !== undefined
+                        : arrow.legs.some(({ key }) => numbers.has(key))
+                    }
+                    data-harm={arrow.legs.some((leg) => isHarmful(scene, leg))}
+                    data-target={JSON.stringify(findArrowTarget(scene, arrow, numbers))}
+                  >
+                    <Line path={layout?.paths.get(arrow.key) ?? []} />
+                  </g>
+                ))}
+              </svg>
+              {[...graph.boxes].flatMap(([key, box]) => [
+                <div
+                  key={key}
+                  className={graph.pools.has(key) ? 'overview-pool' : undefined}
+                  data-movable={isMovable}
+                  {...place(key)}
+                >
+                  {(graph.pools.get(key) ?? [box]).map((member) => (
+                    <OverviewMachine key={member.name} box={member}>
+                      {graph.localLegs
+                        .filter(({ from }) => getOverviewKey(from) === getOverviewKey(member))
+                        .map((leg) => (
+                          <StepLabel key={leg.key} leg={leg} number={numbers.get(leg.key)} />
+                        ))}
+                    </OverviewMachine>
+                  ))}
+                </div>,
+                ...graph.arrows
+                  .filter(({ from, kind }) => from === key && kind !== 'entry' && kind !== 'idle')
+                  .map((arrow) => (
+                    <div
+                      key={arrow.key}
+                      className="overview-label"
+                      data-kind={arrow.kind}
+                      data-target={JSON.stringify(findArrowTarget(scene, arrow, numbers))}
+                      {...place(arrow.key, true)}
+                    >
+                      <ArrowLabel
+                        {...{ arrow, numbers }}
+                        endsAtPool={graph.pools.has(arrow.to)}
+                        isExpanded={expanded === arrow.key}
+                        onToggle={() => setExpanded(expanded === arrow.key ? null : arrow.key)}
+                      />
+                    </div>
+                  )),
+              ])}
+              {drawing.notes?.map(({ text }, index) => (
+                <div
+                  key={index}
+                  data-movable={isMovable}
+                  {...place(getTargetKey({ type: 'note', index }))}
+                >
+                  <Handle className="overview-note" target={{ type: 'note', index }}>
+                    {text.trim() || t('overview.emptyNote')}
+                  </Handle>
+                </div>
+              ))}
+            </div>
+          </div>
+        </div>
+        {board && <UnplacedTables design={board} />}
+        {scene.accepts?.(space) && (
+          <Handle className="board-space" target={space}>
+            {t('board.emptySpace')}
+          </Handle>
+        )}
+      </div>
+    </SceneContext>
+  )
+}
+
+function Line({ path }: { path: Path }) {
+  const [before, end] = path.slice(-2)
+  if (!before || !end) return null
+  const [dx, dy] = [Math.sign(end.x - before.x), Math.sign(end.y - before.y)]
+  const toPoint = (back: number, aside: number) =>
+    `${end.x - dx * back + dy * aside},${end.y - dy * back + dx * aside}`
+  const points = [...path.slice(0, -1).map(({ x, y }) => `${x},${y}`), toPoint(8, 0)].join(' ')
+  return (
+    <>
+      <polyline className="overview-hit-area" points={points} />
+      <polyline points={points} />
+      <polygon points={[toPoint(1, 0), toPoint(11, 5), toPoint(11, -5)].join(' ')} />
+    </>
+  )
+}

@@ -1,0 +1,71 @@
+import { Fragment } from 'react'
+import type { HopStop } from '../../../../app/design/whiteboard/route-types.ts'
+import { Icon } from '../../../base/controls/Icon.tsx'
+import { t } from '../../../base/i18n/translate.ts'
+import { Handle } from '../drawing/Handle.tsx'
+import { useScene } from '../drawing/scene.ts'
+import { formatHopTitle, formatRate, summarizeHop } from '../model/describe-parts.ts'
+import { isSameData } from '../model/design.ts'
+import { readRoute } from '../model/readings.ts'
+import { describeLeg, isHarmful, listSlots } from './describe-legs.ts'
+import type { Leg } from './list-legs.ts'
+
+/** Draws one step of an arrow, with its parts. */
+export function StepLabel(props: { leg: Leg; number: number | undefined; namesEnd?: boolean }) {
+  const { leg, number, namesEnd } = props
+  const scene = useScene()
+  const { route, hops, firstIndex, from, to } = leg
+  const [first, ...slots] = listSlots(leg)
+  const isLit = number !== undefined
+  const isCause = isHarmful(scene, leg)
+  // A run counts the calls of a step, which differ from the files that users transfer.
+  // Within a box, a rate would change the size of the box.
+  const isMeasured = from.kind !== 'users' && from.kind !== 'cdn' && !isSameData(from, to)
+  const rate = (isLit || isCause) && isMeasured && readRoute(scene.readings, route.id, firstIndex)
+  const nameSlot = (count: number) =>
+    t('board.arrow', {
+      step: route.id,
+      from: from.name,
+      to: to.name,
+      position: firstIndex + count + 1,
+    })
+  return (
+    <div className="overview-step" data-lit={isLit} data-harm={isCause}>
+      <Handle className="overview-slot" target={first!} isLit={isLit} title={route.step.summary}>
+        <span className="hidden-text">{nameSlot(0)}</span>
+        {isCause && <Icon name="cross" size={12} />}
+        {isLit && <i>{number}</i>} {describeLeg(leg)}{' '}
+        {namesEnd && t('overview.inService', { name: to.name })}{' '}
+        {rate ? <small>{formatRate(rate)}</small> : null}
+      </Handle>
+      {hops.map((stop, count) => (
+        <Fragment key={stop.index}>
+          <Part route={route.id} stop={stop} isLit={isLit} />
+          {slots[count] && scene.accepts?.(slots[count]) && (
+            <Handle className="overview-slot" target={slots[count]} isLit={isLit}>
+              <span className="hidden-text">{nameSlot(count + 1)}</span>
+              <Icon name="plus" size={14} />
+            </Handle>
+          )}
+        </Fragment>
+      ))}
+    </div>
+  )
+}
+
+function Part(props: { route: string; stop: HopStop; isLit: boolean }) {
+  const { route, stop, isLit } = props
+  const { hop, index } = stop
+  const { readings } = useScene()
+  const [entering, leaving = 0] = [index, index + 1].map((at) => readRoute(readings, route, at))
+  // A shared cache shows its hits in its own box.
+  const hits = hop.part === 'cache' && !stop.machine && entering
+  return (
+    <Handle className="overview-part" target={{ type: 'hop', route, index }} isLit={isLit}>
+      {formatHopTitle(hop)}{' '}
+      <span className="hidden-text">{t('board.onStep', { step: route })}</span>
+      {['cache', 'batch', 'timer'].includes(hop.part) && summarizeHop(hop)}
+      {hits ? ` · ${t('board.hits', { share: Math.max(0, 1 - leaving / hits) })}` : null}
+    </Handle>
+  )
+}

@@ -1,0 +1,131 @@
+/** Turns a design into one box for each machine, and one arrow for each pair of boxes. */
+import type { CallRate } from '../../../../app/design/challenge/count-calls.ts'
+import type { ResolvedRoute } from '../../../../app/design/whiteboard/route-types.ts'
+import type { BoardDesign, Design } from '../model/design.ts'
+import { findBox, listMachines, listSystemParts, toService } from '../model/design-graph.ts'
+import {
+  balancer,
+  cdn,
+  getOverviewKey,
+  type Leg,
+  listLegs,
+  type OverviewBox,
+  users,
+} from './list-legs.ts'
+
+export interface OverviewArrow {
+  readonly key: string
+  readonly from: string
+  readonly to: string
+  /** An `idle` arrow is a connection that no step uses. */
+  readonly kind: 'entry' | 'calls' | 'standby' | 'replication' | 'idle'
+  readonly legs: Leg[]
+}
+
+export interface OverviewGraph {
+  /** The first three are the users, the load balancer, and the entry service. */
+  readonly boxes: ReadonlyMap<string, OverviewBox>
+  readonly arrows: readonly OverviewArrow[]
+  /** The steps that do not leave their service. */
+  readonly localLegs: readonly Leg[]
+  /** Consumers that have the same neighbors share their arrows, under the key of the first one. */
+  readonly pools: ReadonlyMap<string, readonly OverviewBox[]>
+  /** The key of the drawn leg that stands for each leg of a further member of a pool. */
+  readonly sharedLegs: ReadonlyMap<string, string>
+}
+
+/** The arrows of a board follow from its routes. Those of code are the `calls` of a run. */
+export function buildOverviewGraph(design: Design, calls: readonly CallRate[] = []): OverviewGraph {
+  const { system } = design
+  const boxes = new Map<string, OverviewBox>()
+  const arrows = new Map<string, OverviewArrow>()
+  const add = (box: OverviewBox): string => {
+    const key = getOverviewKey(box)
+    if (box.kind !== 'log') boxes.set(key, box)
+    return key
+  }
+  const connect = (start: OverviewBox, end: OverviewBox, kind: OverviewArrow['kind']) => {
+    const [from, to] = [add(start), add(end)]
+    const key = `${from}>${to}`
+    if (!arrows.has(key)) arrows.set(key, { key, from, to, kind, legs: [] })
+    return arrows.get(key)!
+  }
+  if (system.entry === '') return mergePools(boxes, [])
+  connect(users, balancer, 'entry')
+  connect(balancer, toService(system.entry), 'entry')
+  const parts = listSystemParts(design)
+  parts.forEach(add)
+  if (design.mode === 'board') {
+    const legs = design.routes.flatMap((route) => listLegs(design, route))
+    for (const leg of new Map(legs.map((item) => [item.key, item])).values())
+      connect(leg.from, leg.to, 'calls').legs.push(leg)
+  } else {
+    for (const call of calls) {
+      const [from, to] = [findBox(design, call.from), findBox(design, call.to)]
+      if (from && to) connect(from, to, 'calls')
+    }
+  }
+  for (const [name, { database }] of Object.entries(system.services))
+    if (database) connect(toService(name), { kind: 'database', name: database }, 'idle')
+  for (const part of parts) {
+    const { kind, name } = part
+    if ((kind === 'database' || kind === 'cache') && listMachines(design, part)[0]?.zones[1])
+      connect(part, { kind: 'standby', name, of: kind }, 'standby')
+    if (kind === 'database' && listMachines(design, { kind: 'replicas', name }).length > 0)
+      connect(part, { kind: 'replicas', name }, 'replication')
+    if (kind === 'objectStore' && system.objectStore?.cdn) connect(cdn, part, 'idle')
+  }
+  return mergePools(boxes, [...arrows.values()])
+}
+
+function mergePools(boxes: Map<string, OverviewBox>, all: readonly OverviewArrow[]): OverviewGraph {
+  let arrows = all.filter(({ from, to }) => from !== to)
+  const pools = new Map<string, OverviewBox[]>()
+  const sharedLegs = new Map<string, string>()
+  const listArrows = (key: string) => arrows.filter(({ from, to }) => from === key || to === key)
+  const getNeighbor = (key: string, { from, to }: OverviewArrow) => (from === key ? `>${to}` : from)
+  const firstByNeighbors = new Map<string, string>()
+  for (const [key, box] of boxes) {
+    const own = listArrows(key)
+    if (!own.some(({ to, legs }) => to === key && legs[0]?.role === 'delivery')) continue
+    const neighbors = own
+      .map((arrow) => getNeighbor(key, arrow))
+      .sort()
+      .join()
+    const first = firstByNeighbors.get(neighbors) ?? key
+    firstByNeighbors.set(neighbors, first)
+    if (first === key || own.length < 3) continue
+    for (const arrow of own) {
+      const { legs } = listArrows(first).find(
+        (other) => getNeighbor(first, other) === getNeighbor(key, arrow),
+      )!
+      for (const leg of arrow.legs) {
+        const same = legs.find(
+          ({ route, firstIndex }) => route.id === leg.route.id && firstIndex === leg.firstIndex,
+        )
+        if (same) sharedLegs.set(leg.key, same.key)
+        else legs.push(leg)
+      }
+    }
+    pools.set(first, [...(pools.get(first) ?? [boxes.get(first)!]), box])
+    boxes.delete(key)
+    arrows = arrows.filter((arrow) => !own.includes(arrow))
+  }
+  const localLegs = all.flatMap(({ from, to, legs }) => (from === to ? legs : []))
+  return { boxes, arrows, localLegs, pools, sharedLegs }
+}
+
+/** Numbers the legs of some routes from 1, in the order of the code. */
+export function numberLegs(
+  design: BoardDesign,
+  { sharedLegs }: OverviewGraph,
+  routes: readonly ResolvedRoute[],
+): Map<string, number> {
+  const list = (route: ResolvedRoute): Leg[] => [
+    ...listLegs(design, route),
+    ...route.calls.flatMap(list),
+    ...route.stops.flatMap((stop) => (stop.type === 'hop' && stop.branch ? list(stop.branch) : [])),
+  ]
+  const keys = new Set(routes.flatMap(list).map(({ key }) => sharedLegs.get(key) ?? key))
+  return new Map([...keys].map((key, index) => [key, index + 1]))
+}

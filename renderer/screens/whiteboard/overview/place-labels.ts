@@ -1,0 +1,71 @@
+/** Puts each label beside its arrow, where it covers the least. */
+import { sum } from '../model/readings.ts'
+import { getSharedArea, listSegments, overlaps, type Rect, type Size } from './geometry.ts'
+import type { Path } from './route-arrows.ts'
+
+const gapPx = 5
+const shifts = [0, -0.1, 0.1, -0.2, 0.2, -0.3, 0.3, -0.4, 0.4]
+
+function listPlaces(path: Path, size: Size): { rect: Rect; cost: number }[] {
+  return listSegments(path).flatMap(({ x, y, width, height }) =>
+    shifts.flatMap((shift) =>
+      // On side 0, the label interrupts its own arrow.
+      [1, -1, 0].map((side) => {
+        const isLevel = height === 0
+        const center = isLevel
+          ? { x: x + shift * width, y: y - side * (size.height / 2 + gapPx) }
+          : { x: x + side * (size.width / 2 + gapPx), y: y + shift * height }
+        const overhangPx = Math.max(
+          0,
+          (isLevel ? size.width : size.height) + 16 - (width + height) * (1 - 2 * Math.abs(shift)),
+        )
+        const sideCost = side === 0 ? 150 + overhangPx * 30 : 5 - 5 * side
+        const cost = sideCost + Math.abs(shift) * 60 + overhangPx * 2 - (width + height) / 20
+        return { rect: { ...size, ...center }, cost }
+      }),
+    ),
+  )
+}
+
+/** Each label has several sizes, because its text can wrap at different widths. */
+export function placeLabels(
+  paths: ReadonlyMap<string, Path>,
+  sizes: ReadonlyMap<string, readonly Size[]>,
+  boxes: readonly Rect[],
+  bounds: Rect,
+): Map<string, Rect> {
+  const lines = [...paths].flatMap(([key, path]) => listSegments(path).map((at) => ({ key, at })))
+  const labels = [...paths].flatMap(([key, path]) => {
+    if (!sizes.has(key)) return []
+    const places = sizes
+      .get(key)!
+      .flatMap((size) => listPlaces(path, size))
+      .map(({ rect, cost }) => {
+        const outside = rect.width * rect.height - getSharedArea(rect, bounds)
+        const covered = sum(boxes.map((box) => getSharedArea(rect, box)))
+        // A label near another arrow could be read as that arrow's label.
+        const near = lines.filter((line) => overlaps(rect, line.at, line.key === key ? 0 : 14))
+        const crossed = near.filter((line) => line.key !== key && overlaps(rect, line.at, 1))
+        return {
+          rect,
+          cost:
+            cost + rect.height + 4 * (outside + covered) + 120 * near.length + 900 * crossed.length,
+        }
+      })
+    return { key, places }
+  })
+  const placed = new Map<string, Rect>()
+  // Overlaps cost more in each pass, so that an early label can make room for a later one.
+  for (const weight of [0.05, 0.5, 4, 4]) {
+    for (const { key, places } of labels) {
+      placed.delete(key)
+      const others = [...placed.values()]
+      const costs = places.map(({ rect, cost }) => {
+        const near = others.filter((other) => overlaps(rect, other, 8))
+        return cost + weight * sum(near.map((other) => 40 + getSharedArea(rect, other)))
+      })
+      placed.set(key, places[costs.indexOf(Math.min(...costs))]!.rect)
+    }
+  }
+  return placed
+}

@@ -1,0 +1,99 @@
+/** Draws right-angled arrows between boxes, wherever the learner has put them. */
+import type { Point } from '../../../../app/design/whiteboard/board-types.ts'
+import { sum } from '../model/readings.ts'
+import { listSegments, overlaps, type Rect } from './geometry.ts'
+import type { OverviewArrow } from './overview-graph.ts'
+
+export type Path = readonly Point[]
+
+/** Each cost is the length of a detour that is equally bad. */
+const costsPx = { bend: 70, crossing: 160, sharedLine: 900, box: 4000, shortEnd: 300 }
+const clearancePx = 20
+const portOffsetsPx = [0, -18, 18]
+
+/** Returns the point at which a line from inside a box to an outer point leaves the box. */
+const findExit = ({ x, y, width, height }: Rect, outer: Point): Point => ({
+  x: Math.min(x + width / 2, Math.max(x - width / 2, outer.x)),
+  y: Math.min(y + height / 2, Math.max(y - height / 2, outer.y)),
+})
+
+const transpose = ({ x, y, width, height }: Rect): Rect => ({
+  x: y,
+  y: x,
+  width: height,
+  height: width,
+})
+
+/** Lists the paths with at most two bends that start horizontally. */
+function listPaths(a: Rect, b: Rect, boxes: readonly Rect[]): { path: Path; costPx: number }[] {
+  const paths: { path: Path; costPx: number }[] = []
+  const add = (corners: Path, costPx: number) =>
+    paths.push({
+      path: [findExit(a, corners[0]!), ...corners, findExit(b, corners.at(-1)!)],
+      costPx: costPx + corners.length * costsPx.bend,
+    })
+  const channels = new Set([
+    (findExit(a, b).x + findExit(b, a).x) / 2,
+    ...boxes.flatMap(({ x, width }) => [x - width / 2 - clearancePx, x + width / 2 + clearancePx]),
+  ])
+  const top = Math.max(a.y - a.height / 2, b.y - b.height / 2)
+  const bottom = Math.min(a.y + a.height / 2, b.y + b.height / 2)
+  for (const start of portOffsetsPx) {
+    const y = (top + bottom) / 2 + start
+    const path = [findExit(a, { x: b.x, y }), findExit(b, { x: a.x, y })]
+    if (y > top + 4 && y < bottom - 4) paths.push({ path, costPx: Math.abs(start) })
+    for (const end of portOffsetsPx) {
+      const costPx = 1.5 * (Math.abs(start) + Math.abs(end))
+      add([{ x: b.x + end * (b.width > 100 ? 2 : 1), y: a.y + start }], 2 * costPx)
+      for (const x of channels)
+        add(
+          [a.y + start, b.y + end].map((at) => ({ x, y: at })),
+          costPx,
+        )
+    }
+  }
+  return paths
+}
+
+function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect[]): Path {
+  const vertical = listPaths(transpose(a), transpose(b), boxes.map(transpose)).map((item) => ({
+    ...item,
+    path: item.path.map(({ x, y }) => ({ x: y, y: x })),
+  }))
+  let best = { path: [] as Path, costPx: Number.POSITIVE_INFINITY }
+  for (let { path, costPx } of [...listPaths(a, b, boxes), ...vertical]) {
+    if (costPx >= best.costPx) continue
+    const segments = listSegments(path)
+    const lengths = segments.map(({ width, height }) => width + height)
+    costPx += sum(lengths) + (Math.min(...lengths) < clearancePx - 2 ? costsPx.shortEnd : 0)
+    for (const segment of segments) {
+      if (costPx >= best.costPx) break
+      for (const box of boxes)
+        if (overlaps(segment, box, box === a || box === b ? -1 : 10)) costPx += costsPx.box
+      for (const line of lines) {
+        const isParallel = (line.width === 0) === (segment.width === 0)
+        if (overlaps(segment, line, 9)) costPx += isParallel ? costsPx.sharedLine : costsPx.crossing
+      }
+    }
+    if (costPx < best.costPx) best = { path, costPx }
+  }
+  return best.path
+}
+
+export function routeArrows(
+  arrows: readonly OverviewArrow[],
+  boxes: ReadonlyMap<string, Rect>,
+): Map<string, Path> {
+  const getEnds = ({ from, to }: OverviewArrow) => [boxes.get(from)!, boxes.get(to)!] as const
+  // Short, straight arrows choose first.
+  const rank = (arrow: OverviewArrow) => {
+    const [a, b] = getEnds(arrow)
+    return (Math.abs(a.x - b.x) + 1) * (Math.abs(a.y - b.y) + 1)
+  }
+  const paths = new Map<string, Path>()
+  for (const arrow of arrows.toSorted((a, b) => rank(a) - rank(b))) {
+    const lines = [...paths.values()].flatMap(listSegments)
+    paths.set(arrow.key, findPath(...getEnds(arrow), [...boxes.values()], lines))
+  }
+  return paths
+}
