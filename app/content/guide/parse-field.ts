@@ -20,7 +20,7 @@ export function parseField(
 ): ParsedEstimate | { readonly ok: false; readonly problem: FieldProblem; readonly text: string } {
   const refuse = (problem: FieldProblem) => ({ ok: false, problem, text: text.trim() }) as const
   // A lab can name any unit, such as `×`. Only words and rates can be converted.
-  const words = /^1?((?:\/?[\p{L}%]+ ?)+)$/u.exec(unit)?.[1] ?? ''
+  const words = /^1?([\p{L}%/ ]+)$/u.exec(unit)?.[1] ?? ''
   const parsed = parseQuantity(text, words.replace(/^(times|x)$/, ''))
   if (!parsed.ok) {
     if (parsed.problem === 'outOfRange') return refuse('outsideRange')

@@ -37,7 +37,7 @@ export function EstimateForm(props: {
       <p>{t('challenge.estimateHelp', { title })}</p>
       <div className="estimate-fields">
         {estimatedQuantities.map((name) => (
-          <label key={name}>
+          <div key={name}>
             {t(`challenge.${name}`)}
             <NumberField
               label={t(`challenge.${name}`)}
@@ -47,7 +47,7 @@ export function EstimateForm(props: {
               onChange={(value) => change(name, value)}
               onClear={() => change(name)}
             />
-          </label>
+          </div>
         ))}
       </div>
       <div className="row">
