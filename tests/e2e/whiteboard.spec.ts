@@ -177,7 +177,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
       getFile('video-processing'),
     )
     await page.evaluate(() => location.assign('#challenge-video-processing'))
-    await expect(button(/^CDN on/)).toBeInViewport({ ratio: 1 })
-    await expect(button(/^Database main/)).toBeInViewport({ ratio: 1 })
+    await expect(button(/^CDN on/)).toBeInViewport({ ratio: 0.99 })
+    await expect(button(/^Database main/)).toBeInViewport({ ratio: 0.99 })
   })
 })

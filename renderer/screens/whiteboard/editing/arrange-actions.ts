@@ -46,7 +46,7 @@ function planMove({ drawing }: Board, item: HTMLElement): (offset: Point) => Boa
 export function moveWithKey(board: Board, item: HTMLElement, key: string): void {
   const x = { ArrowLeft: -keyStepPx, ArrowRight: keyStepPx }[key] ?? 0
   const y = { ArrowUp: -keyStepPx, ArrowDown: keyStepPx }[key] ?? 0
-  editBoard({ ...board, drawing: planMove(board, item)({ x, y }) }, `move ${item.dataset.item}`)
+  editBoard({ ...board, drawing: planMove(board, item)({ x, y }) }, item.dataset.item)
 }
 
 /** Shows a draft during the drag, and saves it as one step. */

@@ -102,7 +102,7 @@ export function limitPoint({ x, y }: Point): Point {
   return { x: limit(x), y: limit(y) }
 }
 
-/** Returns the board without a note, a part, a machine, or a table, or null if it cannot be removed. */
+/** Returns the board without a target, or null if it cannot be removed. */
 export function removeTarget({ kit, board, system }: BoardDesign, target: Target): Board | null {
   if (target.type === 'note')
     return setBoardValue(

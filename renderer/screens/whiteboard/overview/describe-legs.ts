@@ -21,7 +21,7 @@ export function describeLeg({ route, role, call }: Leg): string {
 export const isUnstarted = ({ step, stops }: Leg['route']): boolean =>
   step.kind === 'job' && stops.every((stop) => stop.type === 'call' || stop.hop.part !== 'timer')
 
-/** Returns the slot before each hop of a leg and, unless the next leg has it, the one after them. */
+/** Returns the slot before each hop of a leg and, unless the next leg has it, the last one. */
 export function listSlots({
   route,
   hops,
@@ -37,7 +37,7 @@ export function listSlots({
   })
 }
 
-/** A line stands for several steps. It prefers one that accepts the held part, then a numbered one. */
+/** Returns a step of a line: one that accepts the held part, or else a numbered one. */
 export function findArrowTarget(
   { accepts }: Scene,
   { key, legs }: OverviewArrow,
