@@ -7,6 +7,7 @@ import { PartIcon } from '../drawing/PartIcon.tsx'
 import { getServiceColor, useScene } from '../drawing/scene.ts'
 import { TableBox } from '../drawing/TableBox.tsx'
 import { describeSize, formatBoxName, formatRate } from '../model/describe-parts.ts'
+import { describeCacheHits } from '../model/describe-readings.ts'
 import type { Design } from '../model/design.ts'
 import { type Box, findBox, isSameBox, listMachines } from '../model/design-graph.ts'
 import { type MachineReading, sum } from '../model/readings.ts'
@@ -105,6 +106,7 @@ function Machine(props: { box: Box; isCdn?: boolean; children?: ReactNode }) {
     isFull && readings!.exhausted!.resource.endsWith('memory') && t('overview.memoryFull'),
     backlog > normalBacklog && t('challenge.waiting', { count: backlog }),
   ].filter(Boolean)
+  const hasLoad = readings !== null || scene.isEditable
   const isStore = !isCdn && (kind === 'database' || kind === 'replicas' || kind === 'objectStore')
   const Outline = isStore ? Cylinder : Rectangle
   const title = kind === 'replicas' ? t('overview.replicas', { count }) : formatBoxName(box)
@@ -136,7 +138,10 @@ function Machine(props: { box: Box; isCdn?: boolean; children?: ReactNode }) {
       {kind === 'service' && <ServiceDecisions name={name} />}
       {!isCdn && <Contents box={box} />}
       {children}
-      {(readings || scene.isEditable) && <Load measured={measured} />}
+      {hasLoad && <Load measured={measured} />}
+      {kind === 'cache' && hasLoad && (
+        <small className="overview-hits">{describeCacheHits(measured)}</small>
+      )}
       {alert.length > 0 && <b className="overview-alert">{alert.join(' · ')}</b>}
     </Outline>
   )
@@ -176,19 +181,15 @@ function Contents({ box }: { box: Box }) {
   )
 }
 
-/** Shows the utilization of the busiest machine in a box, and the hits of a cache. */
+/** Shows the utilization of the busiest machine in a box. */
 function Load({ measured }: { measured: readonly MachineReading[] }) {
   const share = Math.max(0, ...measured.map(({ utilization }) => utilization))
-  const ratios = measured.flatMap(({ cache }) => cache?.hitRatio ?? [])
   return (
     <small className="overview-load">
       <span>
         <i style={{ width: `${Math.min(1, share) * 100}%` }} />
       </span>
-      {measured.length === 0
-        ? '–'
-        : t(ratios.length > 0 ? 'challenge.percent' : 'board.busy', { share })}
-      {ratios.length > 0 && <b>{t('board.hits', { share: sum(ratios) / ratios.length })}</b>}
+      {measured.length === 0 ? '–' : t('board.busy', { share })}
     </small>
   )
 }

@@ -5,6 +5,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { Handle } from '../drawing/Handle.tsx'
 import { useScene } from '../drawing/scene.ts'
 import { formatHopTitle, formatRate, summarizeHop } from '../model/describe-parts.ts'
+import { describeHopHits } from '../model/describe-readings.ts'
 import { isSameData } from '../model/design.ts'
 import { readRoute } from '../model/readings.ts'
 import { describeLeg, isHarmful, listSlots } from './describe-legs.ts'
@@ -57,15 +58,14 @@ function Part(props: { route: string; stop: HopStop; isLit: boolean }) {
   const { route, stop, isLit } = props
   const { hop, index } = stop
   const { readings } = useScene()
-  const [entering, leaving = 0] = [index, index + 1].map((at) => readRoute(readings, route, at))
   // A shared cache shows its hits in its own box.
-  const hits = hop.part === 'cache' && !stop.machine && entering
+  const hits = hop.part === 'cache' && !stop.machine && describeHopHits(readings, route, index)
   return (
     <Handle className="overview-part" target={{ type: 'hop', route, index }} isLit={isLit}>
       {formatHopTitle(hop)}{' '}
       <span className="hidden-text">{t('board.onStep', { step: route })}</span>
       {['cache', 'batch', 'timer'].includes(hop.part) && summarizeHop(hop)}
-      {hits ? ` · ${t('board.hits', { share: Math.max(0, 1 - leaving / hits) })}` : null}
+      {hits && ` · ${hits}`}
     </Handle>
   )
 }

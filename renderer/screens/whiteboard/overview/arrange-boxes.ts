@@ -67,7 +67,7 @@ function addBox(graph: OverviewGraph, before: Arrangement, key: string, cell: Po
   const lines = [...before.lines]
   const row = preferredRows[graph.boxes.get(key)!.kind]
   let cost = before.cost + (row === undefined ? 0.1 : 0.4) * Math.abs(cell.y - (row ?? 0.1))
-  cost += 6 * lines.filter((line) => covers(line, cell)).length + (cell.x < 0 ? 1 : 0)
+  cost += 14 * lines.filter((line) => covers(line, cell)).length + (cell.x < 0 ? 1 : 0)
   for (const arrow of graph.arrows) {
     if (arrow.from !== key && arrow.to !== key) continue
     const [a, b] = [cells.get(arrow.from), cells.get(arrow.to)]
@@ -82,9 +82,9 @@ function addBox(graph: OverviewGraph, before: Arrangement, key: string, cell: Po
       let penalty = points.length * 1.1
       for (const segment of segments) {
         for (const other of cells.values())
-          if (other !== a && other !== b && covers(segment, other)) penalty += 6
+          if (other !== a && other !== b && covers(segment, other)) penalty += 14
         for (const line of lines) {
-          if (overlaps(segment, line)) penalty += 3
+          if (overlaps(segment, line)) penalty += 4
           else if (!isStraight && (covers(line, segment) || covers(segment, line))) penalty += 0.7
         }
       }

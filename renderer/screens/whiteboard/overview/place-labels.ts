@@ -49,7 +49,12 @@ export function placeLabels(
         return {
           rect,
           cost:
-            cost + rect.height + 4 * (outside + covered) + 120 * near.length + 900 * crossed.length,
+            cost +
+            rect.height +
+            rect.width / 8 +
+            4 * (outside + covered) +
+            120 * near.length +
+            900 * crossed.length,
         }
       })
     return { key, places }

@@ -85,10 +85,11 @@ export function routeArrows(
   boxes: ReadonlyMap<string, Rect>,
 ): Map<string, Path> {
   const getEnds = ({ from, to }: OverviewArrow) => [boxes.get(from)!, boxes.get(to)!] as const
-  // Short, straight arrows choose first.
+  // Short, straight arrows choose first. Of two between the same boxes, the one with more steps
+  // gets the left or upper side, where its label usually has more room.
   const rank = (arrow: OverviewArrow) => {
     const [a, b] = getEnds(arrow)
-    return (Math.abs(a.x - b.x) + 1) * (Math.abs(a.y - b.y) + 1)
+    return (Math.abs(a.x - b.x) + 1) * (Math.abs(a.y - b.y) + 1) + arrow.legs.length
   }
   const paths = new Map<string, Path>()
   for (const arrow of arrows.toSorted((a, b) => rank(a) - rank(b))) {
