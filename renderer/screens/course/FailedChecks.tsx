@@ -21,7 +21,7 @@ export function FailedChecks({ cue }: { cue: NoteCue }) {
   const failed = useRun(({ result }) => result)?.checks.filter(isCheckViolated) ?? []
   if (failed.length === 0) return null
   const isIntended = run !== null && isExactLessonRun(run, target!)
-  const names = failed.map(({ name }) => toSentence(name))
+  const names = failed.map(({ name }) => `“${toSentence(name)}”`)
   return (
     <button
       type="button"
