@@ -205,3 +205,11 @@ every(700, () => send(0))`)
     'app.ts',
   ])
 })
+
+test('does not mistake a column for the table with the same name', async () => {
+  const { run } = await recordApp(`
+await db.migrate('create table reviews (id int); create table ratings (id int, reviews int)')
+handle('go', () => db.query('select id, reviews from ratings'))`)
+  const query = [...run.rows.queriesByStep.values()].flat().at(-1)!
+  expect(query.tables.map(({ table }) => table)).toEqual(['ratings'])
+})

@@ -72,10 +72,17 @@ export function listOutcomeChanges(original: ComparedRun, edited: ComparedRun): 
       ({ metric }) => !before.loadTotals.has(metric),
     ),
   ]
+  // A metric without samples reports a latency of 0.
+  const isMeasured = (total: ChangedTotal): boolean =>
+    (!isLatency(total) && total.measure !== 'mean') ||
+    [original, edited].every(({ result }) => result.metrics[total.metric]?.count !== 0)
   return {
     checks: checks.sort((a, b) => Number(isCheckViolated(b)) - Number(isCheckViolated(a))),
     totals: groups.flatMap((totals) =>
-      totals.filter(isSignificant).sort((a, b) => getRelativeChange(b) - getRelativeChange(a)),
+      totals
+        .filter(isMeasured)
+        .filter(isSignificant)
+        .sort((a, b) => getRelativeChange(b) - getRelativeChange(a)),
     ),
   }
 }

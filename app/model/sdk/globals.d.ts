@@ -33,6 +33,8 @@ declare function setTimeout<Given extends unknown[]>(
   ms?: number,
   ...given: Given
 ): RunTimer
+/** Accepts the `resolve` function of a promise. */
+declare function setTimeout(task: (value: undefined) => unknown, ms?: number): RunTimer
 declare function clearTimeout(timer: number | null | undefined): void
 /** Calls `task` every `ms` of virtual time. `ms` is treated as it is by `setTimeout`. */
 declare function setInterval<Given extends unknown[]>(
