@@ -106,7 +106,11 @@ const subjects: Record<string, SubjectFactory> = {
       return match !== undefined
     }
     const reads = {
-      nearby: () => isUnlisted(session, pickup, match?.driver),
+      async nearby() {
+        const result = await isUnlisted(session, pickup, match?.driver)
+        // Around a fault, the workload finishes a ride early, which frees its driver.
+        return match && activeRides.has(match.ride) ? result : undefined
+      },
       receipt: async () => match && session.read('receipt', { ride: match.ride }, Boolean),
     }
     const release = async () => match && finishRide(session, match.ride)
