@@ -64,9 +64,16 @@ async function planCopies(
   return copies
 }
 
-async function canCopy({ from, to, edits }: Copy, { context }: LabWorkspace): Promise<boolean> {
+async function canCopy(
+  { from, to, edits }: Copy,
+  { context, lab }: LabWorkspace,
+): Promise<boolean> {
   const names = Object.keys(edits)
-  if (names.length === 0 || !areFilesUnchanged(names, from.getBaseFiles(), to.getBaseFiles()))
+  const knobs = (await context.catalogue.description(lab)).description?.knobs ?? []
+  if (
+    names.length === 0 ||
+    !areFilesUnchanged(names, from.getBaseFiles(), to.getBaseFiles(), knobs)
+  )
     return false
   // Work in the current revision is never replaced or mixed with other work.
   const existing = await context.files.edits(to.name)

@@ -86,7 +86,7 @@ export class SolvedExercises {
       if (found === undefined) return undefined
       const { description } = await this.#catalogue.description(found.lab)
       const exercise = description?.exercises.find((item) => item.id === id)
-      return exercise && { files: found.files, exercise }
+      return exercise && { files: found.files, exercise, knobs: description!.knobs }
     }
     const displayed = await find(revision)
     if (displayed === undefined) return false

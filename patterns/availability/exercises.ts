@@ -546,7 +546,7 @@ export default [
       },
     ],
     constraints: [
-      'The parameter `promise` is the SLO in percent.',
+      'The parameter `sloPercent` is the SLO in percent.',
       `If the lower rate is exactly ${burnRateThreshold}, both results are accepted.`,
       'A request belongs to a window if it completed in that window.',
       'Both windows end at the time of the `getAlert` call. Their starts may be off by up to 1 s, so you can count in one-second buckets.',

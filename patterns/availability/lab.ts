@@ -156,11 +156,13 @@ export default lab({
   knobs: {
     servers: { about: 'Number of servers', unit: 'servers', min: 1, max: 4, default: 2 },
     needs: {
+      alias: 'serversNeeded',
       about: 'Whether a page needs any one server (either) or every server (both)',
       options: ['either', 'both'],
       default: 'either',
     },
     upMs: {
+      alias: 'mtbfMs',
       about: 'Mean time between failures (MTBF) in the 20-minute scenarios',
       unit: 'ms',
       min: 3_000,
@@ -192,7 +194,14 @@ export default lab({
       step: 50,
       default: 200,
     },
-    promise: { about: 'Availability SLO', unit: '%', min: 80, max: 99, default: 95 },
+    promise: {
+      alias: 'sloPercent',
+      about: 'Availability SLO',
+      unit: '%',
+      min: 80,
+      max: 99,
+      default: 95,
+    },
     visitors: {
       about: 'Page requests per SLO period',
       unit: 'requests',
@@ -274,7 +283,7 @@ export default lab({
       target: 'server',
       checks: ['recovery'],
       reason:
-        'If a page needs every server (`needs` is `both`), no server can replace another. ' +
+        'If a page needs every server (`serversNeeded` is `both`), no server can replace another. ' +
         'All pages fail for as long as one server stays down.',
     },
   ],

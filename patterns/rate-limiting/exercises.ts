@@ -400,7 +400,7 @@ export default [
       { text: 'At least 95% of the orders succeed.', told: ['of the orders succeeded'] },
       { text: 'At least 90 requests per second succeed in total.', told: ['The throughput was'] },
       {
-        text: 'The requests in flight never exceed the parameter `inside`, even if the API is too slow for the orders alone.',
+        text: 'The requests in flight never exceed the parameter `maxInFlight`, even if the API is too slow for the orders alone.',
         checks: ['concurrency-limit'],
       },
     ],
@@ -411,10 +411,10 @@ export default [
         checks: ['responses-match-api', 'retry-after-format'],
       },
       {
-        text: 'No request is shed in the other scenarios, where `inside` is 500.',
+        text: 'No request is shed in the other scenarios, where `maxInFlight` is 500.',
         told: ['Expected one of the statuses'],
       },
-      'Grading also slows the API down, with `inside` at 15 and at a smaller value. The success and latency targets do not apply in those runs.',
+      'Grading also slows the API down, with `maxInFlight` at 15 and at a smaller value. The success and latency targets do not apply in those runs.',
     ],
     success: 'The gateway now reserves capacity for the requests that matter most.',
     question:

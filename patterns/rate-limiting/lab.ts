@@ -60,6 +60,7 @@ export default lab({
     },
     burst: { about: 'Capacity of the token bucket', unit: 'tokens', min: 1, max: 25, default: 5 },
     inside: {
+      alias: 'maxInFlight',
       about: 'Maximum number of requests in flight from each gateway to the API',
       unit: 'requests',
       min: 5,

@@ -49,6 +49,25 @@ function openExtendedLab(data: DataFiles, changes: DataFiles = {}) {
 const findAnswer = ({ exerciseCode }: LabContents) =>
   exerciseCode?.find((code) => code.exercise === exercise)?.edits
 
+test('work carries over and still runs after a parameter gets an alias', async () => {
+  const shop = released['services/shop.ts']!
+  expect(shop).toContain("knob('attempts')")
+  const { call, runToEnd } = openExtendedLab(stored, {
+    'lab.ts': released['lab.ts']!.replace('attempts: {', "attempts: { alias: 'maxAttempts',"),
+    'services/shop.ts': shop.replaceAll("knob('attempts')", "knob('maxAttempts')"),
+  })
+  const opened = await call('openLab', { lab })
+  expect([opened.edits, findAnswer(opened), opened.solvedElsewhere]).toEqual([edits, answer, {}])
+
+  const scenario = opened.summary.description!.scenarios[0]!.id
+  const run = { lab, revision: 3, scenario, seed: 1, faults: [], history: false }
+  const knobs = { attempts: 2, rate: 20 }
+  const withAlias = await runToEnd({ ...run, knobs, variant: 'pattern' })
+  const withId = await runToEnd({ ...run, knobs, variant: 'added' })
+  expect(withAlias).toMatchObject({ error: null, fingerprint: withId.fingerprint, knobs })
+  expect(withAlias.knobs).not.toHaveProperty('maxAttempts')
+})
+
 test('edits, answers, and solved marks carry over once, and replays stay archived', async () => {
   const { app, call, runToEnd, dataFolder } = openExtendedLab(
     stored,

@@ -31,6 +31,17 @@ function folderWith(name: string, files: Readonly<Record<string, string>>): stri
 }
 const shipped = (file: string) => readFileSync(path.join(repositoryRoot, 'patterns', file), 'utf8')
 
+test('--set accepts the ID and the alias of a parameter, and JSON output has the ID', async () => {
+  const run = async (setting: string) => {
+    const { out, error } = await runOrreryCli('run', 'rate-limiting', '--set', setting, '--json')
+    const { knobs, fingerprint } = JSON.parse(out)
+    return { knobs, fingerprint, error }
+  }
+  const withAlias = await run('maxInFlight=15')
+  expect(withAlias).toMatchObject({ knobs: { inside: 15 }, error: '' })
+  expect(await run('inside=15')).toEqual(withAlias)
+})
+
 describe('list', () => {
   test('describes each lab with --json', async () => {
     const { code, out, error } = await runOrreryCli('list', '--json')

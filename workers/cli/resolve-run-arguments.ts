@@ -3,6 +3,7 @@
  * it.
  */
 
+import { findKnob } from '../../app/model/lab/knob-names.ts'
 import { isModuleFile, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import {
   findClosestName,
@@ -186,22 +187,23 @@ function parseKnobs(
   written: ReadonlyMap<string, string>,
   knobs: readonly Knob[],
 ): Record<string, number | string> {
-  const ids = knobs.map((knob) => knob.id)
+  const names = knobs.map(({ id, alias }) => alias ?? id)
   const values: Record<string, number | string> = {}
-  for (const [id, text] of written) {
-    assertKnownName('parameter', id, ids)
-    values[id] = parseKnobValue(knobs.find((knob) => knob.id === id)!, text)
+  for (const [name, text] of written) {
+    const knob = findKnob(knobs, name)
+    if (knob === undefined) assertKnownName('parameter', name, names)
+    else values[knob.id] = parseKnobValue(name, knob, text)
   }
   return values
 }
 
-function parseKnobValue(knob: Knob, text: string): number | string {
+function parseKnobValue(name: string, knob: Knob, text: string): number | string {
   if (knob.options !== null) {
     if (knob.options.includes(text)) return text
     const closest = findClosestName(text, knob.options)
     const suggestion = closest === undefined ? '' : ` Did you mean ${closest}?`
     throw new UsageError(
-      `${knob.id} must be ${formatChoices(knob.options)}, but it is "${text}".${suggestion}`,
+      `${name} must be ${formatChoices(knob.options)}, but it is "${text}".${suggestion}`,
     )
   }
   const value = Number(text)
@@ -210,7 +212,7 @@ function parseKnobValue(knob: Knob, text: string): number | string {
   if (text.trim() === '' || !Number.isFinite(value) || value < min || value > max) {
     const unit = knob.unit === '' ? '' : ` ${knob.unit}`
     throw new UsageError(
-      `${knob.id} must be a number from ${min} to ${max}${unit}, but it is "${text}".`,
+      `${name} must be a number from ${min} to ${max}${unit}, but it is "${text}".`,
     )
   }
   return value

@@ -4,6 +4,7 @@
  */
 
 import { describeCodeChanges } from '../../app/model/lab/code-changes.ts'
+import { listKnobNames, replaceKnobAliases } from '../../app/model/lab/knob-names.ts'
 import {
   isModuleFile,
   type LabFileMap,
@@ -232,7 +233,11 @@ export function buildRunInputs(
   const isEdited =
     original['lab.ts'] !== lab.files['lab.ts'] ||
     Object.entries(files).some(([name, text]) => shipped[name] !== text)
-  const changes = isEdited && { changes: JSON.stringify(describeCodeChanges(shipped, files)) }
+  const withIds = (code: LabFiles['files']) =>
+    replaceKnobAliases(listKnobNames(definition.spec), code)
+  const changes = isEdited && {
+    changes: JSON.stringify(describeCodeChanges(withIds(shipped), withIds(files))),
+  }
   const views = loadViewDefinition(realm, lab)
   return { ...inputs, display: { variant, isEdited, ...changes, views } }
 }

@@ -176,7 +176,7 @@ function createThreadManager({
     moduleLines: inputs.moduleLines,
     seed: inputs.seed,
     endMs,
-    knobs: session.knobs,
+    knobs: session.serviceKnobs,
     history: spec.history === true,
     onBatch: () => driver.wake(),
     onWorkerError: (problem: RunProblem) => {

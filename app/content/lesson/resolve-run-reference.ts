@@ -1,3 +1,4 @@
+import { findKnob } from '../../model/lab/knob-names.ts'
 import { formatList, suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import type { LabDescription } from '../../model/protocol/lab-description.ts'
 import type { RunReference } from './link-syntax.ts'
@@ -29,7 +30,7 @@ export function resolveRunReference(
   for (const [knob, text] of Object.entries(name.knobs)) {
     const value = parseKnobValue(knob, text, lab)
     if (typeof value === 'object') return value.problem
-    knobs[knob] = value
+    knobs[findKnob(lab.knobs, knob)!.id] = value
   }
   return { scenario: id, variant, seed: name.seed ?? scenario.seed, knobs }
 }
@@ -39,7 +40,7 @@ function parseKnobValue(
   text: string,
   { knobs }: LabRunOptions,
 ): number | string | { problem: string } {
-  const knob = knobs.find((candidate) => candidate.id === id)
+  const knob = findKnob(knobs, id)
   if (knob === undefined) {
     const ids = knobs.map((candidate) => candidate.id)
     return { problem: `Unknown parameter "${id}": ${suggestAlternatives(id, ids)}` }

@@ -1,5 +1,6 @@
 /** Determines whether work from one revision of a lab also applies to another. */
 
+import { type KnobNames, replaceKnobAliases } from '../../model/lab/knob-names.ts'
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import {
   type ExerciseFileSpec,
@@ -10,17 +11,23 @@ import {
 export interface RevisionExercise {
   readonly files: LabFileMap
   readonly exercise: ExerciseFileSpec
+  readonly knobs: readonly KnobNames[]
 }
 
-/** Returns whether each named file is identical in both versions, or missing from both. */
+/**
+ * Returns whether each named file is identical in both versions, or missing from both. The ID and
+ * the alias of a parameter count as the same name.
+ */
 export function areFilesUnchanged(
   names: readonly string[],
   before: LabFileMap,
   after: LabFileMap,
+  knobs: readonly KnobNames[],
 ): boolean {
+  const [a, b] = [replaceKnobAliases(knobs, before), replaceKnobAliases(knobs, after)]
   // A Windows checkout may use CRLF line endings, but the archive comes from Git.
   const read = (files: LabFileMap, name: string) => files[name]?.replace(/\r\n/g, '\n')
-  return names.every((name) => read(before, name) === read(after, name))
+  return names.every((name) => read(a, name) === read(b, name))
 }
 
 /** Returns whether two versions of an exercise give the learner the same files to edit. */
@@ -30,5 +37,6 @@ export function haveSameEditableCode(a: RevisionExercise, b: RevisionExercise): 
     [...a.exercise.editable, ...b.exercise.editable],
     resolveStartingCode(a.files, a.exercise).files,
     resolveStartingCode(b.files, b.exercise).files,
+    [...a.knobs, ...b.knobs],
   )
 }

@@ -1,4 +1,5 @@
 /** Chooses the revision of a lab that has the variants, scenarios, and other names in a request. */
+import { findKnob } from '../../model/lab/knob-names.ts'
 import {
   expandSharedFileName,
   isModuleFile,
@@ -96,12 +97,12 @@ function listRequirements(names: RequestedNames): Requirement[] {
     ...(names.knobs ?? []).flatMap(([name, value]) => [
       {
         label: `parameter "${name}"`,
-        inDescription: (lab: LabDescription) => lab.knobs.some(({ id }) => id === name),
+        inDescription: (lab: LabDescription) => findKnob(lab.knobs, name) !== undefined,
       },
       {
         label: `parameter "${name}" that accepts ${value}`,
         inDescription: (lab: LabDescription) =>
-          lab.knobs.some((knob) => knob.id === name && acceptsValue(knob, value)),
+          lab.knobs.some((knob) => findKnob([knob], name) && acceptsValue(knob, value)),
       },
     ]),
     ...files

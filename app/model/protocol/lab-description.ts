@@ -24,6 +24,7 @@ export interface LabDescription {
   }[]
   readonly knobs: readonly {
     readonly id: string
+    readonly alias?: string
     readonly about: string
     readonly unit: string
     readonly min: number | null

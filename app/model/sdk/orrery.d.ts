@@ -766,6 +766,8 @@ export interface LinkSpec {
 }
 /** A numeric parameter with a range. */
 export interface NumberKnob {
+  /** A readable name for an obscure ID. {@link knob}, commands, and links accept both. */
+  alias?: string
   /** A short description of the parameter. */
   about: string
   /** The unit that is displayed after the value, such as `ms`. */
@@ -786,6 +788,8 @@ export interface NumberKnob {
 }
 /** A parameter with a fixed set of named values. */
 export interface ChoiceKnob {
+  /** A readable name for an obscure ID. {@link knob}, commands, and links accept both. */
+  alias?: string
   /** A short description of the parameter. */
   about: string
   /** The allowed values. */

@@ -49,7 +49,11 @@ export interface ReportedFailure {
     readonly scenarioTitle: string
     readonly faults: readonly InjectedFault[]
     /** The parameters that differ from those of the scenario. */
-    readonly knobs: readonly { readonly id: string; readonly value: string }[]
+    readonly knobs: readonly {
+      readonly id: string
+      readonly alias?: string
+      readonly value: string
+    }[]
   } | null
   readonly observed: string
   /** Null if the code did not run to its end. */
@@ -208,10 +212,14 @@ function describeInjection(
   faults: readonly Fault[],
 ): ReportedFailure['injected'] {
   const scenario = lab.scenarios.find(({ id }) => id === failed.scenario)
-  const knobs = lab.knobs.flatMap(({ id, unit, default: fallback }) => {
+  const knobs = lab.knobs.flatMap(({ id, alias, unit, default: fallback }) => {
     const value = failed.knobs[id]
     if (value === undefined || value === (scenario?.knobs[id] ?? fallback)) return []
-    return { id, value: `${value} ${inflectUnit(Number(value), unit)}`.trim() }
+    return {
+      id,
+      ...(alias && { alias }),
+      value: `${value} ${inflectUnit(Number(value), unit)}`.trim(),
+    }
   })
   const groups = new Map<string, InjectedFault>()
   for (const fault of faults) {

@@ -5,6 +5,7 @@ import {
   findCheckByReference,
   validateCheckIdentities,
 } from '../../model/lab/check-ids.ts'
+import { findKnobAliasProblem, listKnobNames } from '../../model/lab/knob-names.ts'
 import type { LabDescription } from '../../model/protocol/lab-description.ts'
 import type {
   Check,
@@ -173,6 +174,8 @@ export function createLabDefinition(
   }
   const meteringProblem = findMeteringProblem(spec)
   if (meteringProblem !== null) throw new LabError(file, meteringProblem)
+  const aliasProblem = findKnobAliasProblem(listKnobNames(spec))
+  if (aliasProblem !== null) throw new LabError(file, aliasProblem)
   const scaleProblem = findLoadScaleProblem(spec)
   if (scaleProblem !== null) throw new LabError(file, scaleProblem)
   const declarationProblem = validateUntoleratedFaults(spec.untoleratedFaults ?? [])
@@ -445,6 +448,7 @@ export function createLabDescription(
     })),
     knobs: Object.entries(spec.knobs ?? {}).map(([name, knob]) => ({
       id: name,
+      ...(knob.alias && { alias: knob.alias }),
       about: knob.about,
       unit: 'options' in knob ? '' : knob.unit,
       min: 'options' in knob ? null : knob.min,

@@ -1,4 +1,5 @@
 import { getCheckId } from '../../model/lab/check-ids.ts'
+import { addKnobAliases, listKnobNames } from '../../model/lab/knob-names.ts'
 import { listServiceVersions } from '../../model/lab/lab-files.ts'
 import { stepHooksBinding } from '../../model/protocol/compiled-module.ts'
 import type { LabView } from '../../model/protocol/lab-views.ts'
@@ -106,6 +107,8 @@ export const perEventExecutionLimits = { turns: 100_000_000, awaits: 1_000_000 }
 export class RunSession {
   readonly sim: Simulation
   readonly knobs: Readonly<Record<string, number | string>>
+  /** The same values for `knob`, which also accepts aliases. */
+  readonly serviceKnobs: Readonly<Record<string, number | string>>
   readonly lanes: readonly TraceLane[]
   /** The scenario's faults, followed by the additional faults. */
   readonly faults: readonly Fault[]
@@ -122,6 +125,7 @@ export class RunSession {
     enterLabContext(definition)
     const scenario = getScenarioSpec(definition, input.scenario)
     this.knobs = resolveScenarioKnobs(definition, scenario, input.knobs)
+    this.serviceKnobs = addKnobAliases(listKnobNames(definition.spec), this.knobs)
     this.#endMs = getScenarioEndMs(definition, input.scenario, () => this.knobs)
     const scenarioFaults = input.withoutScenarioFaults
       ? []
@@ -221,7 +225,7 @@ export class RunSession {
   }
 
   #createBindingLookup(instance: ServiceInstance): (name: string) => unknown {
-    const lookUp = createSdkBindingLookup(this.sim, instance, this.knobs)
+    const lookUp = createSdkBindingLookup(this.sim, instance, this.serviceKnobs)
     const { createStepHooks } = this.#input
     if (createStepHooks === undefined) return lookUp
     const hooks = guardStepHooks(createStepHooks(instance))

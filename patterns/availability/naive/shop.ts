@@ -25,7 +25,7 @@ async function renderFromParts(show: number) {
   return Object.fromEntries(await Promise.all(entries))
 }
 
-const render = knob<string>('needs') === 'both' ? renderFromParts : renderOnAnyServer
+const render = knob<string>('serversNeeded') === 'both' ? renderFromParts : renderOnAnyServer
 
 handle('open', async (request: { show: number }) => {
   // An invalid request does not count against the SLO.

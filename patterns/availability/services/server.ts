@@ -11,14 +11,14 @@ function renderPart(part: string, show: number) {
   throw new Error(`The page part "${part}" does not exist.`)
 }
 
-// If `needs` is `both`, each server provides only one part.
+// If `serversNeeded` is `both`, each server provides only one part.
 const parts = ['seats', 'offers', 'reviews', 'weather']
 const ownPart = parts[instances('server').indexOf(self.instance)]
 
 // [1] Rendering is read-only and keeps no state, so the shop
 // can safely repeat a call, even after a timeout.
 handle('make', ({ show, part }: { show: number; part: string }) => {
-  if (knob<string>('needs') === 'both' && part !== ownPart) {
+  if (knob<string>('serversNeeded') === 'both' && part !== ownPart) {
     throw new Error(`${self.instance} provides only the part "${ownPart}".`)
   }
   if (part !== 'all') return renderPart(part, show)

@@ -54,8 +54,9 @@ export function labSupportsSettings({ scenarios, knobs }: LabDescription): boole
 
 /** Returns the parameters in an address that the lab accepts. */
 function readKnobs(known: readonly KnobDescription[], { knobs = {} }: LabUrlState): KnobValues {
-  const entries = known.flatMap(({ id, options, min, max }): [string, number | string][] => {
-    const text = String(knobs[id] ?? '')
+  const entries = known.flatMap((knob): [string, number | string][] => {
+    const { id, alias = id, options, min, max } = knob
+    const text = String(knobs[id] ?? knobs[alias] ?? '')
     if (options) return options.includes(text) ? [[id, text]] : []
     const value = Number.parseFloat(text)
     return Number.isFinite(value) && value >= (min ?? value) && value <= (max ?? value)

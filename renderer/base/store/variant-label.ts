@@ -1,6 +1,7 @@
 /** Gives each variant and parameter one name in all layouts. */
 
 import type { LabSummary } from '../../../app/contract/api.ts'
+import { getKnobName } from '../../../app/model/lab/knob-names.ts'
 import { t } from '../i18n/translate.ts'
 import { labStore } from './lab.ts'
 import { runSettingsStore } from './run-settings.ts'
@@ -21,9 +22,10 @@ export function getVariantLabel(
 
 /** Prefers the label of the figure's slider. */
 export function getKnobLabel(id: string): string {
-  const views = labStore.get().contents?.summary.description?.views ?? []
+  const { views = [], knobs } = labStore.get().contents?.summary.description ?? {}
   return (
-    views.find(({ knob, knobLabel }) => knob === id && knobLabel)?.knobLabel ?? formatIdAsLabel(id)
+    views.find(({ knob, knobLabel }) => knob === id && knobLabel)?.knobLabel ??
+    formatIdAsLabel(getKnobName(knobs, id))
   )
 }
 
@@ -33,6 +35,6 @@ export function formatIdAsLabel(id: string): string {
     .replace(/(?<=[a-z])Ms$/, '')
     .replace(/(?<=[a-z])(?=[A-Z])|-/g, ' ')
     .toLowerCase()
-    .replace(/\b(ttl|cpu|api|db|id|url|cdn|dns|sql)\b/g, (acronym) => acronym.toUpperCase())
+    .replace(/\b(ttl|cpu|api|db|id|url|cdn|dns|sql|slo)\b/g, (acronym) => acronym.toUpperCase())
   return words.charAt(0).toUpperCase() + words.slice(1)
 }

@@ -1,4 +1,5 @@
 /** Explains which observation decided a prediction question, and in which run. */
+
 import type { EventLink, TracedRun } from '../../../app/content/lesson/resolve-event-link.ts'
 import { resolveEventLink } from '../../../app/content/lesson/resolve-event-link.ts'
 import {
@@ -6,6 +7,7 @@ import {
   findDeclaredCheck,
 } from '../../../app/content/lesson/resolve-live-number.ts'
 import type { ResolvedRunReference } from '../../../app/content/lesson/resolve-run-reference.ts'
+import { getKnobName } from '../../../app/model/lab/knob-names.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
 import { EventKind } from '../../../app/model/trace/format.ts'
 import {
@@ -76,10 +78,12 @@ function describeEvent({ trace }: TracedRun, row: number): string {
 /** Names a run by its scenario's title, its variant, its parameters, and its seed. */
 export function describeLessonRun(
   { scenario, variant, knobs, seed }: ResolvedRunReference,
-  { scenarios }: Pick<LabDescription, 'scenarios'>,
+  lab: Pick<LabDescription, 'scenarios' | 'knobs'>,
 ): string {
-  const title = scenarios.find(({ id }) => id === scenario)?.title ?? scenario
-  const settings = Object.entries(knobs).map(([knob, value]) => `\`${knob}\` = ${value}`)
+  const title = lab.scenarios.find(({ id }) => id === scenario)?.title ?? scenario
+  const settings = Object.entries(knobs).map(
+    ([knob, value]) => `\`${getKnobName(lab.knobs, knob)}\` = ${value}`,
+  )
   return t('note.lessonRun', {
     title,
     variant,

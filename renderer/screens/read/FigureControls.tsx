@@ -111,7 +111,7 @@ function Parameter({ knob, label }: { knob: KnobDescription; label: string | und
   return (
     <div className="figure-parameter">
       <span className="dim cut" title={knob.about}>
-        {label ?? formatIdAsLabel(knob.id)}
+        {label ?? formatIdAsLabel(knob.alias ?? knob.id)}
       </span>
       <small className="dim" role="status">
         {hasNoEffect && t('layouts.noEffect')}

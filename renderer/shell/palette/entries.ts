@@ -61,8 +61,11 @@ export function getLabPaletteEntries(contents: LabContents): readonly Entry[] {
     ...scenarios.map(({ id, title, about }): Entry => {
       return { ...createEntry('setting', title, about), place: { kind: 'scenario', scenario: id } }
     }),
-    ...knobs.map(({ id, about }): Entry => {
-      return { ...createEntry('setting', id, about), place: { kind: 'action', action: 'knobs' } }
+    ...knobs.map(({ id, alias, about }): Entry => {
+      return {
+        ...createEntry('setting', alias ?? id, about),
+        place: { kind: 'action', action: 'knobs' },
+      }
     }),
   ]
 }

@@ -1,4 +1,5 @@
 import type { ApiParams } from '../../../app/contract/api.ts'
+import { getKnobName } from '../../../app/model/lab/knob-names.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
@@ -11,7 +12,7 @@ import { formatFaultDescription } from '../run-settings/fault-descriptions.ts'
  */
 export function formatRunTitle(spec: ApiParams<'startRun'>): string {
   const { contents } = labStore.get()
-  const scenarios = contents?.summary.description?.scenarios ?? []
+  const { scenarios = [], knobs } = contents?.summary.description ?? {}
   const scenario = scenarios.find(({ id }) => id === spec.scenario)
   const faults = spec.faults ?? []
   const workspace = spec.code && getExerciseWorkspace(contents, spec.exercise)
@@ -20,7 +21,7 @@ export function formatRunTitle(spec: ApiParams<'startRun'>): string {
     getVariantLabel(spec.variant, spec.scenario),
     ...(exercise ? [exercise.title] : []),
     t('runs.seed', { seed: spec.seed }),
-    ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${id} ${value}`),
+    ...Object.entries(spec.knobs ?? {}).map(([id, value]) => `${getKnobName(knobs, id)} ${value}`),
     ...(spec.withoutScenarioFaults ? [t('runs.withoutScenarioFaults')] : []),
     ...(faults.length > 1
       ? [t('runs.faults', { count: faults.length })]

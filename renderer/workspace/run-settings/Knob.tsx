@@ -22,7 +22,7 @@ export function KnobControl(props: {
     <div className="knob">
       <div className="knob-head">
         <span>{knob.about}</span>
-        <code>{knob.id}</code>
+        <code>{knob.alias ?? knob.id}</code>
         <span className="grow" />
         {isOverridden && (
           <IconButton

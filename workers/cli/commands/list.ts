@@ -65,9 +65,10 @@ function toJsonEntry({ lab, description }: ListedLab) {
     summary,
     variants,
     scenarios: scenarios.map(({ id }) => id),
-    knobs: knobs.map(({ id, about, unit, min, max, options, default: defaultValue }) => {
+    knobs: knobs.map(({ id, alias, about, unit, min, max, options, default: defaultValue }) => {
       return {
         id,
+        ...(alias && { alias }),
         about,
         unit,
         min,
@@ -87,9 +88,10 @@ function formatLab(terminal: Terminal, { lab, description }: ListedLab): string[
       const head = i === 0 ? label : ''
       return `${terminal.style('dim', `    ${head.padEnd(12)}`)} ${line}`
     })
-  const knobs = description.knobs.map(({ id, min, max, unit, options, default: defaultValue }) => {
+  const knobs = description.knobs.map((knob) => {
+    const { id, alias, min, max, unit, options, default: defaultValue } = knob
     const range = options === null ? `${min}–${max} ${unit}`.trim() : options.join('|')
-    return `${id} ${defaultValue} (${range})`
+    return `${alias ?? id} ${defaultValue} (${range})`
   })
   return [
     `  ${terminal.style('cyan', lab.id)}  ${lab.note.title}`,

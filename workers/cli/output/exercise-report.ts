@@ -193,7 +193,7 @@ function formatFailure(terminal: Terminal, failure: ReportedFailure): string[] {
   const { scenarioTitle = '', faults = [], knobs = [] } = injected ?? {}
   const conditions = [
     `Scenario: ${scenarioTitle}`,
-    ...knobs.map(({ id, value }) => `- ${id} is ${value}`),
+    ...knobs.map(({ id, alias, value }) => `- ${alias ?? id} is ${value}`),
     ...faults.map((fault) => `- ${formatInjectedFault(fault)}`),
   ]
   const place = location && `${location.file}:${location.line}`

@@ -254,7 +254,7 @@ export class ProcessManager {
       seed: inputs.seed,
       endMs: run.endMs,
       timeScale: state.timeScale,
-      knobs: run.session.knobs,
+      knobs: run.session.serviceKnobs,
       crashPoints: run.faultFlags.points,
       hasCpuCosts: service.getCpuCostMs !== null,
       httpProxyPort: this.#httpProxy!.port,

@@ -1,5 +1,7 @@
 /** The four comparisons of figures. Each yields one result for every pair of runs. */
+
 import { listKnobs } from '../../../model/lab/code-changes.ts'
+import { replaceKnobAliases } from '../../../model/lab/knob-names.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../../model/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../../model/protocol/exercise-types.ts'
 import type { LabDescription } from '../../../model/protocol/lab-description.ts'
@@ -88,7 +90,8 @@ export async function* compareUnusedParameters(
   const { lab, description } = context
   const { spec, run } = baseline
   const files = resolveVariantFiles(lab.files, spec.variant)!
-  const read = listKnobs(Object.values(files).join('\n'))
+  const withIds = replaceKnobAliases(description.knobs, files)
+  const read = listKnobs(Object.values(withIds).join('\n'))
   // To save runs, a parameter is tested only if the code of the views contains its name.
   const words = new Set(
     (lab.files['views.ts'] ?? lab.files['lab.ts']!)
@@ -100,7 +103,7 @@ export async function* compareUnusedParameters(
     const value = run.knobs[id]!
     const other = chooseOtherValue(knob, value)
     if (other === undefined) continue
-    const code = editFiles(files, (text) => inlineKnob(text, id, value))
+    const code = editFiles(withIds, (text) => inlineKnob(text, id, value))
     const edited = await context.run({ ...spec, code, knobs: { ...spec.knobs, [id]: other } })
     const effect = `replacing knob('${id}') with ${value} and setting the parameter to ${other}`
     yield haveSameEvents(run, edited)

@@ -1,6 +1,6 @@
 import { handle, knob, metric, state } from 'orrery'
 
-const sloPercent = knob('promise')
+const sloPercent = knob('sloPercent')
 
 // [4] The error budget is the number of requests that may
 // fail in the SLO period. These counters reset on a restart

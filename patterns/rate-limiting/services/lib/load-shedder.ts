@@ -2,7 +2,7 @@ import { knob, state } from 'orrery'
 import { forward } from './proxy.ts'
 import { bufferRequest } from './request-body.ts'
 
-const maxInFlight = knob('inside')
+const maxInFlight = knob('maxInFlight')
 let inFlight = 0
 
 function serviceUnavailable(): Response {
