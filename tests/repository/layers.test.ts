@@ -149,8 +149,13 @@ const layers: readonly Layer[] = [
   // The challenges import only types from the core.
   {
     files: 'patterns/_challenges/',
-    from: ['.', 'app/design/challenge/challenge-types.ts', 'app/design/whiteboard/kit-types.ts'],
-    packages: ['orrery', 'redis', 'ws'],
+    from: [
+      '.',
+      'app/design/challenge/challenge-types.ts',
+      'app/design/whiteboard/kit-types.ts',
+      'app/model/protocol/effect-types.ts',
+    ],
+    packages: ['orrery', 'orrery:effects', 'redis', 'ws'],
   },
   { files: 'patterns/_guides/', from: ['.', 'app/content/guide/'], packages: [] },
   // Tests, benchmarks, and build scripts can import anything.
