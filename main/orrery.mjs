@@ -3,6 +3,7 @@
  * The `orrery` executable. It opens the app, or runs the CLI if it is given a command such as
  * `run`.
  */
+import './launcher/check-node.mjs'
 import { buildIfStale } from './launcher/build-if-stale.mjs'
 import { launchApp } from './launcher/start.mjs'
 

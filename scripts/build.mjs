@@ -9,6 +9,7 @@
  * reads a partial file. All output goes to stderr, because stdout belongs to the command that runs
  * after the build.
  */
+import '../main/launcher/check-node.mjs'
 import { spawn, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import {

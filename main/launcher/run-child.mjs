@@ -1,7 +1,11 @@
 import { spawn } from 'node:child_process'
+import { finished } from 'node:stream/promises'
 
 /** npm and the terminal both forward the same Ctrl-C. Signals within this interval count as one. */
 const duplicateSignalMs = 500
+const maxStderrLength = 16_384
+/** A helper process can keep the stream open after Electron has exited. */
+const stderrDrainMs = 500
 const signals = ['SIGINT', 'SIGTERM', 'SIGHUP']
 
 /**
@@ -38,4 +42,26 @@ export function runChildProcess(program, args, options = {}, onSpawn) {
     child.once('error', () => end(1))
     child.once('exit', (code, signal) => end(code ?? (signal === 'SIGINT' ? 130 : 1)))
   })
+}
+
+/**
+ * Runs Electron, and also returns the start of its error output, which explains a failed launch.
+ * @param {string} program
+ * @param {readonly string[]} args
+ */
+export async function runElectron(program, args, env = process.env) {
+  let stderr = ''
+  /** @type {import('node:stream').Readable | undefined} */
+  let stream
+  const exit = await runChildProcess(program, args, { env, stdio: ['inherit', 'inherit', 'pipe'] }, (child) => {
+    child.once('error', ({ message }) => {
+      stderr += message
+    })
+    stream = child.stderr?.setEncoding('utf8').on('data', (text) => {
+      process.stderr.write(text)
+      if (stderr.length < maxStderrLength) stderr += text
+    })
+  })
+  if (stream) await finished(stream, { signal: AbortSignal.timeout(stderrDrainMs) }).catch(() => stream?.destroy())
+  return { ...exit, stderr }
 }

@@ -6,7 +6,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildIfStale, recordRunsInBackground } from './build-if-stale.mjs'
 import { findElectron } from './find-electron.mjs'
-import { runChildProcess } from './run-child.mjs'
+import { explainWindowFailure } from './explain-window-failure.mjs'
+import { runChildProcess, runElectron } from './run-child.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
 /**
@@ -17,7 +18,7 @@ const startupFailureMs = 10_000
 
 /**
  * @typedef {object} AppHosts
- * @property {(electron: string) => ReturnType<typeof runChildProcess>} runWindow
+ * @property {(electron: string) => ReturnType<typeof runElectron>} runWindow
  * @property {() => Promise<number>} runBrowser
  */
 
@@ -28,13 +29,15 @@ const startupFailureMs = 10_000
 async function openWindow(hosts) {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env
   if (process.platform === 'linux' && !DISPLAY && !WAYLAND_DISPLAY) {
-    return { why: 'No display is available' }
+    return { why: 'No display is available', advice: '  For the desktop window, start Orrery from a terminal in your desktop session.\n' }
   }
   const { program, why, advice } = await findElectron(path.join(root, 'out', '.electron'))
   if (program === undefined) return { why, advice }
-  const { code, wasAsked, durationMs } = await hosts.runWindow(program)
+  const { code, wasAsked, durationMs, stderr } = await hosts.runWindow(program)
   const hasFailed = code !== 0 && !wasAsked && durationMs < startupFailureMs
-  return hasFailed ? { why: 'Electron could not open a window' } : { code }
+  if (!hasFailed) return { code }
+  const lines = explainWindowFailure(program, { code, stderr })
+  return { why: 'Electron could not open a window', advice: `  Reason: ${lines.join('\n  ')}\n` }
 }
 
 /**
@@ -62,7 +65,7 @@ export async function launchApp(args) {
   recordRunsInBackground()
   const nodeHost = path.join(root, 'out/main/node.js')
   return openWindowOrBrowser(args, {
-    runWindow: (electron) => runChildProcess(electron, [root, ...args]),
+    runWindow: (electron) => runElectron(electron, [root, ...args]),
     runBrowser: async () => (await runChildProcess(process.execPath, [nodeHost, ...args])).code,
   })
 }

@@ -5,7 +5,7 @@ import { createInterface } from 'node:readline'
 import { parseArgs } from 'node:util'
 import { resolveConfig } from 'electron-vite'
 import { build, type InlineConfig, mergeConfig } from 'vite'
-import { runChildProcess } from '../../main/launcher/run-child.mjs'
+import { runChildProcess, runElectron } from '../../main/launcher/run-child.mjs'
 import { openWindowOrBrowser } from '../../main/launcher/start.mjs'
 import { openBrowser } from '../../main/web/open-browser.ts'
 import { createBackendGateway } from './backend-gateway.ts'
@@ -62,7 +62,7 @@ async function runWindow(electron: string, { root, args }: DevelopmentSettings) 
   const server = await startRendererServer(root, {})
   try {
     const env = { ...process.env, ORRERY_DEV_ORIGIN: server.origin }
-    return await runChildProcess(electron, [entry, ...args], { env })
+    return await runElectron(electron, [entry, ...args], env)
   } finally {
     await server.close()
   }

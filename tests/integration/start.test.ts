@@ -98,16 +98,26 @@ test.runIf(isPosix)('forwards a duplicated Ctrl-C to the window once', async () 
   expect(await ended).toEqual({ code: 11, output: 'window --data here\n' })
 })
 
-test.runIf(isPosix)('falls back to the browser if the window fails immediately', async () => {
-  const customBinary = write('own/electron', window('process.exit(3)'))
+test.runIf(isPosix).each([
+  ['', /code 3.*npm ci/s],
+  ['The SUID sandbox helper binary was found', /chmod 4755 '.*own\/chrome-sandbox'/],
+  ['Running as root without --no-sandbox is not supported.', /ordinary user/],
+  ['error while loading shared libraries: libnss3.so: cannot open', /libnss3\.so.*apt install/s],
+  ['Missing X server or $DISPLAY', /desktop session/],
+])('explains a window that fails with “%s”, and uses the browser', async (error, remedy) => {
+  const customBinary = write('own/electron', `#!/bin/sh\necho '${error}' >&2\nexit 3`)
   installElectron('')
-  const { ended } = start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary) })
-  expect(await ended).toEqual({
-    code: 0,
-    output:
-      'Electron could not open a window. Orrery will open in your browser instead.\n' +
-      'in the browser\n',
-  })
+  const { code, output } = await start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary) }).ended
+  const [forwarded, advice] = output.split('Electron could not open a window.')
+  expect([code, forwarded]).toEqual([0, `${error}\n`])
+  expect(advice).toMatch(remedy)
+  expect(advice).toMatch(/in the browser\n$/)
+})
+
+test.each([['18.20.5', 1], ['20.18.3', 1], ['22.11.0', 1], ['22.12.0', 0]])('with Node.js %s, exits with %i', async (version, code) => {
+  const file = write('version.cjs', `Object.defineProperty(process.versions, 'node', { value: '${version}' })`)
+  const output = expect.stringMatching(code === 0 ? /^in the browser/ : `^Orrery cannot use Node.js ${version}.*\n.*\n$`)
+  expect(await start(['--web'], { NODE_OPTIONS: `--require ${JSON.stringify(file)}` }).ended).toEqual({ code, output })
 })
 
 test.runIf(isPosix)('waits for the Electron download only on the first launch', async () => {
