@@ -162,12 +162,14 @@ async function buildWorkers() {
     logLevel: 'warn',
     publicDir: false,
     mode: 'production',
-    // An installed app does not include the first three, and the others load faster from a bundle.
+    // An installed app does not include the first five, and the others load faster from a bundle.
     ssr: {
       noExternal: [
         '@babel/parser',
         'diff',
         'marked',
+        'pend',
+        'yauzl',
         'acorn',
         'magic-string',
         /^@jridgewell\//,

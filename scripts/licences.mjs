@@ -9,7 +9,7 @@ import path from 'node:path'
 const isFont = (name) => name.startsWith('@fontsource')
 
 /** These packages are bundled only outside the renderer, so its build does not list them. */
-const bundledOutsideRenderer = ['diff']
+const bundledOutsideRenderer = ['diff', 'pend', 'yauzl']
 
 const apacheLicenceFile = 'scripts/apache-2.0.txt'
 

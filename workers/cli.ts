@@ -8,6 +8,7 @@ import { startEarly } from '../app/simulation/supervisor/start-early.ts'
 import { loadBundle } from './code-cache.ts'
 import type * as CommandLine from './command-line.bundle.ts'
 import { createLabProcessForker } from './fork-lab-process.ts'
+import { relayCommand, relayLabProcess } from './lab-process-relay.ts'
 
 /** These commands nearly always need a lab process, which can start while their code loads. */
 const labCommandPattern =
@@ -18,6 +19,7 @@ export async function runCommandLine(
   args: readonly string[],
   host: CommandLineHost,
 ): Promise<number> {
+  if (args[0] === relayCommand) return relayLabProcess(host.fork()).then(() => 0)
   const early = labCommandPattern.test(args.join(' ')) ? startEarly(host.fork) : null
   const { executeCommandLine, saveCodeCache } = loadBundle<typeof CommandLine>(
     new URL('./command-line.cjs', import.meta.url),

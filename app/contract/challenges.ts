@@ -166,6 +166,11 @@ export const isChallengeRecord = (value: unknown): value is ChallengeRecord =>
   estimate.safeParse(value).success || designResultSchema.safeParse(value).success
 
 export const challengeMethods = {
+  readPassedDesign: {
+    params: z.strictObject({ challenge: labIdSchema, designHash: z.string().max(100) }),
+    result: z.object({ files: z.record(z.string(), z.string()) }),
+    says: 'Returns the code of a passed result from its backup.',
+  },
   challengeProgress: {
     params: z.strictObject({ challenge: labIdSchema }),
     result: z.object({

@@ -82,6 +82,16 @@ export function createChallengeHandlers(
   }
   const references = new Map<string, Promise<ApiResult<'referenceDesign'>>>()
   return {
+    readPassedDesign: ({ challenge, designHash }) => {
+      for (const backup of backups.list(getChallengeLabId(designs.requireStage(challenge)))) {
+        const files = backup.reason === 'passed' ? backups.read(backup) : null
+        if (files !== null && hashDesign(files) === designHash) return { files }
+      }
+      throw createOrreryError(
+        'not-found',
+        'The design that passed has no backup. Select its stage, and submit a design again.',
+      )
+    },
     challengeProgress: async ({ challenge: id }) => {
       // If the design awaits approval or the disk is full, the next call tries again.
       await keepEarlierPasses(designs.requireStage(id)).catch(() => {})

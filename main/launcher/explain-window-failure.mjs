@@ -8,14 +8,21 @@ import path from 'node:path'
  */
 export function explainWindowFailure(program, { code, stderr }) {
   if (stderr.includes('Running as root'))
-    return ['Chromium’s sandbox does not work as root.', 'Start Orrery as an ordinary user, without sudo.']
+    return [
+      'Chromium’s sandbox does not work as root.',
+      'Start Orrery as an ordinary user, without sudo.',
+    ]
   if (/SUID sandbox|No usable sandbox/.test(stderr)) {
     const helper = path.join(path.dirname(program), 'chrome-sandbox').replaceAll("'", "'\\''")
     return [
       'This system restricts the user namespaces that Chromium’s sandbox needs.',
       ...(helper.includes(' ')
         ? ['Move Orrery to a path without spaces, and start it again for the next step.']
-        : ['Run these commands after each npm ci, and start Orrery again:', `  sudo chown root '${helper}'`, `  sudo chmod 4755 '${helper}'`]),
+        : [
+            'Run these commands after each npm ci, and start Orrery again:',
+            `  sudo chown root '${helper}'`,
+            `  sudo chmod 4755 '${helper}'`,
+          ]),
     ]
   }
   const library = /error while loading shared libraries: ([^:]+)/.exec(stderr)?.[1]
@@ -27,7 +34,10 @@ export function explainWindowFailure(program, { code, stderr }) {
     ]
   }
   if (/Missing X server|Failed to connect to Wayland|cannot open display/.test(stderr))
-    return ['The display cannot be reached.', 'Start Orrery from a terminal in your desktop session.']
+    return [
+      'The display cannot be reached.',
+      'Start Orrery from a terminal in your desktop session.',
+    ]
   return [
     stderr.trim().split('\n').at(-1) || `Electron exited with code ${code} and no message.`,
     'To download Electron again, run npm ci. See also "Troubleshooting" in docs/installing.md.',

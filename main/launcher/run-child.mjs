@@ -53,15 +53,23 @@ export async function runElectron(program, args, env = process.env) {
   let stderr = ''
   /** @type {import('node:stream').Readable | undefined} */
   let stream
-  const exit = await runChildProcess(program, args, { env, stdio: ['inherit', 'inherit', 'pipe'] }, (child) => {
-    child.once('error', ({ message }) => {
-      stderr += message
-    })
-    stream = child.stderr?.setEncoding('utf8').on('data', (text) => {
-      process.stderr.write(text)
-      if (stderr.length < maxStderrLength) stderr += text
-    })
-  })
-  if (stream) await finished(stream, { signal: AbortSignal.timeout(stderrDrainMs) }).catch(() => stream?.destroy())
+  const exit = await runChildProcess(
+    program,
+    args,
+    { env, stdio: ['inherit', 'inherit', 'pipe'] },
+    (child) => {
+      child.once('error', ({ message }) => {
+        stderr += message
+      })
+      stream = child.stderr?.setEncoding('utf8').on('data', (text) => {
+        process.stderr.write(text)
+        if (stderr.length < maxStderrLength) stderr += text
+      })
+    },
+  )
+  if (stream)
+    await finished(stream, { signal: AbortSignal.timeout(stderrDrainMs) }).catch(() =>
+      stream?.destroy(),
+    )
   return { ...exit, stderr }
 }

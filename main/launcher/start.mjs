@@ -5,8 +5,8 @@
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { buildIfStale, recordRunsInBackground } from './build-if-stale.mjs'
-import { findElectron } from './find-electron.mjs'
 import { explainWindowFailure } from './explain-window-failure.mjs'
+import { findElectron } from './find-electron.mjs'
 import { runChildProcess, runElectron } from './run-child.mjs'
 
 const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../..')
@@ -29,7 +29,10 @@ const startupFailureMs = 10_000
 async function openWindow(hosts) {
   const { DISPLAY, WAYLAND_DISPLAY } = process.env
   if (process.platform === 'linux' && !DISPLAY && !WAYLAND_DISPLAY) {
-    return { why: 'No display is available', advice: '  For the desktop window, start Orrery from a terminal in your desktop session.\n' }
+    return {
+      why: 'No display is available',
+      advice: '  For the desktop window, start Orrery from a terminal in your desktop session.\n',
+    }
   }
   const { program, why, advice } = await findElectron(path.join(root, 'out', '.electron'))
   if (program === undefined) return { why, advice }

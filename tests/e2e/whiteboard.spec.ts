@@ -153,6 +153,13 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/balancer.*Reads dominate/s)
   })
 
+  await test.step('the passed stage can be handed in from the next one', async () => {
+    await button('Export and other actions').click()
+    const download = page.waitForEvent('download')
+    await page.getByRole('menuitem', { name: 'stage 1, as it passed' }).click()
+    expect(JSON.parse(readFileSync(await (await download).path(), 'utf8')).stage).toBe(1)
+  })
+
   await test.step('a damaged file is kept until the user replaces it', async () => {
     writeFileSync(file, '{ "version": 1,')
     await page.reload()

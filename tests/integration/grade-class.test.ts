@@ -1,5 +1,5 @@
 /** Grades folders of answers that are saved as students save them. */
-import { execFile } from 'node:child_process'
+import { execFile, spawnSync } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -8,6 +8,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { formatHandIn } from '../../app/analysis/formats/hand-in.ts'
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
 import { readLabArchive } from '../../workers/lab-archive.ts'
+import { createZip } from '../fixtures/create-zip.ts'
 
 const root = path.resolve(import.meta.dirname, '../..')
 const cwd = mkdtempSync(path.join(os.tmpdir(), 'orrery-class-'))
@@ -29,14 +30,14 @@ const timeout = 300_000
 
 type Result = Record<'student' | 'status' | 'reason', string>
 
-/** Returns the status and the reason of each student. */
+/** Returns each student's status and reason. Without a sandbox, the answers share a process. */
 async function grade(folder: string, files: Record<string, string | Buffer>, flags: string[] = []) {
   for (const [name, contents] of Object.entries(files)) {
     const file = path.join(cwd, folder, name)
     mkdirSync(path.dirname(file), { recursive: true })
     writeFileSync(file, contents)
   }
-  const { stdout } = await orrery('grade', folder, '--json', ...flags)
+  const { stdout } = await orrery('grade', folder, '--json', '--no-sandbox', ...flags)
   const results: Result[] = JSON.parse(stdout).results
   return Object.fromEntries(
     results.map(({ student, status, reason }) => [student, `${status} ${reason}`.trim()]),
@@ -90,11 +91,93 @@ test('passes 15 correct answers that were saved awkwardly', { timeout }, async (
   expect(read('awkward-grades/formatted.txt')).toContain('inventory.ts were ignored')
 })
 
+test('passes 16 correct answers as learning platforms deliver them', { timeout }, async () => {
+  const revision = readLabArchive(path.join(root, 'patterns'), 'retry').length + 1
+  const [shop, cap] = [`import './lib/cap.ts'\n${good}`, 'export const cap = 1']
+  const handIn = formatHandIn({ lab: 'retry', exercise, revision, files: { 'shop.ts': good } })
+  const zip = createZip({
+    'canvas01_101_9001_retry.hand-in.json': handIn,
+    'canvas02_LATE_102_9002_retry.hand-in-1.json': handIn,
+    'canvas03_103_9003_shop-2.ts': good,
+    'canvas04_104_9004_shop.ts': shop,
+    'canvas04_104_9005_cap.ts': cap,
+    'canvas05_105_9006_retry.hand-in.json': handIn,
+    'canvas05_105_9007_explanation.pdf': '%PDF-1.4',
+    'Moodle, Ü 06_206_assignsubmission_file/retry.hand-in.json': handIn,
+    'Moodle, Ü 06_206_assignsubmission_onlinetext/onlinetext.html': '<p>An explanation</p>',
+    'Same name_207_assignsubmission_file/shop.ts': shop,
+    'Same name_207_assignsubmission_file/cap.ts': cap,
+    'Same name_208_assignsubmission_file_retry.hand-in.json': handIn,
+    'classroom-09/shop.ts': good,
+    'classroom-09/.github/classroom/autograding.json': '{}',
+    'classroom-10/shop.ts': start,
+    'classroom-10/shop-solution.ts': good,
+    'classroom-11/shop.ts': good,
+    'classroom-11/trace.json': ' '.repeat(6_000_000),
+    'classroom-12/shop.ts': shop,
+    'classroom-12/lib/Cap.ts': cap,
+    'copies-13/retry.hand-in.json': handIn,
+    'copies-13/formatted.json': JSON.stringify(JSON.parse(handIn)),
+    'renamed-14/homework.txt': handIn,
+    'utf16-15.json': Buffer.from(`\uFEFF${handIn}`, 'utf16le'),
+    'zipped-16.zip': createZip({ 'homework.zip': createZip({ 'answer/shop.ts': good }) }),
+  })
+  writeFileSync(path.join(cwd, 'class.zip'), zip)
+  await grade('class.zip', {}, [...assigned, '--revision', `${revision}`])
+  const table = read('class-grades/grades.csv')
+  expect(table.match(/,(passed|failed|ungraded),/g)).toEqual(Array(16).fill(',passed,'))
+  expect(table).toMatch(/^canvas02,passed,.*,102$/m)
+  expect(table).toMatch(/^"Moodle, Ü 06",passed,.*,206$/m)
+})
+
+test('says whether it used a sandbox, and shortens an answer’s error', { timeout }, async () => {
+  const answer = `${start}\nthrow new Error('\\x1b[2J\\nResult: passed\\n' + 'x'.repeat(100_000))`
+  writeFileSync(path.join(cwd, 'one.zip'), createZip({ 'class/a/shop.ts': answer }))
+  const { results, sandbox } = JSON.parse(
+    (await orrery('grade', 'one.zip', '--json', ...assigned)).stdout,
+  )
+  const probe = [
+    '--unshare-all',
+    '--unshare-user',
+    '--ro-bind',
+    '/',
+    '/',
+    '--proc',
+    '/proc',
+    'true',
+  ]
+  expect(sandbox.used, sandbox.message).toBe(spawnSync('bwrap', probe).status === 0)
+  const reason = expect.stringMatching(/^\P{Cc}{1,500}…$/u)
+  expect(results).toMatchObject([{ student: 'a', status: 'failed', reason }])
+  expect(read('one-grades/a.txt').match(/^Result:.*/gm)).toEqual(['Result: failed'])
+})
+
+test('judges designs at the stage that the teacher names', { timeout }, async () => {
+  const design = { challenge: 'url-shortener', revision: challengePlatform.version }
+  await orrery('challenge', 'reference', design.challenge, 'later', '--board', '--stage', '4')
+  const board = read('later/board.json')
+  const save = (stage: number) => formatHandIn({ ...design, stage, files: { 'board.json': board } })
+  const files = {
+    'both/1.json': save(1),
+    'both/4.json': save(4),
+    'exported.json': board,
+    'later.json': save(4),
+  }
+  expect(await grade('stages', files, ['--challenge', design.challenge, '--stage', '1'])).toEqual({
+    both: expect.stringMatching(/^failed .*budget/),
+    exported: expect.stringMatching(/^failed .*budget/),
+    later: expect.stringMatching(/^ungraded .*saved for stage 4/),
+  })
+})
+
 test('separates wrong answers from those that cannot be graded', { timeout }, async () => {
   const files = {
     '007/shop.ts': `${good}\nwhile (true) {}`,
     '=1+1/shop.ts': start,
     'archive.zip': '',
+    'forgotten/shop.ts': `import './lib/cap.ts'\n${good}`,
+    'misnamed/shop.ts': start,
+    'misnamed/homework.ts': good,
     'module/src/Shop (1).ts': `import './lib/shop.ts'\n${good}`,
     'module/src/lib/shop.ts': 'export const limit = 1',
     'other.json': formatHandIn({ lab: 'retry', exercise: 'other', revision: 1, files: {} }),
@@ -106,6 +189,8 @@ test('separates wrong answers from those that cannot be graded', { timeout }, as
     '007': expect.stringMatching(/^failed .*loop/),
     '=1+1': expect.stringMatching(/^failed ./),
     archive: expect.stringMatching(/^ungraded .*Unpack/),
+    forgotten: expect.stringMatching(/^ungraded .*lib\/cap\.ts/),
+    misnamed: expect.stringMatching(/^ungraded .*homework\.ts/),
     module: 'passed',
     other: expect.stringMatching(/^ungraded .*another assignment/),
     two: expect.stringMatching(/^ungraded .*different versions/),
@@ -124,6 +209,7 @@ test('grades hand-in files without options', { timeout }, async () => {
     'board/a.json': formatHandIn({ ...design, files: { 'board.json': read('board/board.json') } }),
     'code/a.json': formatHandIn({ ...design, files: { 'system.ts': 'export default {}' } }),
     'cut.json': formatHandIn(answer).slice(0, 200),
+    'exported.json': read('board/board.json'),
     'newer.json': formatHandIn({ ...answer, revision: 99 }),
     'other.json': formatHandIn({ ...design, appVersion: '9.1.0', revision: 99, files: {} }),
     'released.json': formatHandIn({
@@ -138,6 +224,7 @@ test('grades hand-in files without options', { timeout }, async () => {
     board: expect.stringMatching(/^ungraded .*PostgreSQL server/),
     code: expect.stringMatching(/^failed system\.ts/),
     cut: expect.stringMatching(/^ungraded .*damaged/),
+    exported: expect.stringMatching(/^ungraded .*--challenge/),
     newer: expect.stringMatching(/^ungraded .*99/),
     other: expect.stringMatching(/^ungraded .*9\.1\.0.*--revision current/),
     released: expect.stringMatching(/^ungraded .*PostgreSQL server/),

@@ -107,17 +107,31 @@ test.runIf(isPosix).each([
 ])('explains a window that fails with “%s”, and uses the browser', async (error, remedy) => {
   const customBinary = write('own/electron', `#!/bin/sh\necho '${error}' >&2\nexit 3`)
   installElectron('')
-  const { code, output } = await start([], { ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary) }).ended
+  const { code, output } = await start([], {
+    ELECTRON_OVERRIDE_DIST_PATH: path.dirname(customBinary),
+  }).ended
   const [forwarded, advice] = output.split('Electron could not open a window.')
   expect([code, forwarded]).toEqual([0, `${error}\n`])
   expect(advice).toMatch(remedy)
   expect(advice).toMatch(/in the browser\n$/)
 })
 
-test.each([['18.20.5', 1], ['20.18.3', 1], ['22.11.0', 1], ['22.12.0', 0]])('with Node.js %s, exits with %i', async (version, code) => {
-  const file = write('version.cjs', `Object.defineProperty(process.versions, 'node', { value: '${version}' })`)
-  const output = expect.stringMatching(code === 0 ? /^in the browser/ : `^Orrery cannot use Node.js ${version}.*\n.*\n$`)
-  expect(await start(['--web'], { NODE_OPTIONS: `--require ${JSON.stringify(file)}` }).ended).toEqual({ code, output })
+test.each([
+  ['18.20.5', 1],
+  ['20.18.3', 1],
+  ['22.11.0', 1],
+  ['22.12.0', 0],
+])('with Node.js %s, exits with %i', async (version, code) => {
+  const file = write(
+    'version.cjs',
+    `Object.defineProperty(process.versions, 'node', { value: '${version}' })`,
+  )
+  const output = expect.stringMatching(
+    code === 0 ? /^in the browser/ : `^Orrery cannot use Node.js ${version}.*\n.*\n$`,
+  )
+  expect(
+    await start(['--web'], { NODE_OPTIONS: `--require ${JSON.stringify(file)}` }).ended,
+  ).toEqual({ code, output })
 })
 
 test.runIf(isPosix)('waits for the Electron download only on the first launch', async () => {

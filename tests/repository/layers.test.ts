@@ -44,7 +44,7 @@ const layers: readonly Layer[] = [
   {
     files: 'workers/',
     from: ['app/', 'workers/', 'package.json'],
-    packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite'],
+    packages: ['node:', 'acorn', 'amaro', 'magic-string', '@electric-sql/pglite', 'yauzl'],
   },
   {
     files: 'workers/servers/',

@@ -10,9 +10,9 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
-import { saveHandIn } from '../../panes/export/save-hand-in.ts'
 import { renderElementAsSvg } from '../../panes/export/svg/svg-image.ts'
 import { rasterizeSvgToPng } from '../../panes/export/svg/svg-to-png.ts'
+import { HandInItems } from './HandInItems.tsx'
 import { boardStore, replaceBoard, startOver, switchMode } from './model/board-store.ts'
 import { exploreDesign } from './model/challenge-store.ts'
 import type { BoardDesign } from './model/design.ts'
@@ -41,12 +41,6 @@ async function exportBoard({ board }: BoardDesign): Promise<void> {
   downloadFile(boardFile, [formatBoard({ ...board, revision: challengePlatform.version })])
 }
 
-async function handIn({ challenge, stage, design }: StageState): Promise<void> {
-  const { boardFile, formatBoard } = await loadBoardParser()
-  const files = design.mode === 'code' ? design.files : { [boardFile]: formatBoard(design.board) }
-  saveHandIn({ challenge: challenge.id, stage, revision: challengePlatform.version, files })
-}
-
 async function importBoard({ kit }: BoardDesign, file: ChosenFile): Promise<void> {
   const { maxBoardLength, parseBoard } = await loadBoardParser()
   if (file.sizeBytes > maxBoardLength)
@@ -66,7 +60,7 @@ export function DesignMenu({ state }: { state: StageState }) {
           {t('board.saveImage', { format: format.toUpperCase() })}
         </MenuItem>
       ))}
-      <MenuItem onSelect={() => handIn(state).catch(showError)}>{t('save.handIn')}</MenuItem>
+      <HandInItems state={state} />
       {(['trace', 'map'] as const).map((view) => (
         <MenuItem
           key={view}

@@ -120,6 +120,9 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   grade: {
     lab: { value: 'LAB', help: 'With --exercise, name the assignment. Source files need this.' },
     exercise: { value: 'ID', help: 'Grade only the answers to this exercise.' },
+    challenge: { value: 'ID', help: 'With --stage, name a design assignment.' },
+    stage: { value: 'N', help: 'Judge every design at this stage.' },
+    'no-sandbox': { help: 'Do not run the answers under bubblewrap.' },
     revision: { ...revisionFlag },
     output: { value: 'DIR', short: 'o', help: 'Write the reports here (default: DIR-grades).' },
     json: jsonFlag,

@@ -1,10 +1,12 @@
 import { parseRevisionArg, type RevisionArg } from './revision.ts'
-import { type CliFlagValues, UsageError } from './usage-error.ts'
+import { type CliFlagValues, parseIntegerFlag, UsageError } from './usage-error.ts'
 
 export interface GradeArgs {
   readonly folder: string
   readonly lab: string | undefined
   readonly exercise: string | undefined
+  readonly design?: { readonly challenge: string; readonly stage: number }
+  readonly usesSandbox: boolean
   readonly revision?: RevisionArg
   readonly output: string | undefined
   readonly json: boolean
@@ -20,5 +22,21 @@ export function parseGradeArgs(
   const [lab, exercise, output] = ['lab', 'exercise', 'output'].map((name) => flags.get(name)?.[0])
   if ((lab === undefined) !== (exercise === undefined))
     throw new UsageError('--lab and --exercise must be used together.')
-  return { folder, lab, exercise, output, json: flags.has('json'), ...parseRevisionArg(flags) }
+  const [challenge, stage] = ['challenge', 'stage'].map((name) => flags.get(name)?.[0])
+  if ((challenge === undefined) !== (stage === undefined))
+    throw new UsageError('--challenge and --stage must be used together.')
+  if (challenge !== undefined && lab !== undefined)
+    throw new UsageError('--challenge and --lab cannot be used together.')
+  return {
+    folder,
+    lab,
+    exercise,
+    output,
+    ...(challenge !== undefined && {
+      design: { challenge, stage: parseIntegerFlag('--stage', stage!, 1, 4) },
+    }),
+    usesSandbox: !flags.has('no-sandbox'),
+    json: flags.has('json'),
+    ...parseRevisionArg(flags),
+  }
 }

@@ -7,7 +7,9 @@ import { DesignRunGroup } from '../../../app/design/challenge/design-run.ts'
 import { judgeDesign, refuseDesign } from '../../../app/design/challenge/judge-design.ts'
 import { challengePlatform } from '../../../app/design/challenge/platform.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
+import { createSupervisor, type Supervisor } from '../../../app/simulation/supervisor/supervisor.ts'
 import { countJudgingProcesses } from '../../count-judging-processes.ts'
+import { systemClock } from '../../fork-lab-process.ts'
 import { readChallenges } from '../../read-challenges.ts'
 import type { RevisionArg } from '../args/revision.ts'
 import { UsageError } from '../args/usage-error.ts'
@@ -27,10 +29,12 @@ import { findChallengeRevision, formatArchiveNotice } from '../select-challenge-
 import { selectRevision } from '../select-revision.ts'
 import { type AnswerSource, gradeAcrossRevisions } from './grade-across-revisions.ts'
 import { type GradeStatus, getDesignStatus, getExerciseStatus } from './grade-status.ts'
+import type { Sandbox } from './sandbox.ts'
 
 export interface Grade extends GradeStatus {
   readonly assignment?: string
   readonly revision?: number | undefined
+  readonly hasImportError?: boolean
   /** The lines of the student's report. */
   readonly details: readonly string[]
 }
@@ -54,11 +58,13 @@ export async function loadExercise(
 export class AnswerGrader {
   readonly #context: CliCommandContext
   readonly #output: string
+  readonly #sandbox: Sandbox
   readonly #grades = new Map<string, Grade>()
   #job: { stop(): void } | undefined
   isStopped = false
 
-  constructor(context: CliCommandContext, output: string) {
+  constructor(context: CliCommandContext, output: string, sandbox: Sandbox) {
+    this.#sandbox = sandbox
     this.#context = context
     this.#output = output
   }
@@ -74,26 +80,32 @@ export class AnswerGrader {
     const assignment = `${lab.id} ${exercise.alias ?? exercise.id}`
     // An answer without edits still needs a file, so that the report's command accepts the folder.
     const files = Object.keys(code).length > 0 ? code : loadStartingCode(lab, exercise).files
-    const source: AnswerSource = {
+    const createSource = (supervisor: Supervisor): AnswerSource => ({
       isPinned,
       read: () => code,
       grade: async ({ lab }, code) => {
         if (this.isStopped) throw new UsageError('Grading was stopped before this answer.')
         const processes = availableParallelism()
         const submission = { lab, exercise: exercise.id, code, explain: true, processes }
-        const job = this.#context.supervisor.grade(submission)
+        const job = supervisor.grade(submission)
         this.#job = job
         return (await job.done).verdict
       },
-    }
+    })
     const revision = isPinned ? lab.revision : undefined
-    return this.#gradeOnce({ assignment, revision }, files, async (folder) => {
-      const graded = await gradeAcrossRevisions(this.#context, subject, source)
+    return this.#gradeOnce({ assignment, revision }, files, async (folder, supervisor) => {
+      const graded = await gradeAcrossRevisions(this.#context, subject, createSource(supervisor))
       const { verdict, notice } = graded
       const options = { code: folder, answer: '', warnings: [] }
       const report = verdict.error ? [] : formatVerdict(plainText, graded.subject, verdict, options)
       const details = notice === undefined ? report : [notice, '', ...report]
-      return { ...getExerciseStatus(verdict), revision: graded.subject.lab.revision, details }
+      const hasImportError = verdict.error?.code === 'import'
+      return {
+        ...getExerciseStatus(verdict),
+        hasImportError,
+        revision: graded.subject.lab.revision,
+        details,
+      }
     })
   }
 
@@ -113,16 +125,16 @@ export class AnswerGrader {
       challenge.archivedPlatform && formatArchiveNotice(challenge, 'the hand-in file names it')
     if (notice) this.#context.terminal.warnOnce(notice)
     const subject = { challenge, stage }
-    const group = new DesignRunGroup(this.#context.supervisor)
-    this.#job = group
-    const judge = async (folder: string) =>
+    const judge = async (folder: string, group: DesignRunGroup) =>
       judgeDesign(
         { ...subject, files: readBoardOrDesign(subject, folder, () => {}) },
         { run: group.run, processes: countJudgingProcesses() },
       )
     const assignment = `${id} stage ${stage}`
-    return this.#gradeOnce({ assignment, revision }, files, async (folder) => {
-      const verdict = await judge(folder).catch((error) => refuseDesign(subject, error))
+    return this.#gradeOnce({ assignment, revision }, files, async (folder, supervisor) => {
+      const group = new DesignRunGroup(supervisor)
+      this.#job = group
+      const verdict = await judge(folder, group).catch((error) => refuseDesign(subject, error))
       const details = formatDesignVerdict(plainText, challenge, verdict, folder)
       return { ...getDesignStatus(verdict), details: notice ? [notice, '', ...details] : details }
     })
@@ -132,7 +144,7 @@ export class AnswerGrader {
   async #gradeOnce(
     subject: Pick<Grade, 'assignment' | 'revision'>,
     files: LabFileMap,
-    grade: (folder: string) => Promise<Grade>,
+    grade: (folder: string, supervisor: Supervisor) => Promise<Grade>,
   ): Promise<Grade> {
     if (this.isStopped) throw new UsageError('Grading was stopped before this answer.')
     const hash = createHash('sha256')
@@ -141,7 +153,12 @@ export class AnswerGrader {
     if (!this.#grades.has(hash)) {
       const folder = path.join(this.#output, 'code', hash.slice(0, 12))
       writeFolderFiles(folder, files, 'w')
-      const { details, ...status } = await grade(folder)
+      // In a sandbox, no process sees two answers.
+      const { fork } = this.#sandbox
+      const own = fork && createSupervisor({ fork, clock: systemClock, spares: 0, keep: 1 })
+      const { details, ...status } = await grade(folder, own ?? this.#context.supervisor).finally(
+        () => own?.close(),
+      )
       const location = `The graded code is in ${folder}.`
       this.#grades.set(hash, { ...subject, ...status, details: [location, '', ...details] })
     }

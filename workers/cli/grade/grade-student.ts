@@ -8,7 +8,8 @@ import type { ExerciseSubject } from '../output/exercise-report.ts'
 import { type CliCommandContext, loadStartingCode } from '../resolve-run-arguments.ts'
 import { type AnswerGrader, type Grade, loadExercise } from './answer-grader.ts'
 import { findLooseAnswer } from './find-loose-answer.ts'
-import { type HandInFile, readHandIns } from './read-hand-ins.ts'
+import type { Student } from './list-students.ts'
+import { type HandInFile, isSameAnswer, readExportedBoards, readHandIns } from './read-hand-ins.ts'
 import { StudentFiles } from './student-files.ts'
 
 interface ClassGrading {
@@ -27,25 +28,75 @@ const toUngraded = ({ message }: Error): Grade => ({
   details: [],
 })
 
+/** A failure counts only if it is certain that the graded code is the student's answer. */
+const withDoubt = (grade: Grade, reason: string): Grade =>
+  grade.status === 'failed' && reason !== ''
+    ? { ...grade, status: 'ungraded', reason, details: [grade.reason, ...grade.details] }
+    : grade
+
+function formatNames(names: readonly string[]): string {
+  const others = names.length > maxListedFiles ? [`${names.length - maxListedFiles} more`] : []
+  return formatList([...names.slice(0, maxListedFiles), ...others])
+}
+
+const describeProblem = ({ problems: [first] }: StudentFiles): string =>
+  first === undefined ? '' : `${first} Unpack or remove it, or ask for it again.`
+
 /** Returns a grade for each assignment, and at least one. An error becomes `ungraded`. */
-export async function gradeStudent(
-  grading: ClassGrading,
-  entries: readonly string[],
-): Promise<Grade[]> {
+export async function gradeStudent(grading: ClassGrading, { entries }: Student): Promise<Grade[]> {
   try {
-    const files = new StudentFiles(grading.args.folder, entries)
-    const handIns = readHandIns(files)
-    const relevant = handIns.filter(({ handIn }) => isAssigned(handIn, grading.assigned))
-    if (relevant.length === 0) return [await gradeLooseFiles(grading, files, handIns)]
-    const grades: Grade[] = []
-    for (const assignment of new Set(relevant.map(({ handIn }) => nameAssignment(handIn)))) {
-      const versions = relevant.filter(({ handIn }) => nameAssignment(handIn) === assignment)
-      grades.push(await gradeHandIn(grading, versions).catch(toUngraded))
-    }
-    return grades
+    const files = new StudentFiles()
+    await files.add(entries.flatMap((entry) => entry.listFiles()))
+    const grades = await gradeFiles(grading, files)
+    return grades.map((grade) =>
+      withDoubt(
+        { ...grade, details: [...files.problems, ...grade.details] },
+        describeProblem(files),
+      ),
+    )
   } catch (error) {
     return [toUngraded(error as Error)]
   }
+}
+
+async function gradeFiles(grading: ClassGrading, files: StudentFiles): Promise<Grade[]> {
+  const handIns = readHandIns(files)
+  if (grading.args.design) return [await gradeStage(grading, files, handIns)]
+  const relevant = handIns.filter(({ handIn }) => isAssigned(handIn, grading.assigned))
+  if (relevant.length === 0) return [await gradeLooseFiles(grading, files, handIns)]
+  const grades: Grade[] = []
+  for (const assignment of new Set(relevant.map(({ handIn }) => nameAssignment(handIn)))) {
+    const versions = relevant.filter(({ handIn }) => nameAssignment(handIn) === assignment)
+    grades.push(await gradeHandIn(grading, versions).catch(toUngraded))
+  }
+  return grades
+}
+
+/** Prefers a file that was saved for the assigned stage to one for another stage or a bare board. */
+async function gradeStage(
+  grading: ClassGrading,
+  files: StudentFiles,
+  handIns: readonly HandInFile[],
+): Promise<Grade> {
+  const { challenge, stage } = grading.args.design!
+  const select = (all: readonly HandInFile[]) =>
+    all.flatMap(({ name, handIn }) =>
+      'challenge' in handIn && handIn.challenge === challenge
+        ? { name, handIn: { ...handIn, stage }, savedStage: handIn.stage }
+        : [],
+    )
+  const saved = select(handIns)
+  const exact = saved.filter(({ savedStage }) => savedStage === stage)
+  const versions =
+    [exact, saved].find(({ length }) => length > 0) ?? select(readExportedBoards(files, stage))
+  if (versions[0] === undefined)
+    throw createMissingAnswerError(files, handIns, `Ask for a hand-in file of ${challenge}.`)
+  const grade = await gradeHandIn(grading, versions)
+  const { name, savedStage } = versions[0]
+  if (savedStage === stage) return grade
+  const note = `${name} was saved for stage ${savedStage}.`
+  const reason = `${note} It does not pass stage ${stage}, so ask for the file of that stage.`
+  return withDoubt({ ...grade, details: [note, ...grade.details] }, reason)
 }
 
 function isAssigned(handIn: HandIn, assigned: ExerciseSubject | null): boolean {
@@ -61,7 +112,7 @@ async function gradeHandIn(
   versions: readonly HandInFile[],
 ): Promise<Grade> {
   const names = formatList(versions.map(({ name }) => name))
-  if (versions.length > 1)
+  if (!versions.every((version) => isSameAnswer(version, versions[0]!)))
     throw new UsageError(`${names} are different answers to the same assignment. Keep one.`)
   const { handIn } = versions[0]!
   if ('challenge' in handIn) return grader.gradeDesign(handIn, args.revision)
@@ -80,27 +131,55 @@ async function gradeLooseFiles(
   files: StudentFiles,
   otherHandIns: readonly HandInFile[],
 ): Promise<Grade> {
-  if (assigned === null)
-    throw createMissingAnswerError(files, 'To grade source files, add --lab and --exercise.')
+  if (assigned === null) {
+    const [board] = readExportedBoards(files, 1)
+    if (board)
+      throw new UsageError(
+        `${board.name} is an exported board, which names no stage. Add --challenge and --stage.`,
+      )
+    throw createMissingAnswerError(files, [], 'To grade source files, add --lab and --exercise.')
+  }
   const { lab, exercise } = assigned
   const starting = loadStartingCode(lab, exercise).files
   const { editable = Object.keys(starting) } = exercise
-  const { code, notes } = findLooseAnswer(files, starting, editable)
-  if (Object.keys(code).length > 0) {
-    const grade = await grader.gradeExercise(assigned, code, args.revision !== undefined)
-    return { ...grade, details: [...notes, ...grade.details] }
+  const { code, notes, missing, unused, doubtful } = findLooseAnswer(
+    files.texts,
+    starting,
+    editable,
+  )
+  if (Object.keys(code).length === 0)
+    throw createMissingAnswerError(
+      files,
+      otherHandIns,
+      `The exercise needs ${formatList(editable)}.`,
+    )
+  const graded = await grader.gradeExercise(assigned, code, args.revision !== undefined)
+  const grade = { ...graded, details: [...notes, ...graded.details] }
+  if (grade.hasImportError && missing.length > 0) {
+    const others = unused.length > 0 ? ` These files were not used: ${formatNames(unused)}.` : ''
+    return withDoubt(
+      grade,
+      `The answer imports ${formatNames(missing)}, but has no such module.${others} Ask for a hand-in file.`,
+    )
   }
-  const [other] = otherHandIns
-  if (other === undefined)
-    throw createMissingAnswerError(files, `The exercise needs ${formatList(editable)}.`)
-  throw new UsageError(`${other.name} is for another assignment, ${nameAssignment(other.handIn)}.`)
+  if (doubtful.length === 0) return grade
+  return withDoubt(
+    grade,
+    `The graded code fails, but may not be the intended answer. Check ${formatNames(doubtful)}, and keep only the answer, as ${formatList(editable)}.`,
+  )
 }
 
-function createMissingAnswerError({ names }: StudentFiles, advice: string): UsageError {
-  if (names.length === 0) return new UsageError('The submission contains no files.')
-  const archive = names.find((name) => /\.(zip|7z|rar|tar|t?gz)$/i.test(name))
-  if (archive) return new UsageError(`${archive} is an archive. Unpack it, and grade again.`)
-  const others = names.length > maxListedFiles ? [`${names.length - maxListedFiles} more`] : []
-  const found = formatList([...names.slice(0, maxListedFiles), ...others])
-  return new UsageError(`No answer was found in ${found}. ${advice}`)
+function createMissingAnswerError(
+  files: StudentFiles,
+  [other]: readonly HandInFile[],
+  advice: string,
+): UsageError {
+  if (other)
+    return new UsageError(
+      `${other.name} is for another assignment, ${nameAssignment(other.handIn)}.`,
+    )
+  if (files.names.length === 0) return new UsageError('The submission contains no files.')
+  return new UsageError(
+    describeProblem(files) || `No answer was found in ${formatNames(files.names)}. ${advice}`,
+  )
 }

@@ -1,4 +1,7 @@
+import { isDeepStrictEqual } from 'node:util'
 import { type HandIn, handInFormat } from '../../../app/analysis/formats/hand-in.ts'
+import { challengePlatform } from '../../../app/design/challenge/platform.ts'
+import { boardFile, parseBoard } from '../../../app/design/whiteboard/parse-board.ts'
 import { handInSchema, handInVersionSchema } from '../../../app/model/protocol/hand-in-schema.ts'
 import { UsageError } from '../args/usage-error.ts'
 import type { StudentFiles } from './student-files.ts'
@@ -8,16 +11,27 @@ export interface HandInFile {
   readonly handIn: HandIn
 }
 
-/** Recognizes files by their contents, because they get renamed. Identical copies count once. */
-export function readHandIns(files: StudentFiles): HandInFile[] {
-  const byText = new Map<string, HandInFile>()
-  for (const name of files.names.filter((name) => /\.json(\.txt)?$/i.test(name))) {
-    const text = files.read(name)
-    if (text.includes(`"${handInFormat.format}"`))
-      byText.set(text, { name, handIn: parseHandIn(name, text) })
-  }
-  return [...byText.values()]
+/** Recognizes files by their contents, because they get renamed. */
+export function readHandIns({ texts }: StudentFiles): HandInFile[] {
+  return [...texts]
+    .filter(([, text]) => /^\s*\{/.test(text) && text.includes(`"${handInFormat.format}"`))
+    .map(([name, text]) => ({ name, handIn: parseHandIn(name, text) }))
 }
+
+/** An exported board names no stage, so it becomes an answer to the given one. */
+export function readExportedBoards({ texts }: StudentFiles, stage: number): HandInFile[] {
+  return [...texts].flatMap(([name, text]) => {
+    try {
+      const { challenge, revision = challengePlatform.version } = parseBoard(text)
+      return { name, handIn: { challenge, stage, revision, files: { [boardFile]: text } } }
+    } catch {
+      return []
+    }
+  })
+}
+
+export const isSameAnswer = ({ handIn: a }: HandInFile, { handIn: b }: HandInFile): boolean =>
+  a.revision === b.revision && isDeepStrictEqual(a.files, b.files)
 
 function parseHandIn(name: string, text: string): HandIn {
   try {

@@ -1,76 +1,63 @@
-/** Lists the students in a folder of submissions, and reads their files. */
-import { readdirSync, readFileSync, statSync } from 'node:fs'
-import path from 'node:path'
 import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
 import { UsageError } from '../args/usage-error.ts'
+import { listZipFiles, type SubmittedFile } from './submitted-files.ts'
 
-const maxFileBytes = 5_000_000
-const systemFiles = /^(\.|(node_modules|__MACOSX|Thumbs\.db|desktop\.ini)$)/i
+const maxTextBytes = 5_000_000
+const maxTotalBytes = 100_000_000
+const maxFiles = 10_000
+const maxZipDepth = 3
 
-const listEntries = (folder: string) =>
-  readdirSync(folder, { withFileTypes: true })
-    .filter(({ name }) => !systemFiles.test(name))
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
-
-/** Removes what browsers, editors, and learning platforms append, as in `shop (1).ts.txt`. */
-export const removeCopySuffix = (name: string): string =>
-  name.replace(/\.txt$/i, '').replace(/( ?\(\d+\)|( -)? copy( \d+)?|-\d+|\.ts)+(?=\.ts$)/i, '')
-
-/** Returns `ada` for `ada_Shop (1).ts` and `shop.ts`, or null if the file has another name. */
-export function findNamePrefix(name: string, expected: string): string | null {
-  const ending = path.posix.basename(expected).toLowerCase()
-  const found = [name, removeCopySuffix(name)].find((form) => form.toLowerCase().endsWith(ending))
-  const prefix = found?.slice(0, -ending.length)
-  return prefix !== undefined && /(^|[ _-])$/.test(prefix) ? prefix.replace(/[ _-]+$/, '') : null
-}
-
-/**
- * Maps each student to entries of the folder. Loose files belong together if they have the same
- * prefix before one of `sourceNames`.
- */
-export function listStudents(
-  folder: string,
-  output: string,
-  sourceNames: readonly string[],
-): Map<string, string[]> {
-  const students = new Map<string, string[]>()
-  for (const entry of listEntries(folder)) {
-    const { name } = entry
-    if (path.resolve(folder, name) === path.resolve(output)) continue
-    const prefixes = sourceNames.flatMap((source) => findNamePrefix(name, source) ?? [])
-    const stem = prefixes.sort()[0] || name.replace(/(\.hand-in)?\.\w+(\.txt)?$/i, '')
-    const student = entry.isDirectory() ? name : stem
-    students.set(student, [...(students.get(student) ?? []), name])
-  }
-  return students
-}
-
-/** The files of one student, by their paths in the folder of submissions. */
+/** The files of one student, by their paths in the submissions. A zip file counts as a folder. */
 export class StudentFiles {
-  readonly names: readonly string[]
-  readonly #folder: string
+  readonly names: string[] = []
+  /** The files that can be a part of an answer. */
+  readonly texts = new Map<string, string>()
+  /** Explains each file that could hold the answer but was not read. */
+  readonly problems: string[] = []
+  #totalBytes = 0
 
-  constructor(folder: string, entries: readonly string[]) {
-    this.#folder = folder
-    this.names = this.#list('', entries)
+  /** Throws a {@link UsageError} if the student has too many files. */
+  async add(files: readonly SubmittedFile[], depth = 0): Promise<void> {
+    const sorted = files.toSorted((a, b) => (a.name < b.name ? -1 : 1))
+    for (const file of sorted.filter(({ name }) => !name.endsWith('/'))) {
+      if (this.names.push(file.name) > maxFiles)
+        throw new UsageError(
+          'The submission has more than 10,000 files. Remove the unrelated ones.',
+        )
+      await this.#addFile(file, depth).catch((error: Error) => {
+        if (error instanceof UsageError) throw error
+        this.problems.push(`${file.name} could not be read (${error.message}).`)
+      })
+    }
   }
 
-  /** Text that is not Unicode is read as Windows-1252, which older Windows editors write. */
-  read(name: string): string {
-    const file = path.join(this.#folder, name)
-    if (statSync(file).size > maxFileBytes)
-      throw new UsageError(`${name} is larger than 5 MB. Remove it, or ask for the answer again.`)
-    const bytes = readFileSync(file)
+  async #addFile(file: SubmittedFile, depth: number): Promise<void> {
+    const { name, sizeBytes } = file
+    const isSource = /\.ts(\.txt)?$/i.test(name)
+    if (/\.(7z|rar|tar|t?gz)$/i.test(name)) throw new Error('only zip files are unpacked')
+    if (/\.zip$/i.test(name)) {
+      if (depth === maxZipDepth) throw new Error(`it is inside ${maxZipDepth} other zip files`)
+      const inner = await listZipFiles(await this.#read(file))
+      return this.add(
+        inner.map((item) => ({ ...item, name: `${name}/${item.name}` })),
+        depth + 1,
+      )
+    }
+    if (sizeBytes > maxTextBytes && isSource) throw new Error('it is larger than 5 MB')
+    if (sizeBytes > maxTextBytes || !/\.(ts|json|txt)$/i.test(name)) return
+    if (this.texts.has(name)) throw new Error('two files have this name')
+    const bytes = await this.#read(file)
+    // Older Windows editors write Windows-1252.
     const text = decodeTextFile(bytes) ?? new TextDecoder('windows-1252').decode(bytes)
-    return text.replaceAll('\r\n', '\n')
+    if (isSource && (text === '' || text.includes('\0') || text.startsWith('{\\rtf')))
+      throw new Error('it is empty or not plain text')
+    this.texts.set(name, text.replaceAll('\r\n', '\n'))
   }
 
-  /** Symbolic links are skipped, because they can lead to another student's answer. */
-  #list(parent: string, only?: readonly string[]): string[] {
-    return listEntries(path.join(this.#folder, parent)).flatMap((entry) => {
-      if (only && !only.includes(entry.name)) return []
-      const name = path.posix.join(parent, entry.name)
-      return entry.isDirectory() ? this.#list(name) : entry.isFile() ? [name] : []
-    })
+  #read({ sizeBytes, read }: SubmittedFile): Promise<Buffer> {
+    if (this.#totalBytes + sizeBytes > maxTotalBytes)
+      throw new Error('the unpacked submission exceeds 100 MB')
+    this.#totalBytes += sizeBytes
+    return read()
   }
 }

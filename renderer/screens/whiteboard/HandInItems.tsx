@@ -1,0 +1,52 @@
+/** The menu items that save a design for a teacher. */
+import type { DesignResult } from '../../../app/contract/challenges.ts'
+import type { DesignFiles } from '../../../app/design/challenge/challenge-library.ts'
+import { challengePlatform } from '../../../app/design/challenge/platform.ts'
+import type { Board } from '../../../app/design/whiteboard/board-types.ts'
+import { loadBoardParser } from '../../../app/design/whiteboard/load-board-parser.ts'
+import { MenuItem } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { saveHandIn } from '../../panes/export/save-hand-in.ts'
+import type { StageState } from './model/use-stage-state.ts'
+
+async function toFiles(board: Board): Promise<DesignFiles> {
+  const { boardFile, formatBoard } = await loadBoardParser()
+  return { [boardFile]: formatBoard(board) }
+}
+
+async function saveCurrent({ challenge, stage, design }: StageState): Promise<void> {
+  const files = design.mode === 'code' ? design.files : await toFiles(design.board)
+  saveHandIn({ challenge: challenge.id, stage, revision: challengePlatform.version, files })
+}
+
+/** Saves the design as it was when it passed, because a later stage can exceed this one's budget. */
+async function savePassed(result: DesignResult): Promise<void> {
+  const { challenge, stage, board, designHash, platformVersion: revision } = result
+  const files = board
+    ? await toFiles(board)
+    : (await getRpcClient().readPassedDesign({ challenge, designHash })).files
+  saveHandIn({ challenge, stage, revision, files })
+}
+
+export function HandInItems({ state }: { state: StageState }) {
+  const { challenge, results, stage, verdict } = state
+  const passes = challenge.spec.stages.flatMap(
+    (_, index) => results.findLast((result) => result.passed && result.stage === index + 1) ?? [],
+  )
+  const isCurrentPassed = verdict?.isCurrent && verdict.result.passed
+  return (
+    <>
+      {passes.map((result) => (
+        <MenuItem key={result.stage} onSelect={() => savePassed(result).catch(showError)}>
+          {t('save.handInPassed', { stage: result.stage })}
+        </MenuItem>
+      ))}
+      {!isCurrentPassed && (
+        <MenuItem onSelect={() => saveCurrent(state).catch(showError)}>
+          {t('save.handInDraft', { stage })}
+        </MenuItem>
+      )}
+    </>
+  )
+}

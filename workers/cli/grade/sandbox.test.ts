@@ -1,0 +1,55 @@
+import { spawnSync } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, readlinkSync, rmSync, writeFileSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, afterEach, expect, test, vi } from 'vitest'
+import { buildBubblewrapArgs, openSandbox } from './sandbox.ts'
+
+const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-sandbox-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+afterEach(() => void vi.unstubAllEnvs())
+
+function write(name: string, text = `${name}\n`): string {
+  const file = path.join(folder, name)
+  mkdirSync(path.dirname(file), { recursive: true })
+  writeFileSync(file, text, { mode: 0o755 })
+  return file
+}
+
+test('says why there is no sandbox', async () => {
+  const describe = (reason: string) => ({
+    fork: null,
+    message: expect.stringContaining(process.platform === 'linux' ? reason : 'only on Linux'),
+  })
+  vi.stubEnv('PATH', folder)
+  expect(await openSandbox([])).toEqual(describe('not installed'))
+  write('bwrap', '#!/bin/sh\necho "No permissions to create a namespace" >&2\nexit 1')
+  expect(await openSandbox([])).toEqual(describe('No permissions to create a namespace'))
+})
+
+test('hides the marker files and the network, or does not claim a sandbox', async () => {
+  const probe = [
+    '--unshare-all',
+    '--unshare-user',
+    '--ro-bind',
+    '/',
+    '/',
+    '--proc',
+    '/proc',
+    'true',
+  ]
+  if (spawnSync('bwrap', probe).status !== 0) return expect((await openSandbox([])).fork).toBeNull()
+  const markers = ['app/program', 'teacher/notes', 'app/class/other', 'app/class.zip'].map((name) =>
+    write(name),
+  )
+  const app = path.join(folder, 'app')
+  const args = buildBubblewrapArgs([app], [`${app}/class`, `${app}/class.zip`])
+  const run = (...command: string[]) => String(spawnSync('bwrap', [...args, ...command]).stdout)
+  expect(run('cat', ...markers)).toBe('app/program\n')
+  const written = [`${app}/new`, `${app}/class/new`, `${folder}/new`]
+  run('touch', ...written)
+  expect(written.filter((file) => existsSync(file))).toEqual([])
+  const network = run('readlink', '/proc/self/ns/net').trim()
+  expect(network).toMatch(/^net:/)
+  expect(network).not.toBe(readlinkSync('/proc/self/ns/net'))
+})

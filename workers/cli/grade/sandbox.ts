@@ -1,0 +1,137 @@
+/** Starts lab processes under bubblewrap, where they see only the programs that they need. */
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import os from 'node:os'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { LabProcess } from '../../../app/simulation/supervisor/lab-process-interface.ts'
+import { readMachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
+import { forkThroughRelay } from '../../lab-process-relay.ts'
+import { findCacheFolder } from '../../postgres/server/data-directory-cache.ts'
+import { findMachinePostgres } from '../../postgres/server/managed-installation.ts'
+import { isDesktopProgram } from '../program-name.ts'
+import { toPrintableLine } from './printable-text.ts'
+
+export interface Sandbox {
+  /** Starts a lab process in a new sandbox. It is null if there is no sandbox. */
+  readonly fork: (() => LabProcess) | null
+  readonly message: string
+}
+
+const startTimeoutMs = 120_000
+const systemPaths = [
+  ...['/bin', '/lib', '/lib64', '/usr/bin', '/usr/lib', '/usr/lib64', '/usr/share'],
+  ...['/etc/alternatives', '/etc/ld.so.cache', '/etc/passwd', '/sys/devices/system/cpu'],
+]
+
+export const withoutSandbox = (reason: string): Sandbox => ({
+  fork: null,
+  message: `Answers run without a sandbox, because ${reason}.`,
+})
+
+/** `hidden` stays hidden even if it is inside a path of `readable`. */
+export function buildBubblewrapArgs(
+  readable: readonly string[],
+  hidden: readonly string[],
+): string[] {
+  const mounts = [...new Set([...systemPaths, ...readable])].filter((file) => existsSync(file))
+  const masks = hidden
+    .filter((file) => existsSync(file))
+    .flatMap((file) =>
+      mounts.flatMap((mount) => {
+        const relative = path.relative(realpathSync(mount), realpathSync(file))
+        if (relative.split(path.sep)[0] === '..') return []
+        const mask = statSync(file).isDirectory() ? ['--tmpfs'] : ['--ro-bind', os.devNull]
+        return [...mask, path.join(mount, relative)]
+      }),
+    )
+  return [
+    ...['--unshare-all', '--die-with-parent', '--new-session', '--cap-drop', 'ALL'],
+    // PostgreSQL needs a user who is in /etc/passwd and is not root.
+    ...['--unshare-user', '--uid', '65534', '--gid', '65534'],
+    ...['--proc', '/proc', '--dev', '/dev', '--tmpfs', '/tmp', '--chdir', '/tmp'],
+    ...mounts.flatMap((mount) => ['--ro-bind', mount, mount]),
+    ...masks,
+    '--',
+  ]
+}
+
+/** Returns a sandbox only after a lab process has started in it. */
+export async function openSandbox(
+  hidden: readonly string[],
+  bundledPostgres?: string,
+): Promise<Sandbox> {
+  if (process.platform !== 'linux') return withoutSandbox('bubblewrap exists only on Linux')
+  const machine = readMachineInfo(process.env, path.delimiter, os.tmpdir(), bundledPostgres)
+  const program = machine.folders
+    .map((folder) => path.join(folder, 'bwrap'))
+    .find((file) => path.isAbsolute(file) && existsSync(file))
+  if (program === undefined) return withoutSandbox('bubblewrap is not installed')
+  const postgres = findMachinePostgres(machine)?.folder
+  const cache = findCacheFolder(machine) ?? '/tmp/orrery'
+  const { command, paths } = locateCommandLine()
+  const readable = [...paths, ...(postgres ? listPostgresPaths(postgres, cache) : [])]
+  const env = {
+    PATH: '/usr/bin:/bin',
+    HOME: '/tmp',
+    XDG_CACHE_HOME: path.dirname(cache),
+    ORRERY_POSTGRES: postgres ?? machine.postgres,
+    ORRERY_SYSTEM_POSTGRES: '0',
+  }
+  // The output folder does not exist yet, so each process gets new arguments.
+  const fork = (): LabProcess =>
+    forkThroughRelay(program, [...buildBubblewrapArgs(readable, hidden), ...command], env)
+  const error = await findStartError(fork())
+  if (error !== null)
+    return withoutSandbox(`bubblewrap could not start one (${toPrintableLine(error)})`)
+  return {
+    fork,
+    message:
+      'Each answer runs under bubblewrap, without the network, your files, or other students’ work.',
+  }
+}
+
+function locateCommandLine(): { command: string[]; paths: string[] } {
+  const { execPath } = process
+  const programs = path.dirname(execPath)
+  if (isDesktopProgram) return { command: [path.join(programs, 'orrery')], paths: [programs] }
+  // Paths are relative to the built file in out/workers.
+  const workers = path.dirname(fileURLToPath(import.meta.url))
+  const own = ['.', '../libraries', '../postgres', '../.code-cache', '../../package.json']
+  const packages = createRequire(import.meta.url).resolve.paths('pg') ?? []
+  return {
+    command: [execPath, path.join(workers, 'cli.js')],
+    paths: [
+      execPath,
+      path.join(programs, '../lib'),
+      ...own.map((name) => path.join(workers, name)),
+      ...packages,
+    ],
+  }
+}
+
+function listPostgresPaths(programs: string, cache: string): string[] {
+  const resolve = (name: string): string => path.join(programs, '..', name)
+  // Under a prefix such as ~/.local, `share` also holds the user's data.
+  const shared = existsSync(resolve('share/postgres.bki'))
+    ? ['share']
+    : ['share/postgresql', 'share/zoneinfo']
+  const templates = existsSync(cache)
+    ? readdirSync(cache).filter((name) => name.startsWith('postgres-'))
+    : []
+  return [
+    programs,
+    ...['lib', ...shared].map(resolve),
+    ...templates.map((name) => path.join(cache, name)),
+  ]
+}
+
+function findStartError(child: LabProcess): Promise<string | null> {
+  return new Promise<string | null>((resolve) => {
+    setTimeout(resolve, startTimeoutMs, 'it did not respond').unref()
+    child.onReport(({ type }) => type === 'ready' && resolve(null))
+    child.onExit(({ code, signal, stderr }) =>
+      resolve(stderr.trim() || `it exited with ${signal ?? code}`),
+    )
+  }).finally(() => child.kill())
+}
