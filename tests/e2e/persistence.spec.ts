@@ -144,7 +144,7 @@ test('previews an import, allows canceling it, and reports its backup', async ({
 
   await test.step('the import works by keyboard and names the backup', async () => {
     const dialog = await chooseImport(page, exported)
-    await expect(dialog.getByRole('button', { name: 'Import 3 files' })).toBeVisible()
+    await expect(dialog.getByRole('button', { name: 'Import everything else' })).toBeVisible()
     await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
     await dialog.getByRole('radio', { name: 'Keep my version' }).press('ArrowDown')
     await dialog.getByRole('button', { name: 'Cancel' }).focus()

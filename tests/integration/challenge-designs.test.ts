@@ -143,6 +143,9 @@ test('a pass is exported with its design, which needs consent when it is restore
   expect(await client.applyImport()).toMatchObject({ remaining: 0, rejected: [] })
   const { backups } = await client.listCodeBackups({ lab })
   expect(backups).toMatchObject([{ reason: 'passed', stage: 1 }])
+  const { results: imported } = await client.challengeProgress({ challenge })
+  const { designHash } = imported.find(({ passed }) => passed)!
+  expect(await client.readPassedDesign({ challenge, designHash })).toEqual({ files: design })
   await client.restoreCodeBackup({ lab, id: backups[0]!.id })
   expect((await client.openLab({ lab })).edits).toEqual(design)
   expect(readFileSync(path.join(dataFolder, 'workspace', lab, 'api.ts'), 'utf8')).toContain('My')

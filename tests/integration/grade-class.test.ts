@@ -155,7 +155,8 @@ test('says whether it used a sandbox, and shortens an answer’s error', { timeo
 test('judges designs at the stage that the teacher names', { timeout }, async () => {
   const design = { challenge: 'url-shortener', revision: challengePlatform.version }
   await orrery('challenge', 'reference', design.challenge, 'later', '--board', '--stage', '4')
-  const board = read('later/board.json')
+  // An unfinished board fails without a run.
+  const board = JSON.stringify({ ...JSON.parse(read('later/board.json')), tables: {} })
   const save = (stage: number) => formatHandIn({ ...design, stage, files: { 'board.json': board } })
   const files = {
     'both/1.json': save(1),
@@ -164,8 +165,8 @@ test('judges designs at the stage that the teacher names', { timeout }, async ()
     'later.json': save(4),
   }
   expect(await grade('stages', files, ['--challenge', design.challenge, '--stage', '1'])).toEqual({
-    both: expect.stringMatching(/^failed .*budget/),
-    exported: expect.stringMatching(/^failed .*budget/),
+    both: expect.stringMatching(/^failed board\.json/),
+    exported: expect.stringMatching(/^failed board\.json/),
     later: expect.stringMatching(/^ungraded .*saved for stage 4/),
   })
 })

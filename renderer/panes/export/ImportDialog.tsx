@@ -101,7 +101,7 @@ function Preview({ preview, fileName }: { preview: ImportSummary; fileName: stri
   const overwrites = preview.files.some(({ action }) => ['merged', 'replaced'].includes(action))
   const action = count > 0 && (
     <Button weight="primary" onClick={() => void applyImport(preview, choice)}>
-      {t('data.import', { count })}
+      {choice === 'keep' ? t('data.importRest') : t('data.import', { count })}
     </Button>
   )
   return (

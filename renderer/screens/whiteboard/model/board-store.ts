@@ -115,7 +115,11 @@ export function replaceBoard(board: Board): void {
 export async function startOver(challenge: string): Promise<void> {
   await saving
   const { board } = await getRpcClient().resetBoard({ challenge })
-  if (boardStore.get().challenge === challenge) replaceBoard(board)
+  const { backups } = await getRpcClient().openBoard({ challenge })
+  const { challenge: shown, opened } = boardStore.get()
+  if (shown !== challenge || opened === null) return
+  boardStore.set({ opened: { ...opened, backups } })
+  replaceBoard(board)
 }
 
 export async function saveAnswer(key: string, text: string): Promise<void> {
