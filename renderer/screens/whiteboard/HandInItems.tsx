@@ -20,7 +20,7 @@ async function saveCurrent({ challenge, stage, design }: StageState): Promise<vo
   saveHandIn({ challenge: challenge.id, stage, revision: challengePlatform.version, files })
 }
 
-/** Saves the design as it was when it passed, because a later stage can exceed this one's budget. */
+/** Saves the design as it passed, because a later stage can exceed this one's budget. */
 async function savePassed(result: DesignResult): Promise<void> {
   const { challenge, stage, board, designHash, platformVersion: revision } = result
   const files = board

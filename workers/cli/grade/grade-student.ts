@@ -72,7 +72,7 @@ async function gradeFiles(grading: ClassGrading, files: StudentFiles): Promise<G
   return grades
 }
 
-/** Prefers a file that was saved for the assigned stage to one for another stage or a bare board. */
+/** Prefers a file for the assigned stage to one for another stage or a bare board. */
 async function gradeStage(
   grading: ClassGrading,
   files: StudentFiles,
