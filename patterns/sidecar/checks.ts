@@ -3,6 +3,7 @@ import {
   type CallView,
   compare,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -278,10 +279,22 @@ export default [
   always(
     'P95 delivery delay is at most the polling interval plus 150 ms',
     (run) => {
-      const p95 = run.percentile(deliveryDelays(run), 0.95)
+      const delays = deliveryDelays(run)
+      const p95 = run.percentile(delays, 0.95)
       const limitMs = run.knobs.pauseMs + 150
       if (p95 <= limitMs) return undefined
-      return { because: `P95 delivery delay was ${p95} ms; expected at most ${limitMs} ms.` }
+      const lines = writtenLines(run).map((line, index) => ({
+        atMs: line.written_ms - clockStartMs,
+        delayMs: delays[index]!,
+      }))
+      return {
+        ...evidence.values('Delivery delay of each line', lines, ({ delayMs }) => delayMs, {
+          statistic: 0.95,
+          atMost: limitMs,
+          unit: 'ms',
+        }),
+        because: `P95 delivery delay was ${p95} ms; expected at most ${limitMs} ms.`,
+      }
     },
     {
       id: '95-100-lines-after',
