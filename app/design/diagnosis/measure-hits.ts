@@ -55,8 +55,8 @@ export class KeyCounter {
 }
 
 /**
- * Redis counts a hit whenever a key exists, even if a table's entry there is incomplete. For a cache
- * that stores a table, this returns the share of reads that did not continue to another store.
+ * Redis counts a hit whenever a key exists, even if a table's entry there is incomplete. For a
+ * cache that stores a table, this returns the share of reads that needed no other store.
  */
 export function measureTableHits(
   { resolved }: BoardDesign,
