@@ -9,7 +9,7 @@ import { readDesignRevision } from './read-design-folder.ts'
 import type { CliCommandContext } from './resolve-run-arguments.ts'
 
 /** The last revision whose designs did not record it. */
-const lastUnrecordedRevision = 3
+export const lastUnrecordedRevision = 3
 
 export function findChallengeRevision(
   labsFolder: string,

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type HandIn, handInFormat } from '../../../app/analysis/formats/hand-in.ts'
-import { challengePlatform } from '../../../app/design/challenge/platform.ts'
 import { boardFile, parseBoard } from '../../../app/design/whiteboard/parse-board.ts'
 import { handInSchema, handInVersionSchema } from '../../../app/model/protocol/hand-in-schema.ts'
 import { UsageError } from '../args/usage-error.ts'
+import { lastUnrecordedRevision } from '../select-challenge-revision.ts'
 import type { StudentFiles } from './student-files.ts'
 
 export interface HandInFile {
@@ -22,7 +22,7 @@ export function readHandIns({ texts }: StudentFiles): HandInFile[] {
 export function readExportedBoards({ texts }: StudentFiles, stage: number): HandInFile[] {
   return [...texts].flatMap(([name, text]) => {
     try {
-      const { challenge, revision = challengePlatform.version } = parseBoard(text)
+      const { challenge, revision = lastUnrecordedRevision } = parseBoard(text)
       return { name, handIn: { challenge, stage, revision, files: { [boardFile]: text } } }
     } catch {
       return []
