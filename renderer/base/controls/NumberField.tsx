@@ -33,7 +33,7 @@ function findProblem(text: string, props: NumberFieldProps): string | null {
 }
 
 /**
- * Valid text applies at once. While the text is invalid, the value from before the typing applies,
+ * Valid text applies immediately. While the text is invalid, the earlier value applies,
  * so a valid prefix such as the `5` of `5 min` never remains. The arrow keys step the value.
  */
 export function NumberField(props: NumberFieldProps) {

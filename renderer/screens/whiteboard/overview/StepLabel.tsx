@@ -22,7 +22,15 @@ export function StepLabel(props: { leg: Leg; number: number | undefined; namesEn
   // A run counts the calls of a step, which differ from the files that users transfer.
   // Within a box, a rate would change the size of the box.
   const isMeasured = from.kind !== 'users' && from.kind !== 'cdn' && !isSameData(from, to)
-  const rate = (isLit || isCause) && isMeasured && readRoute(scene.readings, route.id, firstIndex)
+  // After the last hop, the count includes the other branches of a fork.
+  const isCombined =
+    hops.length === 0 &&
+    (route.id !== route.step.name || route.stops.some((stop) => stop.type === 'hop' && stop.branch))
+  const rate =
+    (isLit || isCause) &&
+    isMeasured &&
+    !isCombined &&
+    readRoute(scene.readings, route.id, firstIndex)
   const nameSlot = (count: number) =>
     t('board.arrow', {
       step: route.id,
