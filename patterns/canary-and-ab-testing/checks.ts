@@ -1,4 +1,4 @@
-import { always, type CallView, compare, eventually, type Run, sometimes } from 'orrery'
+import { always, type CallView, compare, eventually, evidence, type Run, sometimes } from 'orrery'
 import { countCustomers } from './lab.ts'
 
 const releases = ['canary', 'crash', 'good']
@@ -94,8 +94,10 @@ export default [
       const limit = Math.floor(expected + 4 * Math.sqrt(expected))
       const events = [...listExposed(run).values()]
       if (events.length <= limit) return undefined
+      const firstCalls = listCanaryCalls(run).filter(({ event }) => events.includes(event))
       return {
         event: events.at(-1)!,
+        ...evidence.count('Customers who reached v2', firstCalls, { atMost: limit }),
         because: `${events.length} of ${customers} customers reached v2. Expected about ${Math.round(expected)}, and at most ${limit}.`,
       }
     },
