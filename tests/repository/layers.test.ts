@@ -96,6 +96,7 @@ const layers: readonly Layer[] = [
       'app/simulation/exercise/exercise-task.ts',
       'app/simulation/exercise/metric-targets.ts',
       'app/model/lab/check-ids.ts',
+      'app/model/lab/knob-names.ts',
       'app/model/lab/lab-files.ts',
       'app/model/lab/lab-templates.ts',
       'app/model/lab/plan-lab-changes.ts',
