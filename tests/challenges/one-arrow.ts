@@ -34,7 +34,7 @@ function listChanges({ routes, system }: Board, step: KitStep): [string, BoardCh
   ]
 }
 
-/** Returns each change in every stage that uses its arrow, with a name such as `cached-findLink`. */
+/** Returns each change in every stage that uses its arrow, named as in `cached-findLink`. */
 export function listArrowChanges(challenge: Challenge): BoardCase[] {
   const kit = getKit(challenge)
   return [1, 2, 3, 4].flatMap((stage) => {

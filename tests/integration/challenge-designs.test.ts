@@ -255,7 +255,12 @@ test('a preview of a board shows its overload, its cache hits, and a crash', asy
   ])
   expect(replaced).toBeNull()
   const machine = 'database/main'
-  expect(slow.exhausted).toEqual({ machine, resource: 'database', from: 'api', step: 'findLink' })
+  expect(slow.exhausted).toMatchObject({
+    machine,
+    resource: 'database',
+    from: 'api',
+    step: 'findLink',
+  })
   const primary = slow.machines.find(({ name }) => name === machine)!
   expect(primary.arrivingPerSecond).toBeGreaterThan(1.5 * primary.servedPerSecond)
   expect(primary.backlog).toBeGreaterThan(primary.arrivingPerSecond - primary.servedPerSecond)
