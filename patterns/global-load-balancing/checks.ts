@@ -1,4 +1,4 @@
-import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
+import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
 export const cities = ['berlin', 'boston', 'tokyo']
 export const regions = ['europe', 'america', 'asia']
@@ -168,6 +168,7 @@ function findLateFailure(run: Run): Witness | undefined {
       : `${formatSeconds(endMs - startMs)} after the outage began. Expected no failures among requests sent after the ${formatSeconds(getFailoverMs(run))} failover time`
   return {
     event: getWitnessEvent(first),
+    ...evidence.count('Failed requests outside the failover time', failed, { atMost: 0 }),
     because: `A request from ${capitalize(from)} failed at ${formatSeconds(endMs)}, ${context}, but ${failed.length} failed.`,
   }
 }
@@ -230,11 +231,11 @@ export function measureLatencyMs(
   city: string,
   percentile: number,
 ): number {
-  const latencies = requests
-    .filter(({ from }) => from === city)
-    .map((call) => Math.max(call.latencyMs ?? 0, isFailed(call) ? 1_000 : 0))
+  const latencies = requests.filter(({ from }) => from === city).map(getLatencyMs)
   return run.percentile(latencies, percentile)
 }
+
+const getLatencyMs = (call: CallView) => Math.max(call.latencyMs ?? 0, isFailed(call) ? 1_000 : 0)
 
 function findHighMedian(run: Run): Witness | undefined {
   // The margin covers a DNS lookup and the round trip to the nearest region.
@@ -245,6 +246,12 @@ function findHighMedian(run: Run): Witness | undefined {
     const slow = run.requests().find((call) => call.from === city && call.latencyMs === medianMs)
     return {
       ...(slow && { event: slow.endEvent }),
+      ...evidence.values(
+        `Latency in ${capitalize(city)} (at least 1 s for a failure)`,
+        run.requests().filter(({ from }) => from === city),
+        getLatencyMs,
+        { statistic: 0.5, atMost: limitMs, unit: 'ms' },
+      ),
       because: `Median latency in ${capitalize(city)} is ${Math.round(medianMs)} ms. Expected at most ${limitMs} ms.`,
     }
   }
