@@ -54,7 +54,7 @@ function* findProblems(note: CourseNote): Generator<string> {
   const paragraph = note.lesson && findLessonBlock(note, lesson)
   if (typeof paragraph === 'string') yield paragraph
   const variant = findNoteRun(note)?.variant
-  if (variant === undefined || note.panes === null) return
+  if (variant === undefined) return
   const { lab } = note.lesson!
   if (!labs.has(lab)) labs.set(lab, readLabFiles(folder, lab).files)
   const files = resolveVariantFiles(labs.get(lab), variant) ?? {}

@@ -197,8 +197,8 @@ export class RowLinks {
         trace
           .name(event)
           .toLowerCase()
-          // A selected column can have the name of a table.
-          .replace(/\bselect\b.*?(?=\b(from|into|join|update)\b)/gs, '')
+          // A column can have the name of a table.
+          .replace(/\b(select|set|returning)\b.*?(?=\b(from|into|join|update)\b|$)/gs, '')
           .match(/[\p{L}\w]+/gu),
       )
       const { name, service, database } = trace.lane(trace.instance(event))
