@@ -103,7 +103,7 @@ test('exports and imports patches as code, and shared.json as data', () => {
   const paths = [`labs/my-shop/${patchFile}`, 'labs/my-shop/shared.json']
   expect(paths.map(findDataPathProblem)).toEqual([null, null])
   expect(paths.map((file) => extractCodeSources(file, 'text').length)).toEqual([1, 0])
-  const plans = paths.map((file) => planFileImport(file, Buffer.from('text'), null))
+  const plans = paths.map((file) => planFileImport(file, Buffer.from('text'), null, 'keep'))
   expect(plans.map((plan) => plan?.change.hasCode)).toEqual([true, false])
 })
 
