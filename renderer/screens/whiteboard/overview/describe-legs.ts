@@ -18,7 +18,7 @@ export function describeLeg({ route, role, call }: Leg): string {
   return isNotable ? `${name} ${t('board.toShards', { shards: call.shards })}` : name
 }
 
-export const isUnstarted = ({ step, stops }: Leg['route']): boolean =>
+const isUnstarted = ({ step, stops }: Leg['route']): boolean =>
   step.kind === 'job' && stops.every((stop) => stop.type === 'call' || stop.hop.part !== 'timer')
 
 /** Returns the slot before each hop of a leg and, unless the next leg has it, the last one. */

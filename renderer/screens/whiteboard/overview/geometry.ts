@@ -12,7 +12,7 @@ export const overlaps = (a: Rect, b: Rect, margin = 0): boolean =>
   Math.abs(a.x - b.x) < (a.width + b.width) / 2 + margin &&
   Math.abs(a.y - b.y) < (a.height + b.height) / 2 + margin
 
-export const spanPoints = (a: Point, b: Point): Rect => ({
+const spanPoints = (a: Point, b: Point): Rect => ({
   x: (a.x + b.x) / 2,
   y: (a.y + b.y) / 2,
   width: Math.abs(a.x - b.x),

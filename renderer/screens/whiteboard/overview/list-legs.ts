@@ -16,7 +16,7 @@ export type OverviewBox =
 export const users: OverviewBox = { kind: 'users', name: 'users' }
 export const balancer: OverviewBox = { kind: 'balancer', name: 'balancer' }
 export const cdn: OverviewBox = { kind: 'cdn', name: 'cdn' }
-export const broker: Box = { kind: 'broker', name: 'broker' }
+const broker: Box = { kind: 'broker', name: 'broker' }
 
 /** Boards store positions under these keys. The key of a copy starts with that of its primary. */
 export function getOverviewKey(box: OverviewBox): string {
