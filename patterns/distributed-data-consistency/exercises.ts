@@ -116,17 +116,17 @@ export default [
     checklist: [
       { text: 'A security code never goes to an old number.', told: ['sendCode'] },
       {
-        text: 'Every reminder is sent within 50 ms, even if customers is down or hangs.',
+        text: 'Every reminder is sent within 50 ms, even if the customer service is down or hangs.',
         told: ['A reminder', 'sendReminder'],
       },
     ],
-    constraints: ['A request for a code may fail only while customers is unavailable.'],
+    constraints: ['A request for a code may fail only while the customer service is unavailable.'],
     hint: '`.catch` reads the copy after the call has failed or timed out. For each text, decide whether an old number or no text is worse.',
     success: 'Codes now depend on the owner, and reminders depend only on the copy.',
     question:
-      'Why can cards not use the version in its copy to decide whether the fallback is safe?',
+      'Why can the card service not use the version in its copy to decide whether the fallback is safe?',
     answer:
-      'The version identifies the last change that cards received. It says nothing about a newer change whose event is still on its way, so a stale copy looks the same as a current one.',
+      'The version identifies the last change that the card service received. It says nothing about a newer change whose event is still on its way, so a stale copy looks the same as a current one.',
     scenario: 'ask-or-copy',
     variant: 'pattern',
     editable: ['lib/texts.ts'],
@@ -220,10 +220,10 @@ export default [
     level: 'extension',
     section: 'trade-offs',
     title: 'Repair the copies without a broker',
-    task: 'The customers service calls each subscriber once, so a failed call leaves a stale copy. Change `customers.ts` so that it repairs the copies without a broker.',
+    task: 'The customer service calls each subscriber once, so a failed call leaves a stale copy. Change `customers.ts` so that it repairs the copies without a broker.',
     checklist: [
       {
-        text: 'Every copy is correct within 1 s after all services and databases are available again, even if customers itself restarts.',
+        text: 'Every copy is correct within 1 s after all services and databases are available again, even if the customer service itself restarts.',
       },
       {
         text: 'A healthy subscriber receives each change within 250 ms, even while another one is paused.',
@@ -316,17 +316,17 @@ export default [
     level: 'extension',
     section: 'add-a-subscriber-later',
     title: 'Build a new copy while customers change',
-    task: "Loans is a new service with an empty `contacts` table. Change `loans.ts` so that it loads every customer's number and keeps it current. `call('customers', 'listCustomers')` reads all rows and returns them 700 ms later. Both the rows and the `customer.changed` events have the form `{ id, mobile, version }`.",
+    task: "The new loan service has an empty `contacts` table. Change `loans.ts` so that it loads every customer's number and keeps it current. `call('customers', 'listCustomers')` reads all rows and returns them 700 ms later. Both the rows and the `customer.changed` events have the form `{ id, mobile, version }`.",
     checklist: [
       {
-        text: 'The copy ends complete and current, although customers change their numbers before and after loans first starts.',
+        text: 'The copy ends complete and current, although customers change their numbers before and after the loan service first starts.',
         trials: ['main'],
       },
       {
         text: 'This holds if either service or the loans database is down or paused for up to 1 s.',
       },
       {
-        text: 'Loans receives each `customer.changed` event within 250 ms.',
+        text: 'The loan service receives each `customer.changed` event within 250 ms.',
         checks: ['service-up-hears-change'],
       },
       {
@@ -337,9 +337,9 @@ export default [
     constraints: ['The copy is compared when the run ends at 3.2 s.'],
     success: 'This backfill builds a copy without stopping the owner.',
     question: 'Why does the order of the subscription and the export matter?',
-    hint: 'Consider a customer who never changes, and one who changes while the export is in transit. Start the export in a background function, because customers may not be ready yet.',
+    hint: 'Consider a customer who never changes, and one who changes while the export is in transit. Start the export in a background function, because the customer service may not be ready yet.',
     answer:
-      'The topic does not retain events for a service that has not subscribed. If loans exports first, it misses the changes between the export and the subscription. If it subscribes first, the two sources overlap, and a version comparison keeps the newer row. In production, wait until the broker confirms the subscription. The SDK does not report that confirmation, so the solution waits briefly instead.',
+      'The topic does not retain events for a service that has not subscribed. If the loan service exports first, it misses the changes between the export and the subscription. If it subscribes first, the two sources overlap, and a version comparison keeps the newer row. In production, wait until the broker confirms the subscription. The SDK does not report that confirmation, so the solution waits briefly instead.',
     scenario: 'correction',
     knobs: { loans: 1 },
     editable: ['loans.ts'],

@@ -308,9 +308,9 @@ export default [
       'cards-away/naive': (run) => [
         ...captionOutage(
           run,
-          'Customers stores each new number and then calls the three services that keep a copy.',
-          'Cards is down, so each call to it fails, and its copies become stale.',
-          'Cards is running again, and it has missed six changes.',
+          'The customer service stores each new number and then calls the three services that keep a copy.',
+          'The card service is down, so each call to it fails, and its copies become stale.',
+          'The card service is running again, and it has missed six changes.',
         ),
         {
           event: run.requests('changeMobile').at(-1)!.endEvent,
@@ -320,9 +320,9 @@ export default [
       'cards-away/pattern': (run) => [
         ...captionOutage(
           run,
-          'Customers publishes each new number, and the bus delivers it to every subscriber.',
-          'Cards is down, so the bus keeps its events.',
-          'Cards has restarted, and the bus delivers the events that it kept.',
+          'The customer service publishes each new number, and the bus delivers it to every subscriber.',
+          'The card service is down, so the bus keeps its events.',
+          'The card service has restarted, and the bus delivers the events that it kept.',
         ),
         {
           event: run.rowChanges('cards', 'contacts').at(-1)!.event,
@@ -342,17 +342,17 @@ export default [
     captions: {
       'ask-or-copy/copy-only': (run) =>
         captionTexts(run, [
-          'Cards reads its own copy of the number for both kinds of text.',
+          'The card service reads its own copy of the number for both kinds of text.',
           'The number has changed, but its event is late, so a security code goes to the old number.',
           'The copy works without the owner, but it is still stale.',
           'The event has arrived, so both texts go to the new number.',
-          'Cards sent every text, but two security codes went to the old number.',
+          'The card service sent every text, but two security codes went to the old number.',
         ]),
       'ask-or-copy/pattern': (run) =>
         captionTexts(run, [
-          'Cards asks the owner before it sends a code, and it reads its copy for a reminder.',
+          'The card service asks the owner before it sends a code, and it reads its copy for a reminder.',
           'The copy is stale, but the security code goes to the new number.',
-          'The owner is down, so cards sends reminders but no codes.',
+          'The owner is down, so the card service sends reminders but no codes.',
           'The copy has caught up, but codes still need the owner.',
           'No code went to an old number, and no reminder waited for the owner.',
         ]),
