@@ -177,6 +177,13 @@ function findWrongLeaveResponses(run: Run): Witness[] {
   return [...responses, ...findEarlyRefusals(run), ...unrequested]
 }
 
+/** A request can recover from a deadlock and fail later, so only its last error counts. */
+function hasFailedInDeadlock(run: Run, call: CallView): boolean {
+  if (call.outcome !== 'failed') return false
+  const error = run.events('refuse').findLast(({ request }) => request === call.request)
+  return error?.payload?.code === '40P01'
+}
+
 export default [
   eventually(
     'no more tickets are sold than there are seats',
@@ -265,7 +272,7 @@ export default [
     (run) =>
       run
         .requests()
-        .filter(({ error }) => error?.includes('deadlock'))
+        .filter((call) => hasFailedInDeadlock(run, call))
         .map(({ endEvent, payload, latencyMs = 0 }) => ({
           event: endEvent,
           because: `the transfer from ${payload.from} to ${payload.to} failed in a deadlock after ${Math.round(latencyMs)} ms, because it held one account and waited for another whose holder was also waiting`,

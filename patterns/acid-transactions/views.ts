@@ -10,8 +10,13 @@ import type {
 } from 'orrery'
 import { bankScenarios, capacity, listSales, rotaScenarios, ticketScenarios } from './checks.ts'
 
+/** `unknown` is an edited statement whose result does not show what it did. */
+type Action = 'begin' | 'commit' | 'rollback' | 'read' | 'lock' | 'write' | 'other' | 'unknown'
+
 interface Statement {
-  sql: string
+  action: Action
+  /** False if the action follows only from the result, so that the table is unknown. */
+  isOriginal: boolean
   params: unknown[]
   sentEvent: number
   /** The event at which it took effect or failed, or undefined if it never did. */
@@ -38,9 +43,28 @@ const errorNames: Record<string, string> = {
   '23505': 'duplicate',
 }
 
+/** The trace records no locks, so this table states what each original statement does. */
+const originalActions = new Map<string, Action>([
+  ['begin', 'begin'],
+  ['commit', 'commit'],
+  ['rollback', 'rollback'],
+  ['select seats from shows where id = $1', 'read'],
+  ['select seats from shows where id = $1 for update', 'lock'],
+  ['update shows set seats = $1 where id = $2', 'write'],
+  ['update shows set seats = seats - 1 where id = $1 and seats > 0 returning seats', 'write'],
+  ['select show from tickets where id = $1', 'other'],
+  ['insert into tickets values ($1, $2, $3)', 'other'],
+  ['select id from accounts where id in ($1, $2) order by id for update', 'lock'],
+  ['update accounts set balance = balance - $1 where id = $2', 'write'],
+  ['update accounts set balance = balance + $1 where id = $2', 'write'],
+  ['select payer, payee, amount from transfers where id = $1', 'other'],
+  ['insert into transfers values ($1, $2, $3, $4)', 'other'],
+  ['select name from doctors where shift = $1 and on_call', 'read'],
+  ['update doctors set on_call = false where shift = $1 and name = $2', 'write'],
+])
+
 const capitalize = (name: string) => name.charAt(0).toUpperCase() + name.slice(1)
-const isUpdate = (sql: string) => /(^|[()] ?)update /.test(sql)
-const isEnd = ({ sql }: Statement) => /^(commit|rollback)$/.test(sql)
+const isEnd = ({ action }: Statement) => action === 'commit' || action === 'rollback'
 const listChanges = (run: ViewRun, service: string, table: string): readonly RowChange[] =>
   run.hasTable(service, table) ? run.rowChanges(service, table) : []
 
@@ -68,13 +92,19 @@ function listClients(run: ViewRun, getName: (call: CallView, index: number) => s
         const isQueued =
           previous && query.event < previous.event && previous.event < (effect?.event ?? Infinity)
         const sent = isQueued ? previous : query
+        const original = originalActions.get(query.name.replace(/\s+/g, ' ').trim().toLowerCase())
+        const rowCount = execution?.value ?? 0
+        const rows = toArray(result?.payload)
+        // Only a write counts rows without returning them.
+        const isWrite = result?.kind === 'rows' && rowCount > 0 && rows.length === 0
         return {
-          sql: query.name.replace(/--.*/g, '').replace(/\s+/g, ' ').trim().toLowerCase(),
+          action: original ?? (isWrite ? 'write' : 'unknown'),
+          isOriginal: original !== undefined,
           params: toArray(query.payload),
           sentEvent: sent.event,
           event: effect?.event,
-          rowCount: execution?.value ?? 0,
-          rows: toArray(result?.payload),
+          rowCount,
+          rows,
           errorCode: result?.kind === 'refuse' ? String(result.payload?.code) : undefined,
           hasWaited: (effect?.atMs ?? run.endMs) - sent.atMs > maxTransitMs,
         }
@@ -90,11 +120,10 @@ function listPhases(run: ViewRun, { name: client, call, statements }: Client): H
   const locks: HistoryPhase[] = []
   let state: 'outside' | 'open' | 'locked' = 'outside'
   for (const [index, statement] of statements.entries()) {
-    const { sql, event, rowCount } = statement
-    if (sql.startsWith('begin')) state = 'open'
+    const { action, event, rowCount } = statement
+    if (action === 'begin') state = 'open'
     if (isEnd(statement)) state = 'outside'
-    const isLocking =
-      (isUpdate(sql) || /\bfor (no key )?(update|share)\b/.test(sql)) && rowCount > 0
+    const isLocking = (action === 'write' || action === 'lock') && rowCount > 0
     if (state !== 'open' || !isLocking || event === undefined) continue
     state = 'locked'
     const endMs = getMs(statements.slice(index).find(isEnd)?.event)
@@ -135,14 +164,16 @@ function listPeriods(run: ViewRun, minMs: number) {
 
 type Describe = (statement: Statement, client: Client) => Partial<HistoryMark> | undefined
 
-const statementFiles = [
-  'bank.ts',
-  'rota.ts',
-  'tickets.ts',
-  'lib/purchases.ts',
-  'lib/transfers.ts',
-  'lib/transaction.ts',
-]
+function describeResult({ action, params, rows, rowCount }: Statement) {
+  if (action === 'write') return { label: 'write' }
+  if (rowCount === 0) return params.length > 0 ? { label: 'no row' } : undefined
+  const [value, ...others] = rows.flatMap((row) => Object.values(row))
+  if (typeof value === 'number' && others.length === 0) return { label: `returns ${value}` }
+  return { label: `${rowCount} ${rowCount === 1 ? 'row' : 'rows'}` }
+}
+
+const hasUnknownLocks = ({ statements }: Client) =>
+  statements.some(({ action, rowCount }) => action === 'unknown' && rowCount > 0)
 
 /** Describes what all three services share: one row for each request, with its statements. */
 function describeClients(
@@ -163,10 +194,8 @@ function describeClients(
       outcome: call.failed ? 'error' : String(call.result),
       isFailure: call.failed || isWrong(call),
     })),
-    omissions: run.isEdited(...statementFiles)
-      ? [
-          'Reads, writes, and locks are estimated from the edited SQL. The stored values are recorded.',
-        ]
+    omissions: clients.some(hasUnknownLocks)
+      ? ['The locks of an edited statement that returns rows are unknown, so they are not drawn.']
       : [],
     phases: clients.flatMap((client) => listPhases(run, client)),
     marks: clients.flatMap((client) =>
@@ -177,7 +206,7 @@ function describeClients(
               label: errorNames[errorCode] ?? 'error',
               status: errorCode in errorNames && errorCode !== '40P01' ? 'rejected' : 'failed',
             }
-          : describe(statement, client)
+          : (statement.isOriginal ? describe : describeResult)(statement, client)
         return event === undefined || !mark ? [] : { ...mark, event, client: client.name }
       }),
     ),
@@ -200,19 +229,17 @@ function describeTickets(run: ViewRun): HistoryData {
   const getLeft = (event: number) =>
     Number(shows.findLast((change) => change.event <= event)?.row.seats ?? capacity)
   const getSold = (event: number) => tickets.filter((change) => change.event <= event).length
-  const describe: Describe = ({ sql, params, rows, rowCount, event = 0 }, { statements }) => {
-    if (!/\bshows\b/.test(sql)) return undefined
+  const describe: Describe = ({ action, params, rows, rowCount, event = 0 }) => {
     const returned = rows[0]?.seats
-    if (!isUpdate(sql)) {
+    if (action === 'read' || action === 'lock') {
       const label = returned === undefined ? 'read' : `read ${returned}`
       return { label, from: hasArrows ? track : undefined }
     }
+    if (action !== 'write') return undefined
     if (rowCount === 0) return { label: 'no row', status: 'rejected' }
-    const end = statements.find((other) => isEnd(other) && (other.event ?? 0) > event)
-    const committed = shows.find((change) => change.event === (end?.event ?? event))?.row.seats
-    const assigned = /seats = \$1/.test(sql) ? params[0] : undefined
-    const written = returned ?? committed ?? assigned
-    if (written === undefined) return { label: 'write' }
+    // One original update returns the new count, and the other receives it as a parameter.
+    const written = returned ?? params[0]
+    if (!Number.isFinite(Number(written))) return { label: 'write' }
     const isLost = Number(written) >= getLeft(event - 1)
     return { label: `write ${written}`, status: isLost ? 'wrong' : undefined }
   }
@@ -271,14 +298,13 @@ function describeTransfers(run: ViewRun): HistoryData {
     .filter((call) => call.result === 'completed')
     .filter(({ payload }) => !stored.some(({ row }) => row.id === payload.id))
   const isWhole = ['overdraft', 'crash-after-confirmation'].includes(run.scenario)
-  const describe: Describe = ({ sql, params, rows }, { call }) => {
+  const describe: Describe = ({ action, params, rows }, { call }) => {
     const account = params.find((param) => parties.includes(param))
-    if (!/\baccounts\b/.test(sql) || account === undefined || isWhole) return undefined
+    if (action === 'other' || account === undefined || isWhole) return undefined
     const name = capitalize(String(account))
-    if (isUpdate(sql))
+    if (action === 'write')
       return { label: `${account === call.payload.from ? 'debit' : 'credit'} ${name}` }
-    if (rows.length > 1) return { label: 'lock both' }
-    return { label: `read ${rows[0]?.balance ?? name}` }
+    return { label: rows.length > 1 ? 'lock both' : 'lock' }
   }
   const shared = describeClients(run, clients, describe, () => false)
   const crashMarks = clients.flatMap(({ name: client, call }): HistoryMark | [] => {
@@ -295,7 +321,7 @@ function describeTransfers(run: ViewRun): HistoryData {
   }))
   const requestedRows = clients.flatMap(({ name: client, statements }) =>
     statements
-      .filter(({ sql, hasWaited }) => hasWaited && sql.startsWith('update accounts'))
+      .filter(({ action, isOriginal, hasWaited }) => hasWaited && isOriginal && action === 'write')
       .map(({ sentEvent: event, params }) => ({
         event,
         client,
@@ -361,10 +387,11 @@ function describeRota(run: ViewRun): HistoryData {
     const text = names.map(capitalize).join(', ') || 'nobody'
     return { event, name: `On call, ${row.shift}`, text, isFailure: names.length === 0 }
   })
-  const describe: Describe = ({ sql, rowCount }) => {
-    if (sql === 'commit') return { label: 'commit' }
-    if (!/\bdoctors\b/.test(sql)) return undefined
-    if (!isUpdate(sql)) return { label: `sees ${rowCount}${clients.length > 2 ? '' : ' on call'}` }
+  const describe: Describe = ({ action, rowCount }) => {
+    if (action === 'commit') return { label: 'commit' }
+    if (action === 'read')
+      return { label: `sees ${rowCount}${clients.length > 2 ? '' : ' on call'}` }
+    if (action !== 'write') return undefined
     return rowCount > 0 ? { label: 'leaves' } : { label: 'no row', status: 'rejected' }
   }
   const emptied = values.find(({ isFailure }) => isFailure)
@@ -393,9 +420,9 @@ function describeRota(run: ViewRun): HistoryData {
   }
 }
 
-/** Returns the event at which the nth statement that starts with a text was executed. */
-const findExecution = (run: ViewRun, start: string, nth = 1) =>
-  run.events('execute').filter(({ name }) => name.startsWith(start))[nth - 1]!.event
+/** Returns the event at which the nth original statement with an action was executed. */
+const findExecution = (run: ViewRun, action: Action, nth = 1) =>
+  run.events('execute').filter(({ name }) => originalActions.get(name) === action)[nth - 1]!.event
 const caption = (event: number, text: string) => ({ event, text })
 const findCrash = (run: ViewRun) => run.events('crash')[0]!.event
 
@@ -416,29 +443,29 @@ export default [
       'last-seats/naive?buyers=2&checkMs=2': (run) => [
         caption(0, 'Two buyers start a transaction, and each reads that 5 seats are left.'),
         caption(
-          findExecution(run, 'update'),
+          findExecution(run, 'write'),
           'Buyer 1 writes 4 and locks the row, so the update of buyer 2 must wait.',
         ),
         caption(
-          findExecution(run, 'update', 2),
+          findExecution(run, 'write', 2),
           'Buyer 2 also writes 4, so two tickets use up only one seat.',
         ),
       ],
       'last-seats/naive': (run) => [
         caption(0, 'Ten buyers start a transaction, and each reads that 5 seats are left.'),
         caption(
-          findExecution(run, 'update', 2),
+          findExecution(run, 'write', 2),
           'The buyers take turns with the lock, but every one of them writes 4.',
         ),
       ],
       'last-seats/pattern': (run) => [
         caption(0, 'The buyers fetch their prices first and do not read the count.'),
         caption(
-          findExecution(run, 'update'),
+          findExecution(run, 'write'),
           'Each update waits for the lock and then subtracts from the latest count.',
         ),
         caption(
-          findExecution(run, 'update', 6),
+          findExecution(run, 'write', 6),
           'Five updates count down to 0, and the other five match no row.',
         ),
       ],
@@ -498,7 +525,7 @@ export default [
       'on-call/snapshot': (run) => [
         caption(0, 'Ann and Bob request to leave at the same time.'),
         caption(
-          findExecution(run, 'update'),
+          findExecution(run, 'write'),
           'Both see two doctors on call and update different rows, so nothing conflicts.',
         ),
       ],
