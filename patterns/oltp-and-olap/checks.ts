@@ -3,6 +3,7 @@ import {
   type CallView,
   compare,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -183,6 +184,12 @@ export default [
       const slow = listLatePurchases(run).find(({ latencyMs = run.endMs }) => latencyMs > 25)
       return {
         event: slow?.endEvent,
+        ...evidence.values(
+          'Latency of purchases',
+          listLatePurchases(run),
+          ({ latencyMs }) => latencyMs ?? run.endMs,
+          { statistic: 0.95, atMost: 25, unit: 'ms' },
+        ),
         because: `P95 purchase latency is ${Math.ceil(p95)} ms; expected at most 25 ms`,
       }
     },
