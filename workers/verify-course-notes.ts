@@ -28,7 +28,7 @@ import { recordFinishedRun } from './cli/record-run.ts'
 export interface NoteReport extends PanesReport, Partial<ResolvedRunReference> {
   readonly lab?: string
   readonly file?: string
-  /** The highlighted line at which Trace stops. */
+  /** The marked line, which is highlighted and executes. */
   readonly line?: number
   readonly lines?: readonly number[]
   readonly charts?: readonly string[]

@@ -34,6 +34,7 @@ const mistakes = [
   ['/pattern/breaker=open', '/naive/end', 'does not occur'],
   ['request: breaker=open', 'request: call:charge', 'does not pass through line'],
   ['request: breaker=open', 'request: execution 900', 'The number of executions'],
+  ['chart:', 'stop: lib/circuit-breaker.ts this.failures = 0\nchart:', 'does not pass through'],
   ['chart: latency', 'chart: latencies', 'Unknown chart'],
   ['chart: latency', `chart: ${JSON.stringify(emptyChart)}`, 'has no data'],
   ['timeouts rises', 'timeouts falls', 'does not cause "timeouts falls"'],

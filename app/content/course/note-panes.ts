@@ -20,6 +20,8 @@ export interface NotePanes {
   readonly file: string
   /** Selects the highlighted lines. Trace stops at the line of `mark`. */
   readonly excerpt: CodeExcerptSettings
+  /** Where Trace stops instead, if the highlighted lines declare something that is used there. */
+  readonly stop: CodeExcerptSettings | undefined
   /** An event selector, or `execution N` for an execution of the marked line. */
   readonly request: string
   /** Each is the ID of one of the lab's charts, or a chart of the note's own. */
@@ -33,7 +35,7 @@ export interface NotePanes {
 
 const excerptKeys = ['file', 'from', 'to', 'lines', 'mark']
 const editKeys = ['try', 'in', '-', '+', 'result', 'expect']
-const keys = [...excerptKeys, 'request', 'chart', 'compare', 'slider', ...editKeys]
+const keys = [...excerptKeys, 'stop', 'request', 'chart', 'compare', 'slider', ...editKeys]
 const repeatableKeys = ['chart', '-', '+', 'expect']
 
 function readEntries(text: string): Map<string, string[]> | string {
@@ -71,6 +73,7 @@ export function parseNotePanes(text: string): NotePanes | string {
   } catch (error) {
     return `A chart is not valid JSON: ${(error as Error).message}`
   }
+  const [, stopFile, from = ''] = /^(\S+) *(.*)$/.exec(get('stop') ?? '') ?? []
   const edit = {
     file: get('in') ?? get('file')!,
     find: get('-')!,
@@ -82,6 +85,7 @@ export function parseNotePanes(text: string): NotePanes | string {
   return {
     file: get('file')!,
     excerpt: Object.fromEntries(excerptKeys.filter(get).map((key) => [key, get(key)!])),
+    stop: stopFile ? { file: stopFile, from, mark: from } : undefined,
     request: get('request')!,
     charts,
     compare: get('compare'),

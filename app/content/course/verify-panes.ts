@@ -8,6 +8,7 @@ import {
 import { findNewException } from '../../analysis/compare/edit-effects.ts'
 import { formatCostValue } from '../../analysis/compare/format-cost.ts'
 import { listOutcomeChanges, nameChange } from '../../analysis/compare/outcome-changes.ts'
+import { countLineExecutions } from '../../analysis/stepping/line-executions.ts'
 import type { SteppedRun } from '../../analysis/stepping/stepped-run.ts'
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
@@ -24,6 +25,7 @@ import { type NoteEdit, type NotePanes, parseNotePanes } from './note-panes.ts'
 export interface LocatedPanes {
   readonly panes: NotePanes
   readonly excerpt: CodeExcerpt
+  readonly stop: CodeExcerpt
   readonly charts: readonly ChartDefinition[]
   /** The file with the suggested edit, if there is one. */
   readonly code: LabFileMap
@@ -55,6 +57,8 @@ export function locatePanes(
   if (typeof panes === 'string') return panes
   const excerpt = findCodeExcerpt(panes.excerpt, files)
   if (typeof excerpt === 'string') return excerpt
+  const stop = panes.stop ? findCodeExcerpt(panes.stop, files) : excerpt
+  if (typeof stop === 'string') return stop
   const ids = labCharts?.charts.map(({ id }) => id) ?? []
   const unknown = panes.charts.find((chart) => typeof chart === 'string' && !ids.includes(chart))
   if (typeof unknown === 'string')
@@ -66,7 +70,13 @@ export function locatePanes(
   const { edit } = panes
   const edited = edit && applySuggestedEdit(files[edit.file] ?? '', edit)
   if (typeof edited === 'string') return `In ${edit!.file}, ${edited}`
-  return { panes, excerpt, charts: data.charts, code: edited ? { [edit.file]: edited.text } : {} }
+  return {
+    panes,
+    excerpt,
+    stop,
+    charts: data.charts,
+    code: edited ? { [edit.file]: edited.text } : {},
+  }
 }
 
 export async function verifyPanes(
@@ -106,17 +116,21 @@ class PanesVerifier {
     this.#runner = runner
   }
 
-  async verifyRequest({ panes, excerpt }: LocatedPanes): Promise<void> {
+  async verifyRequest({ panes, excerpt, stop }: LocatedPanes): Promise<void> {
     const original = await this.#runner.run(this.#run)
     const request = unwrap(resolveNoteRequest(panes.request, this.#lab, original))
     const stepped = await this.#runner.record(this.#run, request.event)
-    const place = { file: excerpt.file, line: excerpt.markedLines[0]! }
+    const line = excerpt.markedLines[0]!
+    if (!countLineExecutions(stepped.steps, excerpt.file).get(line))
+      throw new Error(`The run never executes line ${line} of ${excerpt.file}. Mark another line.`)
+    const place = { file: stop.file, line: stop.markedLines[0]! }
     const { origin, step } = unwrap(findNoteStep(stepped, place, request))
     const { steps } = stepped
     const stops = stepped
       .getRoute(origin)
       .stops.map(({ kind, lane }) => (kind === 'code' ? steps.trace.lane(lane).name : kind))
-    const subject = `${stepped.origins.get(origin)!.kind} ${steps.trace.name(Math.abs(origin))}`
+    const subject =
+      `${stepped.origins.get(origin)!.kind} ${origin > 0 ? steps.trace.name(origin) : ''}`.trim()
     this.found.push(
       `Trace: ${subject} at ${formatTime(steps.timeUs(step))}, through ${[...new Set(stops)].join(', ')}`,
       `Values: ${[...steps.values(step).values()].reverse().join(' · ').slice(0, 200)}`,

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react'
 import { findNoteStep, resolveNoteRequest } from '../../../app/content/course/find-note-step.ts'
+import { findCodeExcerpt } from '../../../app/content/lesson/code-excerpts.ts'
 import { mapLineToEdit } from '../../../app/content/lesson/map-lines.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
 import { resolveLessonRun } from '../../panes/lesson/lesson-sliders.ts'
@@ -11,8 +12,6 @@ import {
   steppingStore,
   useStepping,
 } from '../../workspace/stepping/stepping-store.ts'
-import { locateExcerpt } from '../read/edit-excerpt.ts'
-import { findNoteExcerpt } from './note-tabs.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 /** Moves Trace to the note's request and line, once, when the run has been recorded. */
@@ -32,10 +31,12 @@ export function NoteRequest({ note }: { note: DisplayedNote }): null {
     if (request.event > 0) selectEvent(request.event)
     // A long run is recorded again from that event.
     isDone.current = steppingStore.get().recording === recording
-    const excerpt = findNoteExcerpt(note, state)
-    const { variant, file } = locateExcerpt(state.contents, excerpt)
-    const original = state.contents.variants[variant]![file]!
-    const line = mapLineToEdit(original, recording.run.steps.source(file) ?? '')(excerpt.line).first
+    const files = state.contents.variants[target!.variant]!
+    const excerpt = findCodeExcerpt(note.pairing.stop ?? note.pairing.excerpt, files)
+    if (typeof excerpt === 'string') return
+    const { file, markedLines } = excerpt
+    const map = mapLineToEdit(files[file]!, recording.run.steps.source(file) ?? '')
+    const line = map(markedLines[0]!).first
     const found = findNoteStep(recording.run, { file, line }, request)
     if (typeof found !== 'string') selectStep(found.step, found.origin)
   }, [recording, note])
