@@ -1,4 +1,4 @@
-import { always, type CallView, compare, type Run, sometimes, type Witness } from 'orrery'
+import { always, type CallView, compare, evidence, type Run, sometimes, type Witness } from 'orrery'
 
 const slowMs = 1_000
 export const maxBurst = 20
@@ -62,8 +62,12 @@ function findBudgetViolation(run: Run): Witness | undefined {
     ...listReads(run).flatMap((calls) => {
       const count = executions.get(calls[0]!.request) ?? 1
       return [
-        ...calls.slice(0, count).map(({ event }) => ({ event, kind: 'read' })),
-        ...listHedges(calls.slice(count - 1)).map(({ event }) => ({ event, kind: 'hedge' })),
+        ...calls.slice(0, count).map(({ event, sentMs: atMs }) => ({ event, atMs, kind: 'read' })),
+        ...listHedges(calls.slice(count - 1)).map(({ event, sentMs: atMs }) => ({
+          event,
+          atMs,
+          kind: 'hedge',
+        })),
       ]
     }),
     ...run.events('crash').filter(({ instance }) => instance === 'page'),
@@ -77,8 +81,15 @@ function findBudgetViolation(run: Run): Witness | undefined {
     if (kind === 'crash' || hedges <= share * reads) [reads, hedges] = [0, 0]
     const allowed = Math.floor(maxBurst + share * reads + 1e-6)
     if (hedges > allowed) {
+      const sent = steps
+        .filter((step) => step.kind === 'hedge' && step.event <= event)
+        .slice(-hedges)
       const because = `The page service sent ${hedges} hedged requests in a period with ${reads} reads. Expected at most ${allowed}.`
-      return { event, because }
+      return {
+        event,
+        because,
+        ...evidence.count(`Hedged requests for ${reads} reads`, sent, { atMost: allowed }),
+      }
     }
   }
   return undefined
@@ -153,7 +164,13 @@ export default [
     (run) => {
       const failed = listPages(run).filter(({ outcome }) => outcome !== 'ok')
       const because = `${failed.length} of ${listPages(run).length} page requests failed or did not finish. Expected 0.`
-      return failed[0] && { event: failed[0].event, because }
+      return (
+        failed[0] && {
+          event: failed[0].event,
+          because,
+          ...evidence.count('Failed page requests', failed, { atMost: 0 }),
+        }
+      )
     },
     { id: 'no-failed-requests', role: 'performance' },
   ),
@@ -167,7 +184,11 @@ export default [
       const because = `${late.length} of ${listPages(run).length} pages took more than 200 ms. Expected at most ${allowed}.`
       // At the last late response, the latency chart shows every page that the message counts.
       const event = Math.max(...late.map((page) => Math.max(page.event, page.endEvent)))
-      return { event, because }
+      return {
+        event,
+        because,
+        ...evidence.count('Pages that took more than 200 ms', late, { atMost: allowed }),
+      }
     },
     {
       id: 'hedged-all-pages-thirty',
