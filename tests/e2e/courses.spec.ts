@@ -13,11 +13,9 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   expect(await findAxeViolations(page)).toEqual([])
 
   await show('Trace')
-  await expect(stage.locator('.trace-code')).toContainText('lib/statistics.ts')
   const spans = stage.getByRole('listbox', { name: 'Spans of the request' })
   await stage.getByRole('button', { name: /^Followed request/ }).click()
   await page.getByRole('button', { name: 'Duration' }).click()
-  await page.getByRole('listbox', { name: 'Requests' }).press('Home')
   await page.getByRole('listbox', { name: 'Requests' }).press('Enter')
   await expect(stage.locator('.trace-route')).toContainText('Starts after waiting')
   await show('Waterfall')

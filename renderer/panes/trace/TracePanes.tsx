@@ -147,8 +147,16 @@ function LatestAction(props: {
   )
   const at = steps.row(step)
   const own = findStepAction(run, step)
-  const event =
-    own ?? actions[countLeading(actions.length, (index) => actions[index]! <= at) - 1] ?? 0
+  const sent = actions.slice(
+    0,
+    countLeading(actions.length, (index) => actions[index]! <= at),
+  )
+  // Among parallel calls, the line handles the one that was answered last.
+  const getLastRow = (row: number): number => {
+    const outcome = outcomes.get(row) ?? 0
+    return outcome > row && outcome <= at ? outcome : row
+  }
+  const event = own ?? sent.reduce((a, b) => (getLastRow(b) > getLastRow(a) ? b : a), 0)
   if (event === 0 && actions.length === 0) return null
   const site = event === 0 || event === own ? undefined : steps.site(tree.stepsByEvent.get(event)!)
   return (

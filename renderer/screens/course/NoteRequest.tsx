@@ -7,6 +7,7 @@ import { resolveLessonRun } from '../../panes/lesson/lesson-sliders.ts'
 import { getMatchingRun } from '../../panes/lesson/match-lesson-run.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import {
+  countRequestChoices,
   selectEvent,
   selectStep,
   steppingStore,
@@ -18,7 +19,9 @@ import type { DisplayedNote } from './parse-note-text.ts'
 export function NoteRequest({ note }: { note: DisplayedNote }): null {
   const { recording } = useStepping()
   const isDone = useRef(false)
+  const choices = useRef(countRequestChoices())
   useEffect(() => {
+    if (choices.current !== countRequestChoices()) return
     const state = labStore.get()
     const lab = state.contents?.summary.description
     if (isDone.current || !recording || !lab || !note.pairing || !isLabOpen(state)) return

@@ -179,8 +179,13 @@ export function returnFromJump(): void {
   steppingStore.set({ departures: departures.slice(0, -1) })
 }
 
+let choiceCount = 0
+/** The count changes when the user picks a request, which is possible before the recording ends. */
+export const countRequestChoices = (): number => choiceCount
+
 /** Selects an event and its step. If a run has been requested, the event is one of that run. */
 export function selectEvent(event: number, origin?: number, key?: string): void {
+  if (origin !== undefined) choiceCount++
   const { recording } = steppingStore.get()
   const { spec, isWaiting } = runStore.state
   if (recording === null || isWaiting) {
