@@ -27,7 +27,7 @@ test.each([
   ['{sort}', groups, ['b:y'], true, false],
   ['{within=2}', estimate, ['15'], true, false],
   ['{within=2}', estimate, ['61'], true, true],
-  ['{within=2}', estimate, ['3,0'], false, false],
+  ['{within=2}', estimate, ['3,0,0'], false, false],
 ])('grades case %# %s', (marker, list, attempts, isComplete, isMissed) => {
   expect(gradeQuestion(create(marker, list), attempts)).toMatchObject({ isComplete, isMissed })
 })
