@@ -122,8 +122,22 @@ export default lab({
   links: [{ from: 'router', to: 'shard', latencyMs: [0.3, 0.6] }],
   knobs: {
     shards: { about: 'Initial number of shards', unit: 'shards', min: 2, max: 8, default: 4 },
-    added: { about: 'Shards that the operator adds', unit: 'shards', min: 0, max: 2, default: 0 },
-    places: { about: 'Virtual nodes per shard', unit: 'nodes', min: 1, max: 200, default: 100 },
+    added: {
+      alias: 'addedShards',
+      about: 'Shards that the operator adds',
+      unit: 'shards',
+      min: 0,
+      max: 2,
+      default: 0,
+    },
+    places: {
+      alias: 'vnodes',
+      about: 'Virtual nodes per shard',
+      unit: 'nodes',
+      min: 1,
+      max: 200,
+      default: 100,
+    },
     saleRate: {
       about: 'Orders per second in the sale',
       unit: '1/s',

@@ -17,7 +17,7 @@ export function ownerOf(key: string, shards: Shard[]): string {
   const id = shards.map(({ name }) => name).join()
   if (!rings.has(id)) {
     const nodes = shards.flatMap(({ name }) =>
-      Array.from({ length: knob('places') }, (_, i) => ({ position: hash(`${name}/${i}`), name })),
+      Array.from({ length: knob('vnodes') }, (_, i) => ({ position: hash(`${name}/${i}`), name })),
     )
     nodes.sort((a, b) => a.position - b.position)
     rings.set(id, nodes)
