@@ -87,7 +87,7 @@ test('opens a term at its explanation and keeps predictions hidden', async ({ or
   await field.fill('2PC')
   await expect(first).toContainText('Two-phase commit')
   await checkDialog('term')
-  await field.fill('idempotancy')
+  await field.fill('idempetency')
   await expect(first).toContainText('Did you mean “idempotency”?')
   if (folder) await page.screenshot({ path: `${folder}/find-suggestion.png` })
 

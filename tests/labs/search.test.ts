@@ -174,7 +174,7 @@ describe('wrong results', () => {
 
   test.each([
     ['circut braker', 'Circuit breaker'],
-    ['idempotancy', 'Idempotency'],
+    ['idempetency', 'Idempotency'],
     ['qourum', 'Quorum'],
   ])('the typo "%s" gets only a labeled suggestion', (query, title) => {
     expect(search(query)).toMatchObject([{ title, suggestion: expect.any(String) }])
