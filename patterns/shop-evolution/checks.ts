@@ -4,6 +4,7 @@ import {
   compare,
   type EventView,
   eventually,
+  evidence,
   type Run,
   sometimes,
   type Witness,
@@ -214,7 +215,11 @@ function findSlowRequestTypes(run: Run): Witness[] {
     .map(([method, requests]) => {
       const { event, endEvent } = requests.find(isLate)!
       const because = `${Math.round(getLatePercent(requests))}% of the \`${method}\` requests failed or took more than 2 s. The limit is 5%. ${describeBottleneck(run)}`
-      return { event: Math.max(event, endEvent), because }
+      return {
+        event: Math.max(event, endEvent),
+        because,
+        ...evidence.share(`Failed or slow ${method} requests`, requests, isLate, { atMost: 5 }),
+      }
     })
     .sort((a, b) => a.event - b.event)
 }
