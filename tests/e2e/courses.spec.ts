@@ -32,7 +32,7 @@ test('edits and steps through a run beside a note, and resumes the course', asyn
   await page.keyboard.press('End')
   await page.keyboard.insertText("; throw new Error('broken')")
   await page.keyboard.press('ControlOrMeta+Enter')
-  await expect(stage.locator('.changed-check[data-failed]').first()).toBeVisible()
+  await expect(stage.locator('.edit-exception')).toContainText('broken')
   await show('Trace')
   const position = stage.getByText(/^Step [\d,]+ of/)
   await show('Route')

@@ -72,7 +72,7 @@ export function openExcerpt(excerpt: CodeExcerptTarget): void {
   const getText = (name: string) => getVariantFileText(contents, edits, name, file) ?? ''
   const line = mapLineToEdit(getText(variant), getText(shown))(excerpt.line).first
   const range = findHighlight(contents, excerpt, getText(shown))
-  // Beside a note, the keys must keep moving through the chapter.
+  // On a course page, the keys must keep moving through the chapter.
   revealSourceLocation({ variant: shown, file, line, range }, range === undefined)
 }
 

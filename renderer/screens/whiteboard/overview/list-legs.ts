@@ -33,7 +33,7 @@ export interface Leg {
   /** A step that stays within its service has the same box at both ends. */
   readonly to: OverviewBox
   readonly hops: readonly HopStop[]
-  /** The number of the route's hops that lie on its earlier legs. */
+  /** The number of the route's hops in its earlier legs. */
   readonly firstIndex: number
   readonly role?: 'miss' | 'delivery' | 'push' | 'upload' | 'download' | undefined
   readonly call?: CallStop
