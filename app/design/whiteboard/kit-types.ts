@@ -16,6 +16,8 @@ export interface Kit {
 
 export interface KitItem {
   readonly name: string
+  /** What the overview shows instead of the words of `name`. */
+  readonly label?: string
   /** A few words for the learner, such as "Redirects a visitor". */
   readonly summary: string
   /** The first stage that needs the item. */

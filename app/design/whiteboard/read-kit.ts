@@ -18,7 +18,7 @@ import type {
 
 const stepKinds = ['read', 'write', 'effect', 'job', 'download'] as const
 const stepTags = ['tables', 'key', 'class', 'merge', 'calls', 'push', 'optional']
-const tagNames = [...stepKinds, ...stepTags, 'operation', 'stage', 'variant', 'when']
+const tagNames = [...stepKinds, ...stepTags, 'operation', 'label', 'stage', 'variant', 'when']
 const keyTypePattern = /^(?:string|number)(?:\[\])?$/
 
 /** A top-level statement with the comment before it. */
@@ -112,7 +112,8 @@ class KitReader {
   #readItem({ node, name, tags }: Entry, tag: string): KitItem {
     const summary = tags(tag)[0]?.join(' ')
     if (!summary) this.#fail(node, `Describe ${name} in a few words after @${tag}.`)
-    return { name, summary, stage: Number(tags('stage')[0]?.[0] ?? 1) }
+    const label = tags('label')[0]?.join(' ')
+    return { name, summary, stage: Number(tags('stage')[0]?.[0] ?? 1), ...(label && { label }) }
   }
 
   #readStep(entry: Entry): KitStep | [] {
