@@ -12,7 +12,7 @@ import { relayCommand, relayLabProcess } from './lab-process-relay.ts'
 
 /** These commands nearly always need a lab process, which can start while their code loads. */
 const labCommandPattern =
-  /^(run|exercise|sweep|step|trace|sql|compare|replay|note|verify|challenge (run|submit)) /
+  /^(run|exercise|sweep|step|trace|sql|compare|replay|note|verify|board test|challenge (run|submit)) /
 
 /** Runs one command and returns its exit code. */
 export async function runCommandLine(

@@ -7,6 +7,7 @@ import {
 import { version } from '../package.json' with { type: 'json' }
 import { parseCliArguments, UsageError } from './cli/args/parse.ts'
 import { cliHelpText, formatCommandHelp } from './cli/args/usage.ts'
+import { executeBoardCommand } from './cli/commands/board.ts'
 import { executeChallengeCommand } from './cli/commands/challenge.ts'
 import { executeCompareCommand } from './cli/commands/compare.ts'
 import { executeExerciseCommand } from './cli/commands/exercise.ts'
@@ -85,6 +86,8 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
       return executeExerciseCommand(context, request)
     case 'challenge':
       return executeChallengeCommand(context, request)
+    case 'board':
+      return executeBoardCommand(context, request)
     case 'grade':
       return executeGradeCommand(context, request)
     case 'note':

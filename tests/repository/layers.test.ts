@@ -26,6 +26,7 @@ const layers: readonly Layer[] = [
   { files: 'app/contract/', from: ['app/'], packages: ['nanoevents', 'zod'] },
   { files: 'app/model/protocol/', from: ['app/'], packages: ['zod'] },
   { files: 'app/design/diagnosis/', from: ['app/'], packages: ['zod'] },
+  { files: 'app/design/model/', from: ['app/'], packages: ['zod'] },
   { files: 'app/analysis/stepping/', from: ['app/'], packages: ['diff'] },
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },
   { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },
@@ -153,6 +154,7 @@ const layers: readonly Layer[] = [
     from: [
       '.',
       'app/design/challenge/challenge-types.ts',
+      'app/design/model/plan-types.ts',
       'app/design/whiteboard/kit-types.ts',
       'app/model/protocol/effect-types.ts',
     ],

@@ -40,14 +40,20 @@ export function readBoardOrDesign(
 
 /** Returns the text of `board.json`, or null if the folder has none or has a design in code. */
 function readBoardText(folder: string, warn: (line: string) => void): string | null {
-  const stats = statIfPresent(joinFolderPath(folder, boardFile))
-  if (!stats?.isFile()) return null
+  if (!statIfPresent(joinFolderPath(folder, boardFile))?.isFile()) return null
   if (statIfPresent(joinFolderPath(folder, systemFile))) {
     warn(
       `${boardFile} is ignored because the folder also has ${systemFile}. To judge the board, move it to its own folder.`,
     )
     return null
   }
+  return readBoardFile(folder)
+}
+
+/** Returns the text of `board.json`, or null if the folder has none. */
+export function readBoardFile(folder: string): string | null {
+  const stats = statIfPresent(joinFolderPath(folder, boardFile))
+  if (!stats?.isFile()) return null
   // A character takes at most three bytes.
   if (stats.size <= 3 * maxBoardLength) return readSourceText(folder, boardFile)
   const reason = `The file has ${stats.size} bytes, but the limit is ${maxBoardLength} characters. Correct the file, or restore a backup.`

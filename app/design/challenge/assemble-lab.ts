@@ -107,8 +107,10 @@ export default createChecks(setup, invariants)
 `,
     'services/users.ts': `import './${challengeModuleFolder}/${id}/client.ts'\n`,
   }
-  for (const service of spec.externalServices ?? [])
-    files[`services/${service}.ts`] = `import './${challengeModuleFolder}/judge/${service}.ts'\n`
+  for (const service of spec.externalServices ?? []) {
+    const file = `${id}/provider.ts` in library ? `${id}/provider.ts` : `judge/${service}.ts`
+    files[`services/${service}.ts`] = `import './${challengeModuleFolder}/${file}'\n`
+  }
   for (const [path, text] of Object.entries(library)) {
     if (!new RegExp(`^(?:judge|${id})/[^/]+\\.ts$`).test(path)) continue
     files[`${labSupportFolder}/${path}`] = text

@@ -15,7 +15,9 @@ export interface Challenge {
   readonly spec: ChallengeSpec
   /** The files of all challenges, by their path within `patterns/_challenges`. */
   readonly library: LabFileMap
-  /** Present if this is the challenge of an released platform version. */
+  /** The learner's own words for the items of a compiled kit, by their names. */
+  readonly labels?: ReadonlyMap<string, string>
+  /** Present if this is the challenge of a released platform version. */
   readonly archivedPlatform?: ChallengePlatform
 }
 

@@ -7,7 +7,7 @@ export interface ChallengeSpec {
   readonly summary: string
   /** The position in the list of challenges. */
   readonly order: number
-  /** The services that the challenge provides. Each one runs `judge/<name>.ts`. */
+  /** The services that the challenge provides. Each runs its `provider.ts` or `judge/<name>.ts`. */
   readonly externalServices?: readonly string[]
   /** The CPU time that a caller spends on a method of an external service. */
   readonly callCpuMs?: Readonly<Record<string, number>>

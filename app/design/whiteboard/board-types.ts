@@ -1,12 +1,15 @@
 /** A design as the learner draws it. `board.json` stores this data. */
 import type { SystemDeclaration } from '../challenge/challenge-types.ts'
 import type { SystemPart } from '../challenge/edit-system.ts'
+import type { SystemModel } from '../model/model-types.ts'
 
 export interface Board {
   readonly version: 1
   readonly challenge: string
   /** The platform version by which the command line judges the board. */
   readonly revision?: number
+  /** Present if the learner has declared the system, in which case `challenge` is `own`. */
+  readonly model?: SystemModel
   /** The machines, which become `system.ts`. */
   readonly system: SystemDeclaration
   /** The selected option, by the name of a choice. */

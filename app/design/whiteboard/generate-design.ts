@@ -77,7 +77,8 @@ const templates: Readonly<Record<PartKind, (writer: StopWriter) => void>> = {
 
 /** The stage decides only which tables must be placed. It does not affect the files. */
 export function generateDesign(kit: Kit, board: Board, stage: number): GenerationResult {
-  const resolved = resolveBoard(kit, board, stage)
+  const operations = [...kit.operations, ...(kit.fixtures ?? [])]
+  const resolved = resolveBoard({ ...kit, operations }, board, stage)
   const { problems } = resolved
   const design = problems.length > 0 ? null : new DesignWriter(kit, board, resolved).write()
   return { problems, design }

@@ -5,6 +5,8 @@ export interface Kit {
   readonly challenge: string
   readonly spec: ChallengeSpec
   readonly operations: readonly KitItem[]
+  /** The handlers that only the judge calls. They are generated but not drawn. */
+  readonly fixtures?: readonly KitItem[]
   readonly steps: readonly KitStep[]
   readonly tables: readonly KitTable[]
   readonly choices: readonly KitChoice[]

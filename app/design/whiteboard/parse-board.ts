@@ -4,6 +4,11 @@ import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import { DesignError } from '../challenge/design-error.ts'
 import { getLineAt } from '../challenge/parse-literal.ts'
 import { challengePlatform } from '../challenge/platform.ts'
+import { filesTable } from '../model/code-names.ts'
+import { modelSchema } from '../model/model-schema.ts'
+import { ownChallengeId } from '../model/model-types.ts'
+import { listSteps } from '../model/step-options.ts'
+import { toCodeKeys, toStoredKeys } from '../model/stored-keys.ts'
 import { drawingLimits } from './board-drawing.ts'
 import type { Board, DecisionName } from './board-types.ts'
 import type { Kit } from './kit-types.ts'
@@ -80,6 +85,7 @@ export const boardSchema: z.ZodType<Board, Board> = z.strictObject({
   version: z.literal(1),
   challenge: name,
   revision: z.int().min(1).optional(),
+  model: modelSchema.optional(),
   system: z.strictObject({ entry: name, services: byName(service), ...system.shape }),
   choices: byName(name),
   tables: byName(z.strictObject({ at: name, unique: indexes, indexes })),
@@ -88,7 +94,9 @@ export const boardSchema: z.ZodType<Board, Board> = z.strictObject({
   drawing: drawing.optional(),
 })
 
-export const formatBoard = (board: Board): string => `${JSON.stringify(board, null, 2)}\n`
+export function formatBoard(board: Board): string {
+  return `${JSON.stringify(board.model ? toStoredKeys(board, board.model) : board, null, 2)}\n`
+}
 
 function fail(reason: string, line?: number): never {
   throw new DesignError(boardFile, line, reason)
@@ -118,19 +126,37 @@ export function parseBoard(text: string, kit?: Kit): Board {
     const subject = path.length === 0 ? 'The board' : `The value of ${path.join('.')}`
     fail(`${subject.slice(0, 200)} is not valid. ${message.slice(0, 300)}. ${advice}`)
   }
-  if (kit !== undefined) checkNames(kit, result.data)
-  return result.data
+  const board = result.data
+  if (kit !== undefined && board.challenge !== kit.challenge) {
+    const remedy = board.model ? 'Use board test.' : 'Use that challenge.'
+    fail(`The board is for '${board.challenge}', not '${kit.challenge}'. ${remedy}`)
+  }
+  if (board.model || board.challenge === ownChallengeId) return readOwnBoard(board)
+  if (kit !== undefined) checkNames(kit, board)
+  return board
+}
+
+function requireKnown(subject: string, record: object, items: readonly { name: string }[]): void {
+  const known = [...new Set(items.map((item) => item.name))]
+  const unknown = Object.keys(record).find((key) => !known.includes(key))
+  if (unknown !== undefined) fail(`${subject} '${unknown}': ${suggestAlternatives(unknown, known)}`)
+}
+
+/** An unfinished step is not in the kit, but it keeps its route. */
+function readOwnBoard(board: Board): Board {
+  const { model, challenge } = board
+  if (model === undefined || challenge !== ownChallengeId)
+    fail(
+      `A design of your own needs both a model and the challenge '${ownChallengeId}'. Correct the file, or restore a backup.`,
+    )
+  const tables = [...model.tables.map(({ id }) => ({ name: id })), { name: filesTable }]
+  const routes = listSteps(model).flatMap(({ id }) => [{ name: id }, { name: `${id}:hot` }])
+  requireKnown('The model has no table with the ID', board.tables, tables)
+  requireKnown('The model has no step with the ID', board.routes, routes)
+  return toCodeKeys(board, model)
 }
 
 function checkNames(kit: Kit, board: Board): void {
-  if (board.challenge !== kit.challenge)
-    fail(`The board is for '${board.challenge}', not '${kit.challenge}'. Use that challenge.`)
-  function requireKnown(subject: string, record: object, items: readonly { name: string }[]) {
-    const known = [...new Set(items.map((item) => item.name))]
-    const unknown = Object.keys(record).find((key) => !known.includes(key))
-    if (unknown !== undefined)
-      fail(`${subject} '${unknown}': ${suggestAlternatives(unknown, known)}`)
-  }
   const branches = kit.steps.flatMap((step) =>
     step.classes.map((item) => ({ name: `${step.name}:${item.name}` })),
   )

@@ -18,7 +18,16 @@ import type {
 
 const stepKinds = ['read', 'write', 'effect', 'job', 'download'] as const
 const stepTags = ['tables', 'key', 'class', 'merge', 'calls', 'push', 'optional']
-const tagNames = [...stepKinds, ...stepTags, 'operation', 'label', 'stage', 'variant', 'when']
+const tagNames = [
+  ...stepKinds,
+  ...stepTags,
+  'operation',
+  'label',
+  'fixture',
+  'stage',
+  'variant',
+  'when',
+]
 const keyTypePattern = /^(?:string|number)(?:\[\])?$/
 
 /** A top-level statement with the comment before it. */
@@ -48,16 +57,22 @@ class KitReader {
     this.#source = source
   }
 
-  read({ id, spec }: Challenge): Kit {
+  read({ id, spec, labels }: Challenge): Kit {
+    const addLabel = <Item extends KitItem>(item: Item): Item =>
+      labels?.has(item.name) ? { ...item, label: labels.get(item.name) } : item
     const { program } = parse(this.#source, { sourceType: 'module', plugins: ['typescript'] })
     for (const statement of program.body) this.#addStatement(statement)
-    const operations = this.#entries.filter(({ node }) => node.type === 'ExpressionStatement')
+    const handlers = this.#entries.filter(({ node }) => node.type === 'ExpressionStatement')
+    const fixtures = handlers.filter(({ tags }) => tags('fixture').length > 0)
+    const operations = handlers.filter((entry) => !fixtures.includes(entry))
+    const readHandler = (entry: Entry) => addLabel(this.#readItem(entry, 'operation'))
     return {
       challenge: id,
       spec,
-      operations: operations.map((entry) => this.#readItem(entry, 'operation')),
-      steps: this.#entries.flatMap((entry) => this.#readStep(entry)),
-      tables: this.#tables,
+      operations: operations.map(readHandler),
+      ...(fixtures.length > 0 && { fixtures: fixtures.map(readHandler) }),
+      steps: this.#entries.flatMap((entry) => this.#readStep(entry)).map(addLabel),
+      tables: this.#tables.map(addLabel),
       choices: this.#choices,
       outlines: this.#outlines,
       declarations: this.#entries.map((entry) => this.#readDeclaration(entry)),

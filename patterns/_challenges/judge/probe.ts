@@ -15,6 +15,10 @@ export interface Subject {
   write(): Promise<boolean>
   /** The reads by their method, or by the ID of the promise if two promises share a method. */
   readonly reads: Readonly<Record<string, () => Promise<Occurrences>>>
+  /** A sentence about the latest result of each read, which replaces the general one. */
+  readonly findings?: Readonly<Record<string, string>>
+  /** Returns the promises that an unconfirmed write broke by taking effect only in part. */
+  findPartialEffects?(): Promise<{ id: string; reason: string }[]>
   /** Runs after the last deadline. */
   release?(): Promise<unknown>
 }
@@ -63,6 +67,8 @@ export class Probe {
 
   /** An unconfirmed write may be lost, but its atomic results must be lost together. */
   async audit(promises: readonly ChallengePromise[]): Promise<void> {
+    if (this.subject.findPartialEffects && !Number.isFinite(this.confirmedMs))
+      for (const { id, reason } of await this.subject.findPartialEffects()) this.#record(id, reason)
     let first: { read: string; isShown: boolean } | undefined
     for (const promise of promises.filter(({ isTransient }) => !isTransient)) {
       const count = await this.read(promise)
@@ -82,10 +88,14 @@ export class Probe {
     this.#tested.add(promise)
   }
 
-  #report({ id, write }: ChallengePromise, predicate: string): void {
+  #report({ id, write, read }: ChallengePromise, predicate: string): void {
+    const { key, findings } = this.subject
+    this.#record(id, findings?.[read] ?? `The call to ${write} for ${key} ${predicate}`)
+  }
+
+  #record(id: string, finding: string): void {
     const { key } = this.subject
-    const sentences = [`The call to ${write} for ${key} ${predicate}`, this.circumstance]
-    const reason = sentences.filter(Boolean).join('. ')
+    const reason = [finding, this.circumstance].filter(Boolean).join('. ')
     // A read that sends no request needs its own event, to which the failure can refer.
     const idleMs = performance.now() - (this.#session.requests.at(-1)?.endMs ?? 0)
     if (idleMs > 100) state.deadlinePassed = key

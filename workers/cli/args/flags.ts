@@ -33,7 +33,7 @@ export const runFlags: CliFlagTable = {
 export const jsonFlag = { help: 'Print the result as JSON (all commands except trace).' }
 
 export const failOnViolationFlag = {
-  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, step, sweep, trace, merge, exercise, and challenge only).',
+  help: 'Exit with code 3 if a check fails, or 4 if the result is inconclusive\n(run, step, sweep, trace, merge, exercise, challenge, and board only).',
 }
 const requireRaceTestsFlag = {
   help: 'Exit with code 4 if races between transactions could not be tested.',
@@ -114,6 +114,11 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
     seed: { value: 'N', help: 'Use this random seed (run only).' },
     revision: { ...revisionFlag, help: 'Use this revision (run and submit only).' },
     'require-race-tests': requireRaceTestsFlag,
+    json: jsonFlag,
+    'fail-on-violation': failOnViolationFlag,
+  },
+  board: {
+    example: { value: 'NAME', help: 'Start from notifications, file-sync, or likes (new only).' },
     json: jsonFlag,
     'fail-on-violation': failOnViolationFlag,
   },

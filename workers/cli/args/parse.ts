@@ -1,5 +1,6 @@
 /** Parses the command-line arguments. Unknown and ambiguous arguments are errors. */
 import { suggestAlternatives } from '../../../app/model/lab/name-suggestions.ts'
+import { parseBoardArgs } from './board.ts'
 import { parseChallengeArgs } from './challenge.ts'
 import { parseCompareFileArgs } from './compare.ts'
 import { parseExerciseArgs } from './exercise.ts'
@@ -86,6 +87,7 @@ export function parseCliArguments(args: readonly string[]): CliRequest {
   }
   if (known === 'exercise')
     return { command: 'exercise', ...parseExerciseArgs(positionals, flagValues) }
+  if (known === 'board') return { command: 'board', ...parseBoardArgs(positionals, flagValues) }
   if (known === 'challenge')
     return { command: 'challenge', ...parseChallengeArgs(positionals, flagValues) }
   if (known === 'grade') return { command: 'grade', ...parseGradeArgs(positionals, flagValues) }

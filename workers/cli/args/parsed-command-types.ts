@@ -1,6 +1,7 @@
 import type { TraceExportFormat } from '../../../app/analysis/formats/trace-export.ts'
 import type { RunHost, ServerUrls } from '../../../app/model/protocol/run-types.ts'
 import type { Fault } from '../../../app/model/sdk/orrery.d.ts'
+import type { BoardArgs } from './board.ts'
 import type { ChallengeArgs } from './challenge.ts'
 import type { ExerciseArgs } from './exercise.ts'
 import type { GradeArgs } from './grade.ts'
@@ -71,6 +72,7 @@ export type CliRequest =
   | ({ readonly command: 'merge' } & MergeArgs)
   | ({ readonly command: 'exercise' } & ExerciseArgs)
   | ({ readonly command: 'challenge' } & ChallengeArgs)
+  | ({ readonly command: 'board' } & BoardArgs)
   | ({ readonly command: 'grade' } & GradeArgs)
   | ({ readonly command: 'patch' } & PatchArgs)
   | {

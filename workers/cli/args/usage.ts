@@ -23,6 +23,10 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
     'challenge submit <id> DIR': 'Judge a design against all requirements of a stage.',
     'challenge reference <id> DIR': "Write a stage's reference design to a folder.",
   },
+  board: {
+    'board new DIR': 'Write the board.json of a system of your own.',
+    'board test DIR': 'Test the promises of that system.',
+  },
   grade: { 'grade DIR': 'Grade a class, given a folder or zip file of submissions.' },
   replay: { 'replay FILE.orrery': 'Repeat a saved run and report whether and where it diverges.' },
   sweep: { 'sweep <lab>': 'Search many runs for one that fails a check.' },

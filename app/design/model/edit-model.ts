@@ -1,0 +1,63 @@
+/** Changes the model of a board, and keeps everything that the change does not concern. */
+import type { Board } from '../whiteboard/board-types.ts'
+import { addMachine, findFreeName, placeTable } from '../whiteboard/edit-machines.ts'
+import { assignCodeNames, filesTable } from './code-names.ts'
+import { type ModelStep, ownChallengeId, type SystemModel } from './model-types.ts'
+import { listSteps } from './step-options.ts'
+import { listIds, toCodeKeys, toStoredKeys } from './stored-keys.ts'
+
+export const createBlankBoard = (name: string): Board => ({
+  version: 1,
+  challenge: ownChallengeId,
+  model: { name, tables: [], operations: [] },
+  system: { entry: 'api', services: { api: { replicas: 2, size: 'small', zones: ['a', 'b'] } } },
+  choices: {},
+  tables: {},
+  shardKeys: {},
+  routes: {},
+})
+
+export function createId(model: SystemModel, letter: 't' | 'c' | 'o' | 's'): string {
+  const numbers = listIds(model).map((id) => (id[0] === letter ? Number(id.slice(1)) : 0))
+  return letter + (Math.max(0, ...numbers) + 1)
+}
+
+const usesFiles = (model: SystemModel): boolean =>
+  listSteps(model).some(({ verb }) => verb === 'store' || verb === 'serve')
+
+export function changeModel(board: Board, changed: SystemModel): Board {
+  const before = board.model!
+  const [oldIds, newIds] = [listIds(before), listIds(changed)]
+  const deleted = oldIds.filter((id) => !newIds.includes(id))
+  const model = removeReferences(changed, deleted)
+  let result = toCodeKeys({ ...toStoredKeys(board, before), model }, model, deleted)
+  const names = assignCodeNames(model)
+  for (const { id } of model.tables.filter((table) => !oldIds.includes(table.id))) {
+    const [name = findFreeName(result.system, 'main')] = Object.keys(result.system.databases ?? {})
+    const database = { kind: 'database', name } as const
+    result = placeTable(addMachine(result, database), names.get(id)!, database)
+  }
+  if (usesFiles(model) === usesFiles(before)) return result
+  if (!usesFiles(model)) return placeTable(result, filesTable, null)
+  const store = { kind: 'objectStore', name: 'objectStore' } as const
+  return placeTable(addMachine(result, store), filesTable, store)
+}
+
+/** A step that used a deleted table or column stays, with a blank in its sentence. */
+function removeReferences(model: SystemModel, deleted: readonly string[]): SystemModel {
+  if (deleted.length === 0) return model
+  const exists = (id: string | undefined): boolean => !deleted.includes(id!)
+  function clean(step: ModelStep): ModelStep {
+    const result = { ...step }
+    for (const key of ['table', 'column'] as const) if (!exists(step[key])) delete result[key]
+    for (const key of ['by', 'set'] as const) if (step[key]) result[key] = step[key].filter(exists)
+    const values = Object.entries(step.values ?? {}).filter((pair) => pair.every(exists))
+    return step.values ? { ...result, values: Object.fromEntries(values) } : result
+  }
+  const settings = Object.entries(model.promises ?? {}).filter(([id]) => exists(id.split('-')[0]))
+  return {
+    ...model,
+    operations: model.operations.map((item) => ({ ...item, steps: item.steps.map(clean) })),
+    ...(model.promises && { promises: Object.fromEntries(settings) }),
+  }
+}

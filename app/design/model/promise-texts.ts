@@ -1,0 +1,110 @@
+/** The English text of each kind of promise. The advice is general and never reads the board. */
+const waitAdvice =
+  'A background task lets the response leave before the work is stored. A unique index on the wrong columns discards rows.'
+const outboxAdvice =
+  'Put a transaction on the first step that changes a table, and an outbox on the step that leaves its database. A queue alone is a second write, which a crash can skip.'
+
+export const promiseTexts = {
+  added: {
+    name: 'A confirmed row is in {target} within {limit} and survives crashes.',
+    hint: waitAdvice,
+    lab: 'message-queue',
+  },
+  replaced: {
+    name: 'After {limit}, an old value never returns to {target}.',
+    hint: 'A background task is lost in a crash. Outboxes and concurrent consumers can reorder changes, but a log keeps the order of each key.',
+    lab: 'partitioned-log',
+  },
+  counted: {
+    name: 'Each confirmed request counts in {target} within {limit}.',
+    hint: waitAdvice,
+    lab: 'message-queue',
+  },
+  claimed: {
+    name: 'The winner’s change to {target} survives crashes.',
+    hint: 'A cache on this step answers without writing. A unique index on the wrong columns rejects the change.',
+    lab: 'write-conflicts',
+  },
+  followed: {
+    name: '{target} changes within {limit}, and only together with {first}.',
+    hint: outboxAdvice,
+    lab: 'transactional-outbox',
+  },
+  reached: {
+    name: 'Each of {loop} gets its change in {target} within {limit}.',
+    hint: outboxAdvice,
+    lab: 'transactional-outbox',
+  },
+  called: {
+    name: 'Each call reaches {target} within {limit}.',
+    hint: 'A background task is lost in a crash. A queue stores the work before the response leaves.',
+    lab: 'message-queue',
+  },
+  calledAfter: {
+    name: 'Each call reaches {target} within {limit}, and only if {first} has changed.',
+    hint: `Change the table before the call. ${outboxAdvice}`,
+    lab: 'transactional-outbox',
+  },
+  pushed: {
+    name: 'Connected devices get each push within {limit}, and none for a lost change.',
+    hint: 'Devices connect to different instances, so a push needs pub/sub that lets them catch up after an outage. To survive a crash after the commit, it also needs a transaction on the first change and an outbox before the pub/sub.',
+    lab: 'server-push',
+  },
+  stored: {
+    name: 'No row or confirmed request names a missing {target}.',
+    hint: 'Store the file before the row that names it, and wait until it is stored.',
+    lab: 'object-store',
+  },
+  addedOnce: {
+    name: 'A retry adds no second row to {target}.',
+    hint: 'A retry repeats its request_id. Give the table a unique index on that column.',
+    lab: 'idempotency',
+  },
+  countedOnce: {
+    name: 'No request counts twice in {target}.',
+    hint: 'A counter cannot recognize a retry. First add a row to a table with a unique index on request_id, because later steps run only for a new row. A consumer must also skip duplicates. If an approximate count is enough, turn this promise off.',
+    lab: 'idempotency',
+  },
+  calledOnce: {
+    name: '{target} acts only once on each call.',
+    hint: 'After a crash, nobody knows whether a call arrived. Only a provider with idempotency keys can ignore the repeated call.',
+    lab: 'delivery-semantics',
+  },
+  winner: {
+    name: 'Only one rival wins a row of {target}.',
+    hint: 'Rivals can all pass a separate read before any of them writes, even in a transaction. Check in the write itself, and do not cache its result.',
+    lab: 'write-conflicts',
+  },
+  fresh: {
+    name: 'A read of {target} is at most {limit} old.',
+    hint: 'A copy can be as old as the TTLs of its caches plus the lag of a replica. A crash can skip an eviction. A cache key needs every column that selects the rows.',
+    lab: 'caching',
+  },
+  served: {
+    name: 'Each link to a {target} can be downloaded.',
+    hint: 'Store the file before the row that names it, and wait until it is stored.',
+    lab: 'object-store',
+  },
+  normal: {
+    name: 'In normal traffic, 99% of requests finish within {limit}.',
+    hint: 'Look at the busiest machine. Index the columns that select rows, cache frequent reads, or add instances.',
+    lab: 'indexing',
+  },
+  peak: {
+    name: 'At three times the traffic, 99% finish within {limit}.',
+    hint: 'Look at the busiest machine. Indexes, caches, and replicas help with reads. Batches and shards help with writes.',
+    lab: 'scale-up-and-out',
+  },
+  machine: {
+    name: 'Requests succeed while any one machine restarts.',
+    hint: 'Each service needs two instances, and a request must be able to continue without its cache.',
+    lab: 'redundancy',
+  },
+  zone: {
+    name: 'The service and its data survive the loss of a zone.',
+    hint: 'Run each service in two zones, give each database a standby in another zone, and give the broker three nodes.',
+    lab: 'replication',
+  },
+}
+
+export type PromiseKind = keyof typeof promiseTexts

@@ -1,0 +1,64 @@
+/** Writes the handler of an operation. Its response has the result of each read by its number. */
+import { capitalize, indent, joinLines } from '../whiteboard/code-snippets.ts'
+import type { ModelPlan, PlannedOperation, PlannedStep } from './plan-types.ts'
+import {
+  isUnchanged,
+  listFields,
+  type Scope,
+  toCodeType,
+  writeInput,
+  writeInterface,
+} from './step-inputs.ts'
+import { hasEffect, isClaim } from './step-options.ts'
+import { writeDeclaration } from './write-step.ts'
+
+export function writeHandler(plan: ModelPlan, operation: PlannedOperation): string[] {
+  const { name, steps, variables } = operation
+  const type = `${capitalize(name)}Request`
+  const hasVersion = steps.some(({ verb }) => verb === 'replaceIfVersion')
+  const fields = [
+    ...(steps.some(hasEffect) ? [{ name: 'request_id', type: 'string' }] : []),
+    ...(hasVersion ? [{ name: 'row_version', type: 'number' }] : []),
+    ...variables
+      .filter(({ readBy }) => readBy === undefined)
+      .map((variable) => ({ name: variable.name, type: toCodeType(variable.type) })),
+  ]
+  const expressions = new Map(fields.map((field) => [field.name, `request.${field.name}`]))
+  const scope: Scope = (variable) => expressions.get(variable)!
+
+  function writeSteps([step, ...rest]: readonly PlannedStep[], results: string[]): string[] {
+    const respond = (...more: string[]) =>
+      `return { ${[...results, ...more].join(', ')} }`.replace('{  }', '{}')
+    if (step === undefined) return [respond()]
+    const number = steps.indexOf(step) + 1
+    const [result, row] = [`result${number}`, `row${number}`]
+    const input = listFields(plan, operation, step)
+    const call = (start: string, end: string) =>
+      !step.isRead && isUnchanged(input, scope, 'request')
+        ? `${start}request${end}`
+        : writeInput(start, input, scope, end)
+    if (!step.isRead && !isClaim(step))
+      return [call(`await ${step.name}([`, '])'), ...writeSteps(rest, results)]
+    const lines = [call(`const ${result} = await ${step.name}(`, ')')]
+    for (const [column, variable] of Object.entries(step.outputs)) {
+      const all = `${result}.map((row) => row.${column})`
+      expressions.set(variable, step.verb === 'list' ? all : `${row}.${column}`)
+    }
+    if (step.verb === 'forEach') {
+      const body = indent(joinLines(...writeSteps(rest, [])))
+      const loop = [`const reads = ${result}.map(async (${row}) => {`, body, '})']
+      return [...lines, ...loop, respond(result, 'each: await Promise.all(reads)')]
+    }
+    if (step.verb === 'get' && Object.keys(step.outputs).length > 0)
+      lines.push(`const [${row}] = ${result}`, `if (${row} === undefined) ${respond(result)}`)
+    return [...lines, ...writeSteps(rest, [...results, result])]
+  }
+
+  const own = steps.filter(({ caller }) => caller === null)
+  const comment = [
+    steps.some(hasEffect) && 'A user who retries sends the same request_id again.',
+    `@operation ${steps.some(hasEffect) ? 'Changes' : 'Reads'} data`,
+  ]
+  const head = `handle('${name}', async (request: ${type}) =>`
+  return [writeInterface(type, fields), writeDeclaration(comment, head, writeSteps(own, []), '})')]
+}

@@ -1,0 +1,288 @@
+/** Writes the function of one step, including its calls of later steps. */
+import { capitalize, formatList, indent, joinLines } from '../whiteboard/code-snippets.ts'
+import { filesTable, takeName, toPascalCase } from './code-names.ts'
+import type { Verb } from './model-types.ts'
+import type { ModelPlan, PlannedOperation, PlannedStep, PlannedTable } from './plan-types.ts'
+import {
+  type Field,
+  isOmitted,
+  isUnchanged,
+  listCalledSteps,
+  listFields,
+  type Scope,
+  writeInput,
+  writeInterface,
+} from './step-inputs.ts'
+import { isClaim, isKey } from './step-options.ts'
+import {
+  getMarker,
+  writeCondition,
+  writeIncrement,
+  writeInsert,
+  writeQuery,
+  writeUpdate,
+} from './write-sql.ts'
+
+type Lines = (string | false)[]
+
+const summaries: Readonly<Record<Verb, string>> = {
+  add: 'Inserts a row, unless a unique index rejects it',
+  get: 'Finds the newest matching row',
+  list: 'Lists the newest matching rows',
+  replace: 'Replaces the values of a row',
+  delete: 'Deletes the matching rows',
+  increment: 'Changes a counter',
+  claim: 'Takes a row that nobody has claimed',
+  replaceIfVersion: 'Replaces a row that nobody has changed since the user read it',
+  call: 'Calls the provider',
+  forEach: 'Finds the rows for the following steps',
+  push: 'Pushes to the devices that are connected to this instance',
+  store: 'Stores a file in the object store',
+  serve: 'Returns the links from which users download files',
+}
+
+export const getRowType = (table: string): string => `${toPascalCase(table)}Row`
+
+export const hasVerb = ({ operations }: ModelPlan, table: string, ...verbs: Verb[]): boolean =>
+  operations.some(({ steps }) => steps.some((s) => s.table === table && verbs.includes(s.verb)))
+
+export function writeDeclaration(comment: Lines, head: string, body: Lines, end = '}'): string {
+  const lines = comment.map((line) => line && ` * ${line}`)
+  return joinLines('/**', ...lines, ' */', `${head} {`, indent(joinLines(...body)), end)
+}
+
+export class StepWriter {
+  readonly #plan: ModelPlan
+  readonly #operation: PlannedOperation
+  readonly #step: PlannedStep
+  readonly #table: PlannedTable
+  readonly #fields: readonly Field[]
+  readonly #called: readonly PlannedStep[]
+  /** The field of `item` that holds each variable. */
+  readonly #places = new Map<string | undefined, string>()
+  readonly #taken: Set<string>
+  readonly #scope: Scope = (variable) => `item.${this.#places.get(variable)}`
+
+  constructor(plan: ModelPlan, operation: PlannedOperation, step: PlannedStep) {
+    this.#plan = plan
+    this.#operation = operation
+    this.#step = step
+    this.#table = plan.tables.find(({ name }) => name === step.table)!
+    this.#fields = listFields(plan, operation, step)
+    this.#called = listCalledSteps(operation, step).filter((called) => !isOmitted(called))
+    this.#taken = new Set(this.#fields.map(({ name }) => name))
+    for (const { name, variable } of this.#fields) this.#places.set(variable, name)
+  }
+
+  write(): string[] {
+    const { name, verb, table, isRead, provider } = this.#step
+    const type = `${capitalize(name)}Input`
+    const readKind = verb === 'serve' ? 'download' : 'read'
+    const kind = isRead ? readKind : isClaim(this.#step) ? 'write' : 'effect'
+    const result = kind === 'effect' ? 'void' : `${table ? getRowType(table) : 'string'}[]`
+    const input = kind === 'effect' ? `items: ${type}[]` : `input: ${type}`
+    const key = this.#findForkKey()
+    const comment = [
+      `${summaries[verb]}.`,
+      `@${kind} ${summaries[verb]}`,
+      verb !== 'call' && verb !== 'push' && `@tables ${table ?? filesTable}`,
+      kind === 'read' && `@merge created_ms descending ${this.#getLimit()}`,
+      (verb === 'call' || verb === 'push') && `@calls ${provider?.service ?? 'devices'}`,
+      verb === 'push' && '@push',
+      key !== undefined && `@class hot ${name}HasHotKey Requests for the most popular key`,
+    ]
+    const tx = table ? ', tx: Queryable = db' : ''
+    const head = `async function ${name}(${input}${tx}): Promise<${result}>`
+    const test = `function ${name}HasHotKey(input: ${type}): boolean {\n  return isHotKey(input.${key})\n}`
+    return [
+      writeInterface(type, this.#fields),
+      writeDeclaration(comment, head, this.#writeBody()),
+      ...(key === undefined ? [] : [test]),
+    ]
+  }
+
+  #findForkKey(): string | undefined {
+    const keys = this.#fields.flatMap(({ name, variable }) =>
+      this.#operation.variables
+        .filter((item) => item.name === variable && isKey(item) && !item.isNew)
+        .map(({ distribution }) => ({ name, distribution })),
+    )
+    return (keys.find(({ distribution }) => distribution !== 'even') ?? keys[0])?.name
+  }
+
+  #getLimit(): number {
+    return this.#step.verb === 'get' ? 1 : this.#plan.pageSize
+  }
+
+  #writeBody(): Lines {
+    const step = this.#step
+    switch (step.verb) {
+      case 'get':
+      case 'list':
+      case 'forEach':
+        return step.isRead ? this.#writeRead() : this.#writeLoop()
+      case 'add':
+        return this.#writeAdd()
+      case 'replace':
+        return this.#writeEach(this.#writeUpdate('stored.changed_by is distinct from :request_id'))
+      case 'delete':
+        return this.#writeEach([`delete from ${step.table} where ${writeCondition(step)}`])
+      case 'increment':
+        return [
+          writeQuery('await tx.query', writeIncrement(this.#table, step), 'item'),
+          ...this.#writeCalls('items'),
+        ]
+      case 'claim':
+      case 'replaceIfVersion':
+        return this.#writeClaim()
+      case 'call':
+        return [
+          'const calls = items.map((item) => {',
+          !step.ignoresKeys && '  // The provider ignores a call whose key it has already seen.',
+          !step.ignoresKeys && '  const body = { ...item, idempotency_key: item.request_id }',
+          `  return call('${step.provider!.service}', '${step.provider!.method}', ${step.ignoresKeys ? 'item' : 'body'}, timeout)`,
+          '})',
+          'await Promise.all(calls)',
+        ]
+      case 'push':
+        return [
+          'for (const { recipients, request_id } of items) {',
+          `  const frame = { type: '${step.name}', request_id }`,
+          '  for (const user of recipients) sendToUser(user, frame)',
+          '}',
+        ]
+      case 'store':
+        return [
+          '// The name stands for 100 kB of contents. In production, let',
+          '// users upload large files directly, with a signed URL.',
+          "const options = { sizeBytes: 100_000, cacheControl: 'max-age=86400' }",
+          'await Promise.all(items.map(({ file }) => objects.put(file, file, options)))',
+        ]
+      case 'serve':
+        return ["return input.objectKeys.map((key) => objects.getSignedUrl('GET', key))"]
+    }
+  }
+
+  #select(target: string, item: string, ...rest: string[]): string {
+    const { name } = this.#table
+    const condition = writeCondition(this.#step)
+    const sql = `select * from ${name}${condition && ` where ${condition}`}`
+    return writeQuery(`const ${target} = await tx.query<${getRowType(name)}>`, [sql, ...rest], item)
+  }
+
+  #writeRead(): Lines {
+    const limit = this.#taken.has('limit') ? ':limit' : this.#getLimit()
+    const order = `order by created_ms desc limit ${limit}`
+    return [this.#select('{ rows }', 'input', order), 'return rows']
+  }
+
+  #writeAdd(): Lines {
+    const sql = writeInsert(this.#table, ['request_id', ...Object.keys(this.#step.set)])
+    if (this.#called.length === 0) return [writeQuery('await tx.query', sql, 'item')]
+    const start = 'const { rows } = await tx.query<{ request_id: string }>'
+    return [
+      writeQuery(start, [...sql, 'returning request_id'], 'item'),
+      '// The following steps run once for each new row.',
+      'const newIds = new Set(rows.map((row) => row.request_id))',
+      'const added = items.filter((item) => newIds.delete(item.request_id))',
+      'if (added.length === 0) return',
+      ...this.#writeCalls('added'),
+    ]
+  }
+
+  #writeUpdate(guard: string | false): Lines {
+    const hasVersion = hasVerb(this.#plan, this.#table.name, 'replaceIfVersion')
+    return writeUpdate(this.#table, this.#step, guard, hasVersion)
+  }
+
+  #writeEach(sql: Lines): Lines {
+    const continues = this.#called.length > 0
+    const start = `${continues ? 'const { rowCount } = ' : ''}await tx.query`
+    return [
+      continues && 'const changed: typeof items = []',
+      'for (const item of items) {',
+      indent(writeQuery(start, sql, 'item')),
+      continues && '  if (rowCount > 0) changed.push(item)',
+      '}',
+      continues && 'if (changed.length === 0) return',
+      ...this.#writeCalls('changed'),
+    ]
+  }
+
+  #writeClaim(): Lines {
+    const { verb, readsFirst = false } = this.#step
+    const marker = getMarker(this.#step)
+    const [guard, isTaken] =
+      verb === 'claim'
+        ? ['stored.claimed_by is null', 'row.claimed_by !== null']
+        : ['stored.row_version = :row_version', 'row.row_version !== input.row_version']
+    const read = this.#select('current', 'input')
+    const giveUp = [
+      '  // A retry finds its own change. A rival gets no row.',
+      `  return current.rows.filter((row) => row.${marker} === input.request_id)`,
+      '}',
+    ]
+    const start = `const { rows } = await tx.query<${getRowType(this.#table.name)}>`
+    const sql = [...this.#writeUpdate(!readsFirst && guard), 'returning *']
+    const write = writeQuery(start, sql, 'input')
+    const check = `if (current.rows.some((row) => ${isTaken})) {`
+    return [
+      ...(readsFirst
+        ? [read, check, ...giveUp, write, 'if (rows.length === 0) return []']
+        : [write, 'if (rows.length === 0) {', indent(read), ...giveUp]),
+      this.#called.length > 0 && 'const items = [input]',
+      ...this.#writeCalls('items'),
+      'return rows',
+    ]
+  }
+
+  #writeLoop(): Lines {
+    return [
+      'const targets = []',
+      'for (const item of items) {',
+      '  // In production, read a long list in pages.',
+      indent(this.#select('{ rows }', 'item')),
+      '  for (const row of rows) {',
+      '    // Each target has its own key, which a retry repeats.',
+      `    const request_id = \`\${item.request_id}:\${row.request_id}\``,
+      indent(indent(this.#writeExtension('targets', this.#step, 'request_id'))),
+      '  }',
+      '}',
+      'if (targets.length === 0) return',
+      ...this.#writeCalls('targets'),
+    ]
+  }
+
+  /** Adds an item to a list, with the columns of `row` that later steps use. */
+  #writeExtension(list: string, { outputs }: PlannedStep, ...others: string[]): string {
+    const entries = Object.entries(outputs).map(([column, variable]) => {
+      this.#places.set(variable, takeName(this.#taken, variable))
+      return `${this.#places.get(variable)}: row.${column}`
+    })
+    return formatList(`${list}.push({ `, ['...item', ...others, ...entries], ' })')
+  }
+
+  #writeCalls(first: string): Lines {
+    const lists = new Set<string>()
+    let list = first
+    return this.#called.flatMap((step) => {
+      const fields = listFields(this.#plan, this.#operation, step)
+      const call = `await ${step.name}(`
+      if (!step.isRead) {
+        if (isUnchanged(fields, this.#scope, 'item')) return `${call}${list}, tx)`
+        return writeInput(`${call}${list}.map((item) => (`, fields, this.#scope, ')), tx)')
+      }
+      const loop = `for (const item of ${list}) {`
+      const read = (start: string) => indent(writeInput(start, fields, this.#scope, ', tx)'))
+      if (Object.keys(step.outputs).length === 0) return [loop, read(call), '}']
+      list = takeName(lists, 'found')
+      return [
+        `const ${list} = []`,
+        loop,
+        read(`const [row] = ${call}`),
+        indent(`if (row) ${this.#writeExtension(list, step)}`),
+        '}',
+      ]
+    })
+  }
+}

@@ -1,0 +1,46 @@
+/** Formats the result of `board test`. */
+import { listModelPromises } from '../../../app/design/model/model-promises.ts'
+import type { SystemModel } from '../../../app/design/model/model-types.ts'
+import type { ModelTestResult } from '../../../app/design/model/test-types.ts'
+import type { CliCommandContext } from '../resolve-run-arguments.ts'
+
+/** Returns the output of `--json`. */
+export function summarizeModelTest({ name }: SystemModel, result: ModelTestResult): object {
+  const { passed, scale, bill, warnings, runs, error } = result
+  const promises = result.promises.map(({ breach, ...promise }) => ({
+    ...promise,
+    ...(breach && { trial: breach.trial, moment: breach.moment }),
+  }))
+  return { name, passed, promises, scale, bill, warnings, runs, ...(error && { error }) }
+}
+
+export function formatPromiseReport(
+  terminal: CliCommandContext['terminal'],
+  model: SystemModel,
+  { promises, scale, warnings }: ModelTestResult,
+): string[] {
+  const offered = listModelPromises(model)
+  const lines = promises.flatMap(({ name, status, probes, reason, breach }, index) => {
+    const { operation, hint } = offered[index]!
+    const group = model.operations.find(({ id }) => id === operation)?.name ?? 'The whole system'
+    const heading = index > 0 && offered[index - 1]!.operation === operation ? [] : ['', group]
+    if (status === 'untested') return [...heading, `  – ${name}`, `    Not tested. ${reason}`]
+    if (breach === undefined) {
+      const count = `Held in ${probes} ${probes === 1 ? 'probe' : 'probes'}.`
+      return [...heading, `  ${terminal.style('green', '✓')} ${name} ${count}`]
+    }
+    const details = [`${breach.title}: ${reason}`, breach.verdict.bottleneck ?? [], `Hint: ${hint}`]
+    const indented = details.flat().map((line) => `    ${line}`)
+    return [...heading, `  ${terminal.style('red', '✗')} ${name}`, ...indented]
+  })
+  const count = (status: string) => promises.filter((item) => item.status === status).length
+  return [
+    model.name,
+    ...lines,
+    '',
+    ...warnings.map(({ message }) => `Warning: ${message}`),
+    `You declared ${scale.declaredRate} requests per second. The test sent ${scale.normalRate}, and ${scale.peakRate} at the peak, with up to ${scale.rows} rows in a table.`,
+    'The machines are deliberately slow, so this is not capacity planning.',
+    `${count('held')} held, ${count('broken')} broken, ${count('untested')} not tested`,
+  ]
+}
