@@ -10,6 +10,8 @@ import { listViolations } from '../../app/design/diagnosis/list-violations.ts'
 import { designMeasurementsSchema } from '../../app/design/diagnosis/measurement-types.ts'
 import type { BoardPlace } from '../../app/design/whiteboard/board-types.ts'
 import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { analyzeBoard } from '../../renderer/screens/whiteboard/model/design.ts'
+import { markFailure } from '../../renderer/screens/whiteboard/overview/mark-failure.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -32,6 +34,7 @@ async function judge(id: string, { stage, changes = {} }: Omit<BoardCase, 'name'
   const { measurements, failure } = explainRun(runs[0]!, drawn)
   return {
     verdict,
+    mark: failure && markFailure(analyzeBoard(drawn.kit, board, stage), failure),
     measurements: designMeasurementsSchema.parse(measurements),
     // An overload has no history, so only the tests that need one parse it.
     get failure() {
@@ -93,7 +96,13 @@ test.each([
 
 test('shows only the crash that separated a dual write', { timeout }, async () => {
   const changes = { 'system.broker': { zone: 'a' }, 'routes.charge': [queue('api', 10)] }
-  const { verdict, failure } = await judge('online-shop', { stage: 2, changes }, 'interruptions')
+  const { verdict, failure, mark } = await judge(
+    'online-shop',
+    { stage: 2, changes },
+    'interruptions',
+  )
+  expect(mark!.leg).toBe('charge,service/api,broker/broker,0')
+  expect(mark!.text).toMatch(/^api#\d crashes between this step and the commit\.$/)
   expect(listViolations({ ...verdict, failure })).toMatchObject([{ lab: 'transactional-outbox' }])
   expect(failure.story.faults).toHaveLength(1)
   expect(failure.places).toContainEqual(expect.objectContaining({ route: 'charge' }))

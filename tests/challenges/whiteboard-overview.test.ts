@@ -13,16 +13,21 @@ import {
   applyPositions,
   arrangeBoxes,
 } from '../../renderer/screens/whiteboard/overview/arrange-boxes.ts'
-import { describeLeg, listSlots } from '../../renderer/screens/whiteboard/overview/describe-legs.ts'
+import {
+  describeLeg,
+  listSlots,
+  readLeg,
+} from '../../renderer/screens/whiteboard/overview/describe-legs.ts'
 import { listSegments, overlaps } from '../../renderer/screens/whiteboard/overview/geometry.ts'
 import { getOverviewKey } from '../../renderer/screens/whiteboard/overview/list-legs.ts'
+import { numberLegs } from '../../renderer/screens/whiteboard/overview/number-legs.ts'
 import {
   buildOverviewGraph,
-  numberLegs,
   type OverviewGraph,
 } from '../../renderer/screens/whiteboard/overview/overview-graph.ts'
 import { routeArrows } from '../../renderer/screens/whiteboard/overview/route-arrows.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
+import { type BoardChanges, changeBoard, queue } from './board-changes.ts'
 
 const challenges = readChallenges('patterns')
 const shortener = challenges.find(({ id }) => id === 'url-shortener')!
@@ -63,23 +68,94 @@ test.each(challenges)('no box covers another box or an arrow in $id', (challenge
     expect([...boxes, ...segments].filter((other) => overlaps(box, other, -1))).toEqual([box])
 })
 
-test('numbers a cached read before its miss', () => {
-  const design = analyzeBoard(
-    kit,
-    {
-      ...board,
-      system: { ...board.system, caches: { hot: { zone: 'a' } } },
-      routes: { findLink: [{ part: 'cache', store: 'hot' }] },
-    },
-    1,
-  )
+function analyzeFinal(id: string, changes: BoardChanges = {}) {
+  const challenge = challenges.find((item) => item.id === id)!
+  return analyzeBoard(getKit(challenge), changeBoard(getReferenceBoard(challenge, 4), changes), 4)
+}
+
+/** Lists the numbered arrows of an operation. An asynchronous one is written as `~>`. */
+function describeRoute(id: string, operation: string, changes?: BoardChanges): string[] {
+  const design = analyzeFinal(id, changes)
   const graph = buildOverviewGraph(design)
-  const { calls } = design.operations.find(({ name }) => name === 'resolve')!
+  const { calls } = design.operations.find(({ name }) => name === operation)!
   const numbers = numberLegs(design, graph, calls)
-  const route = graph.arrows
-    .flatMap(({ legs }) => legs.filter(({ key }) => numbers.has(key)))
-    .map((leg) => `${numbers.get(leg.key)} ${leg.to.name}: ${describeLeg(leg)}`)
-  expect(route.sort()).toEqual(['1 hot: Find link', '2 main: Find link on a miss'])
+  return graph.arrows
+    .flatMap(({ legs }) => legs)
+    .flatMap((leg) =>
+      (numbers.get(leg.key) ?? []).map(({ position, branch, isAsync }) => {
+        const to = leg.to.kind === 'replicas' ? 'replicas' : leg.to.name
+        return `${position}${branch} ${leg.from.name} ${isAsync ? '~>' : '->'} ${to}: ${describeLeg(leg)}`
+      }),
+    )
+    .sort()
+}
+
+test('a read passes the cache, a replica, and then the primary', () => {
+  expect(describeRoute('url-shortener', 'resolve').slice(0, 3)).toEqual([
+    '1 api -> cache: Find link',
+    '2 api -> replicas: Find link on a miss',
+    '3 api -> main: Read if the replica fails, lags, or has no row',
+  ])
+  const changes = {
+    'routes.findLink': [{ part: 'replica', onMiss: 'trust', maxLagMs: 'unlimited' }],
+  }
+  expect(describeRoute('url-shortener', 'resolve', changes)[1]).toBe(
+    '2 api -> main: Read if the replica fails',
+  )
+})
+
+test('the steps before the response come first, and a worker can share a database', () => {
+  const changes = {
+    'routes.fanOut': [queue('worker', 4)],
+    'system.services.worker.database': 'main',
+  }
+  expect(describeRoute('news-feed', 'post', changes)).toEqual([
+    '1 api -> main: Save post',
+    '2 api -> broker: Fan out',
+    "3 api -> cache: Write own or followers' feeds",
+    '4 broker ~> worker: Fan out',
+    '5 worker ~> main: List followers',
+    "6 worker ~> cache: Write own or followers' feeds",
+  ])
+})
+
+test('a step that runs both before the response and in the background has two numbers', () => {
+  const route = describeRoute('news-feed', 'post', { 'routes.fanOut': [{ part: 'background' }] })
+  expect(route.filter((line) => line.includes('cache'))).toEqual([
+    "2 api -> cache: Write own or followers' feeds",
+    "5 api ~> cache: Write own or followers' feeds",
+  ])
+})
+
+test('an outbox is written before the response, and its relay calls another shard', () => {
+  expect(describeRoute('bank', 'transfer')).toEqual([
+    '1 api -> ledger: Debit',
+    '2 ledger -> main: Debit',
+    '3 ledger -> main: Credit',
+    '4 ledger ~> ledger: Credit from the outbox to its shard',
+    '5 ledger ~> main: Credit',
+  ])
+})
+
+test('the branches of a fork share their numbers until they meet', () => {
+  expect(describeRoute('video-processing', 'upload').slice(1, 7)).toEqual([
+    '2a api -> broker: Process chunks (not long)',
+    '2b api -> broker: Process chunks (long)',
+    '3a broker ~> worker: Process chunks (not long)',
+    '3b broker ~> bulk: Process chunks (long)',
+    '4 worker ~> media: Process chunks',
+    '5 worker ~> objectStore: Save segments',
+  ])
+})
+
+test('an arrow omits a rate that includes the calls of another service', () => {
+  const design = analyzeFinal('news-feed')
+  const routes = ['writeFeeds', 'listFollowers'].map((step) => ({ step, perSecond: [10] }))
+  const readings = { routes, machines: [], links: [], operations: [] }
+  const measured = buildOverviewGraph(design)
+    .arrows.flatMap(({ legs }) => legs)
+    .filter((leg) => readLeg({ design, readings, lit: new Set() }, leg) === 10)
+  expect(new Set(measured.map(({ route }) => route.id))).toEqual(new Set(['listFollowers']))
 })
 
 const point = { x: 0, y: 0 }

@@ -134,11 +134,18 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
     const history = page.getByRole('list', { name: /^History of/ })
     await expect(history).toContainText(/saveLink commits.*repeats request A.*A second row/)
     await expectAccessible()
+    await button('Show all machines in this run').click()
+    await expect(page.locator('.overview-step[data-harm=true]')).toContainText(
+      /Save link.*A second row/,
+    )
+    await expectAccessible()
+    await button('Show the history').click()
     await button(/^Table links/).click()
     await page.getByLabel('Index on key').getByText('unique').click()
     await expect(history).toHaveCount(0)
     await submit('Stage 1 passed')
     await expect(board).toContainText(/Both designs pass.*Random code.*Hash of the key/)
+    await expect(page.locator('.debrief .overview .board-number')).toHaveText(['1', '2', '1', '2'])
     await expectAccessible()
   })
 

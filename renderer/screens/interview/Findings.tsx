@@ -110,9 +110,10 @@ export function EstimateFindings({ estimates }: InterviewSummary) {
         isCorrect={isCorrect}
         review={explanation.review}
       >
-        <p>{joinFacts(own, !isCorrect && t('interview.calculation', { text: feedback }))}</p>
+        <p>{own}</p>
         <AssumedValue question={question} />
         {grade?.last && <BriefText markdown={grade.last.item.feedback} />}
+        {!isCorrect && <p>{t('interview.calculation', { text: feedback })}</p>}
         <BriefText markdown={explanation.markdown} />
       </Finding>
     )

@@ -315,6 +315,7 @@ async function listFollowers({ author }: Author, tx: Queryable = db): Promise<Re
  * The result is one row, so that a cache also keeps an empty list.
  * @read Lists the followed authors whose posts are not copied, by reader
  * @tables follows authors
+ * @label List followed authors without fan-out
  */
 async function listPulledAuthors({ reader }: Reader, tx: Queryable = db): Promise<Authors[]> {
   const sql = `
@@ -352,6 +353,7 @@ async function listPosts(range: PostRange, tx: Queryable = db): Promise<Post[]> 
  * @effect Stores copies of a post for its author or its followers
  * @tables feeds
  * @class own isOwnCopy Copies for the author
+ * @label Write own or followers' feeds
  */
 async function writeFeeds(entries: Entry[], tx: Queryable = db): Promise<void> {
   const rows = 'json_populate_recordset(null::feeds, $1)'
@@ -426,6 +428,7 @@ export async function readCachedFeed({ reader, before, limit }: FeedRange): Prom
  * @read Finds the posts of a feed that the cache lacks, by reader and then by author
  * @tables posts follows authors
  * @merge id descending feedLength
+ * @label Rebuild a missing feed
  */
 async function rebuildFeed({ reader }: Reader, tx: Queryable = db): Promise<Post[]> {
   const sql = `

@@ -293,6 +293,7 @@ export async function searchIndex(pickup: Point): Promise<number[]> {
 /**
  * @read Finds the drivers who have a ride, by active_driver
  * @tables rides
+ * @label Find busy drivers
  */
 async function findBusy({ drivers }: Candidates, tx: Queryable = db): Promise<number[]> {
   const sql = 'select driver from rides where active_driver = any($1)'
@@ -303,6 +304,7 @@ async function findBusy({ drivers }: Candidates, tx: Queryable = db): Promise<nu
 /**
  * @read Finds the ride of a repeated request, and those of the nearby drivers
  * @tables rides
+ * @label Find existing rides
  */
 async function findMatches({ key, drivers }: MatchRequest, tx: Queryable = db): Promise<Match[]> {
   const { rows } = await tx.query<Match>(

@@ -79,7 +79,7 @@ export const choices: KitChoice[] = [
     options: [
       {
         name: 'overwrite',
-        label: 'Overwrite',
+        label: 'Replace expired holds',
         summary: 'The next buyer of the seat replaces the expired hold.',
       },
       {
@@ -261,6 +261,7 @@ async function listTickets({ show }: ShowId, tx: Queryable = db): Promise<Ticket
 /**
  * @effect Puts a buyer at the end of the waiting room
  * @tables buyers
+ * @label Join the waiting room
  */
 async function addBuyers(buyers: Order[], tx: Queryable = db): Promise<void> {
   await tx.query(
@@ -290,6 +291,7 @@ export async function addBuyersToCache(buyers: Order[]): Promise<void> {
 /**
  * @read Reads whether a buyer is admitted
  * @tables buyers
+ * @label Check admission
  */
 async function findBuyer({ show, key }: Order, tx: Queryable = db): Promise<Admission[]> {
   const sql = 'select status from buyers where show = $1 and key = $2'

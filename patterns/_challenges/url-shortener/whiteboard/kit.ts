@@ -172,6 +172,7 @@ export async function findByHashedUrl({ code, key, url }: Link, tx: Queryable): 
  * A disabled link keeps its row, so its code is never reused.
  * @effect Removes the URL of a link, by code
  * @tables links
+ * @label Disable link
  */
 async function clearLinks(links: Code[], tx: Queryable = db): Promise<void> {
   const sql = 'update links set url = null where code = any($1)'

@@ -32,28 +32,22 @@ export function listLitKeys({ arrows }: DesignGraph, routes: readonly ResolvedRo
   )
 }
 
-/** Draws a design. An excerpt omits the users and the tables.  */
-export function Drawing(props: { scene: Scene; graph: DesignGraph; isExcerpt?: boolean }) {
-  const { scene, graph, isExcerpt = false } = props
+/** Draws a design with one lane for each step. */
+export function Drawing({ scene, graph }: { scene: Scene; graph: DesignGraph }) {
   const { design } = scene
   const { ref } = useElementSize<HTMLDivElement>()
   useLayoutEffect(() => fitDrawing(ref.current!))
   const [main, ...others] = layOutTrees(graph)
   // If nothing else lies below a database, its standby has room for a box.
-  const store = main?.children.length === 1 && !isExcerpt ? main.children[0]!.box : undefined
+  const store = main?.children.length === 1 ? main.children[0]!.box : undefined
   const standby = store?.kind === 'database' && design.system.databases?.[store.name]?.standby
   const space = { type: 'board' } as const
   return (
     <SceneContext value={scene}>
-      <div
-        ref={ref}
-        className="board-frame"
-        data-excerpt={isExcerpt}
-        tabIndex={scene.isEditable ? -1 : 0}
-      >
+      <div ref={ref} className="board-frame" tabIndex={scene.isEditable ? -1 : 0}>
         {main && (
           <div className="board-drawing">
-            {!isExcerpt && <Users entry={main} />}
+            <Users entry={main} />
             <Subtree tree={main} />
             {standby && (
               <div
@@ -68,7 +62,7 @@ export function Drawing(props: { scene: Scene; graph: DesignGraph; isExcerpt?: b
               </div>
             )}
             <div className="board-spare">
-              {design.mode === 'board' && !isExcerpt && <UnplacedTables design={design} />}
+              {design.mode === 'board' && <UnplacedTables design={design} />}
               {others.map((tree) => (
                 <Subtree key={getBoxKey(tree.box)} tree={tree} />
               ))}

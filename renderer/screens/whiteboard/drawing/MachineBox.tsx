@@ -128,9 +128,11 @@ export function ServiceDecisions({ name }: { name: string }) {
   const hasShards = getOwn(design.system.services, name)?.shards !== undefined
   if (design.mode === 'code')
     return hasShards && <span className="board-shards">{describeShards(design, name)}</span>
+  // Only one route of a step lists its choices, but they apply wherever the step runs.
+  const steps = design.routes.filter(({ service }) => service === name).map(({ step }) => step)
   const code = [
     ...(name === design.system.entry ? design.operations : []),
-    ...design.routes.filter(({ service }) => service === name),
+    ...design.routes.filter(({ step }) => steps.includes(step)),
   ]
   return (
     <>

@@ -23,6 +23,7 @@ export function TableBox({ design, table }: { design: BoardDesign; table: KitTab
   for (const { kind, columns } of listIndexes(board, name))
     notes.set(columns.join(', '), t('board.indexKind', { kind }))
   if (primaryKey) notes.set(primaryKey.join(', '), t('board.indexKind', { kind: 'primary' }))
+  const unique = board.tables[name]?.unique?.map((columns) => columns.join(', ')) ?? []
   const rows = findStore(system, at)?.kind === 'database' ? [...notes] : []
   return (
     <Handle
@@ -34,14 +35,19 @@ export function TableBox({ design, table }: { design: BoardDesign; table: KitTab
       <span className="board-table-head">
         <PartIcon name="grip" size={14} />
         <span className="hidden-text">{t('boardPart.table')}</span>
-        <code>{name}</code>
+        <code>{table.label ?? name}</code>
         {at === undefined && stage > design.stage && (
           <small>{t('board.forStage', { stage })}</small>
         )}
         {counts.length > 0 && <small>{t('board.rows', { count: sum(counts) })}</small>}
       </span>
       {rows.map(([columns, note]) => (
-        <span key={columns} className="board-column" data-plain={note === ''}>
+        <span
+          key={columns}
+          className="board-column"
+          data-plain={note === ''}
+          data-unique={unique.includes(columns)}
+        >
           <code>{columns}</code> <small>{note}</small>
         </span>
       ))}

@@ -5,6 +5,12 @@ import type { Design } from '../model/design.ts'
 import type { Readings } from '../model/readings.ts'
 import type { Target } from '../model/targets.ts'
 
+/** What a failed run recorded on one leg of the overview. */
+export interface FailureMark {
+  readonly leg: string
+  readonly text: string
+}
+
 /** Everything that the elements of one drawing share. */
 export interface Scene {
   readonly design: Design
@@ -17,6 +23,7 @@ export interface Scene {
   readonly accepts?: ((target: Target) => boolean) | undefined
   /** The keys of the targets that caused a failure. */
   readonly faulty?: readonly string[] | undefined
+  readonly mark?: FailureMark | undefined
   /** The keys of the targets that the debrief numbers. */
   readonly numbered?: readonly string[]
 }

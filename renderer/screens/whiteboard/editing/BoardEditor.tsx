@@ -8,6 +8,7 @@ import {
   useState,
 } from 'react'
 import type { CallRate } from '../../../../app/design/challenge/count-calls.ts'
+import type { DesignFailure } from '../../../../app/design/diagnosis/failure-types.ts'
 import type { BoardDrawing, BoardPlace } from '../../../../app/design/whiteboard/board-types.ts'
 import { partCatalog } from '../../../../app/design/whiteboard/part-catalog.ts'
 import { flattenRoutes } from '../../../../app/design/whiteboard/resolve-board.ts'
@@ -20,6 +21,7 @@ import { type Held, planDrop } from '../model/plan-drop.ts'
 import type { Readings } from '../model/readings.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
+import { markFailure } from '../overview/mark-failure.ts'
 import { Overview } from '../overview/Overview.tsx'
 import { findMovable, moveWithKey, moveWithPointer } from './arrange-actions.ts'
 import {
@@ -59,8 +61,10 @@ export function BoardEditor(props: {
   isEditable: boolean
   /** The decisions that caused a failure. */
   causes?: readonly BoardPlace[] | undefined
+  /** The overview marks the arrow on which this failure has its cause. */
+  failure?: DesignFailure | undefined
 }) {
-  const { design, readings, calls, isEditable, causes } = props
+  const { design, readings, calls, isEditable, causes, failure } = props
   const [draft, setDraft] = useState<BoardDrawing | null>(null)
   const { operation, selected, isOpen, held, drawing } = useStore(viewStore, (view) => view)
   const board = design.mode === 'board' ? design : null
@@ -128,7 +132,11 @@ export function BoardEditor(props: {
   }
   const selectedKey = selected ? getTargetKey(selected) : undefined
   const faulty = causes?.map(getTargetKey)
-  const scene = { design, readings, lit, isEditable, selectedKey, accepts, faulty }
+  const mark = useMemo(
+    () => (board && failure ? markFailure(board, failure) : undefined),
+    [board, failure],
+  )
+  const scene = { design, readings, lit, isEditable, selectedKey, accepts, faulty, mark }
   return (
     <>
       <ViewBar design={design} operation={current?.name ?? ''} isEditable={isEditable} />

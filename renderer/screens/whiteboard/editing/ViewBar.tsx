@@ -6,7 +6,7 @@ import { useStore } from '../../../create-store.ts'
 import { editBoard } from '../model/board-store.ts'
 import type { Design } from '../model/design.ts'
 import { viewStore } from '../model/view-store.ts'
-import { formatStepName } from '../overview/describe-legs.ts'
+import { formatItemName } from '../overview/describe-legs.ts'
 import { closePopover, select } from './board-actions.ts'
 import { focusTarget } from './board-elements.ts'
 
@@ -35,10 +35,10 @@ export function ViewBar(props: { design: Design; operation: string; isEditable: 
         <SegmentedControl
           label={t('overview.operation')}
           value={operation}
-          options={board.operations.map(({ name, summary }) => ({
-            value: name,
-            label: formatStepName(name),
-            tooltip: summary,
+          options={board.operations.map((item) => ({
+            value: item.name,
+            label: formatItemName(item),
+            tooltip: item.summary,
           }))}
           onChange={(name) => select(design, { type: 'operation', operation: name }, false)}
         />

@@ -7,13 +7,14 @@ import { sum } from '../model/readings.ts'
 import { getTargetKey } from '../model/targets.ts'
 import { isHarmful, listSlots } from './describe-legs.ts'
 import { getOverviewKey, type Leg } from './list-legs.ts'
+import type { LegNumbers } from './number-legs.ts'
 import type { OverviewArrow } from './overview-graph.ts'
 import { StepLabel } from './StepLabel.tsx'
 
 /** Names the steps that matter now, and sums up the others as reads and writes. */
 export function ArrowLabel(props: {
   arrow: OverviewArrow
-  numbers: ReadonlyMap<string, number>
+  numbers: LegNumbers
   endsAtPool: boolean
   isExpanded: boolean
   onToggle: () => void
@@ -21,9 +22,10 @@ export function ArrowLabel(props: {
   const { arrow, numbers, isExpanded, onToggle } = props
   const scene = useScene()
   const { design, readings, accepts, selectedKey } = scene
-  if (arrow.kind !== 'calls') {
-    const isSynchronous = arrow.kind === 'standby' && arrow.from.startsWith('database/')
-    return t(isSynchronous ? 'overview.everyCommit' : 'overview.asyncCopy')
+  if (arrow.kind === 'replication') return t('overview.asyncCopy')
+  if (arrow.kind === 'standby') {
+    if (arrow.from.startsWith('database/')) return t('overview.everyCommit')
+    return <span title={t('board.cacheStandbyHelp')}>{t('overview.allKeys')}</span>
   }
   if (design.mode === 'code') {
     const toKey = (name: string) => {
@@ -35,7 +37,11 @@ export function ArrowLabel(props: {
     )
     return links && formatRate(sum(links.map(({ perSecond }) => perSecond)))
   }
-  const markedKeys = [selectedKey, ...design.problems.map(({ place }) => getTargetKey(place))]
+  const markedKeys = [
+    selectedKey,
+    ...(scene.numbered ?? []),
+    ...design.problems.map(({ place }) => getTargetKey(place)),
+  ]
   const isNamed = (leg: Leg) =>
     numbers.has(leg.key) ||
     leg.hops.length > 0 ||
@@ -44,7 +50,7 @@ export function ArrowLabel(props: {
     listSlots(leg).some((slot) => accepts?.(slot) || markedKeys.includes(getTargetKey(slot)))
   const others = arrow.legs.filter((leg) => !isNamed(leg))
   const merged = others.length > 1 && arrow.legs.length > 3 ? others : []
-  const rank = ({ key }: Leg) => numbers.get(key) ?? numbers.size + 1
+  const rank = ({ key }: Leg) => numbers.get(key)?.[0]?.position ?? Number.MAX_SAFE_INTEGER
   const reads = merged.filter(({ route }) => route.step.kind === 'read').length
   const kinds = reads === 0 ? 'writes' : reads === merged.length ? 'reads' : 'both'
   const summary = merged.length < arrow.legs.length ? 'overview.otherSteps' : 'overview.allSteps'
@@ -58,7 +64,7 @@ export function ArrowLabel(props: {
             key={leg.key}
             leg={leg}
             namesEnd={props.endsAtPool}
-            number={numbers.get(leg.key)}
+            numbers={numbers.get(leg.key)}
           />
         ))}
       {merged.length > 0 &&

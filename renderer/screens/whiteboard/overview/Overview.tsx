@@ -8,15 +8,18 @@ import { type Scene, SceneContext } from '../drawing/scene.ts'
 import { getTargetKey } from '../model/targets.ts'
 import { ArrowLabel } from './ArrowLabel.tsx'
 import { findArrowTarget, isHarmful } from './describe-legs.ts'
+import { findNearestPoint, type Rect } from './geometry.ts'
+import { Legend } from './Legend.tsx'
 import { getOverviewKey } from './list-legs.ts'
+import { type LegNumbers, numberLegs } from './number-legs.ts'
 import { OverviewMachine } from './OverviewMachine.tsx'
-import { buildOverviewGraph, numberLegs } from './overview-graph.ts'
+import { buildOverviewGraph } from './overview-graph.ts'
 import type { Path } from './route-arrows.ts'
 import { StepLabel } from './StepLabel.tsx'
 import { useLayout } from './use-layout.ts'
 import './overview.css'
 
-/** A drawing with more boxes than this has no room for indexes. */
+/** A drawing with more boxes than this shows only the unique indexes. */
 const maxDetailedBoxes = 5
 
 /** Draws the whole system, and numbers the route of the operation that the scene highlights. */
@@ -26,17 +29,21 @@ export function Overview(props: {
   /** Replaces the board's positions and notes while the user drags one of them. */
   draft?: BoardDrawing | null
 }) {
-  const { scene, calls, draft } = props
-  const { design, lit } = scene
+  const { calls, draft } = props
+  const { design, lit, mark } = props.scene
   const board = design.mode === 'board' ? design : null
   const graph = useMemo(() => buildOverviewGraph(design, calls), [design, calls])
+  const scene = {
+    ...props.scene,
+    mark: mark && { ...mark, leg: graph.sharedLegs.get(mark.leg) ?? mark.leg },
+  }
   const drawing = draft ?? board?.board.drawing ?? {}
   const { ref, layout } = useLayout(graph, drawing, Boolean(draft))
   const [expanded, setExpanded] = useState<string | null>(null)
   const [, measureAgain] = useReducer((count: number) => count + 1, 0)
   useEffect(() => void document.fonts.ready.then(measureAgain), [])
   const operation = board?.operations.find(({ name }) => lit.has(`operation/${name}`))
-  const numbers = operation ? numberLegs(board!, graph, operation.calls) : new Map<string, number>()
+  const numbers: LegNumbers = operation ? numberLegs(board!, graph, operation.calls) : new Map()
   const { x = 0, y = 0, width = 0, height = 0, scale = 1 } = layout?.view ?? {}
   const place = (key: string, isLabel = false) => {
     const rect = layout?.rects.get(key)
@@ -52,7 +59,11 @@ export function Overview(props: {
   const space = { type: 'board' } as const
   return (
     <SceneContext value={scene}>
-      <div className="board-frame overview" data-crowded={graph.boxes.size > maxDetailedBoxes}>
+      <div
+        className="board-frame overview"
+        data-crowded={graph.boxes.size > maxDetailedBoxes}
+        style={{ '--content-height': `${layout?.contentHeightPx ?? 0}px` } as CSSProperties}
+      >
         <div ref={ref} className="overview-frame scroll" tabIndex={scene.isEditable ? -1 : 0}>
           <div style={{ width: width * scale - 1, height: height * scale - 1 }}>
             <div
@@ -73,10 +84,22 @@ export function Overview(props: {
                         ? operation !== undefined
                         : arrow.legs.some(({ key }) => numbers.has(key))
                     }
+                    data-async={
+                      arrow.legs.some(({ key }) => numbers.has(key)) &&
+                      arrow.legs
+                        .flatMap(({ key }) => numbers.get(key) ?? [])
+                        .every(({ isAsync }) => isAsync)
+                    }
                     data-harm={arrow.legs.some((leg) => isHarmful(scene, leg))}
                     data-target={JSON.stringify(findArrowTarget(scene, arrow, numbers))}
                   >
                     <Line path={layout?.paths.get(arrow.key) ?? []} />
+                    {arrow.legs.some(({ key }) => key === scene.mark?.leg) && (
+                      <Cross
+                        path={layout?.paths.get(arrow.key) ?? []}
+                        label={layout?.rects.get(arrow.key)}
+                      />
+                    )}
                   </g>
                 ))}
               </svg>
@@ -92,7 +115,7 @@ export function Overview(props: {
                       {graph.localLegs
                         .filter(({ from }) => getOverviewKey(from) === getOverviewKey(member))
                         .map((leg) => (
-                          <StepLabel key={leg.key} leg={leg} number={numbers.get(leg.key)} />
+                          <StepLabel key={leg.key} leg={leg} numbers={numbers.get(leg.key)} />
                         ))}
                     </OverviewMachine>
                   ))}
@@ -130,7 +153,8 @@ export function Overview(props: {
             </div>
           </div>
         </div>
-        {board && <UnplacedTables design={board} />}
+        {(operation || isMovable) && <Legend numbers={numbers} />}
+        {isMovable && <UnplacedTables design={board} />}
         {scene.accepts?.(space) && (
           <Handle className="board-space" target={space}>
             {t('board.emptySpace')}
@@ -138,6 +162,17 @@ export function Overview(props: {
         )}
       </div>
     </SceneContext>
+  )
+}
+
+function Cross({ path, label }: { path: Path; label: Rect | undefined }) {
+  const center = label && findNearestPoint(path, label)
+  if (!center) return null
+  return (
+    <g className="overview-cross" transform={`translate(${center.x} ${center.y})`}>
+      <circle r={8} />
+      <path d="M-3-3l6 6m0-6l-6 6" />
+    </g>
   )
 }
 

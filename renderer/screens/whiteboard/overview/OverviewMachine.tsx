@@ -31,8 +31,21 @@ export function OverviewMachine({ box, children }: { box: OverviewBox; children:
     case 'local':
     case 'unplaced': {
       const table = { type: 'table', table: name.split(', ')[0]! } as const
-      const detail = t('board.reference', { kind })
-      return <PlainBox target={kind === 'unplaced' ? table : shape} title={name} detail={detail} />
+      const usesCallerCpu =
+        kind === 'external' &&
+        Object.keys(design.spec.callCpuMs ?? {}).some((method) => method.startsWith(`${name}.`))
+      const detail = usesCallerCpu ? t('overview.callerCpu') : t('board.reference', { kind })
+      const tables = kind === 'unplaced' && design.mode === 'board' ? design.kit.tables : []
+      const labels = name
+        .split(', ')
+        .map((id) => tables.find((item) => item.name === id)?.label ?? id)
+      return (
+        <PlainBox
+          target={kind === 'unplaced' ? table : shape}
+          title={labels.join(', ')}
+          detail={detail}
+        />
+      )
     }
     case 'standby': {
       const machines = listMachines(design, { kind: box.of, name })
@@ -104,7 +117,7 @@ function Machine(props: { box: Box; isCdn?: boolean; children?: ReactNode }) {
   const alert = [
     down > 0 && t('overview.down', { down, count }),
     isFull && readings!.exhausted!.resource.endsWith('memory') && t('overview.memoryFull'),
-    backlog > normalBacklog && t('challenge.waiting', { count: backlog }),
+    backlog > normalBacklog && t('overview.waiting', { count: backlog, kind }),
   ].filter(Boolean)
   const hasLoad = readings !== null || scene.isEditable
   const isStore = !isCdn && (kind === 'database' || kind === 'replicas' || kind === 'objectStore')

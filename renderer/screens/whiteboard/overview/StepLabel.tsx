@@ -6,31 +6,24 @@ import { Handle } from '../drawing/Handle.tsx'
 import { useScene } from '../drawing/scene.ts'
 import { formatHopTitle, formatRate, summarizeHop } from '../model/describe-parts.ts'
 import { describeHopHits } from '../model/describe-readings.ts'
-import { isSameData } from '../model/design.ts'
-import { readRoute } from '../model/readings.ts'
-import { describeLeg, isHarmful, listSlots } from './describe-legs.ts'
+import { describeLeg, isHarmful, listSlots, readLeg } from './describe-legs.ts'
+import { StepNumber } from './Legend.tsx'
 import type { Leg } from './list-legs.ts'
+import type { LegNumber } from './number-legs.ts'
 
 /** Draws one step of an arrow, with its parts. */
-export function StepLabel(props: { leg: Leg; number: number | undefined; namesEnd?: boolean }) {
-  const { leg, number, namesEnd } = props
+export function StepLabel(props: {
+  leg: Leg
+  numbers: readonly LegNumber[] | undefined
+  namesEnd?: boolean
+}) {
+  const { leg, numbers = [], namesEnd } = props
   const scene = useScene()
   const { route, hops, firstIndex, from, to } = leg
   const [first, ...slots] = listSlots(leg)
-  const isLit = number !== undefined
+  const isLit = numbers.length > 0
   const isCause = isHarmful(scene, leg)
-  // A run counts the calls of a step, which differ from the files that users transfer.
-  // Within a box, a rate would change the size of the box.
-  const isMeasured = from.kind !== 'users' && from.kind !== 'cdn' && !isSameData(from, to)
-  // After the last hop, the count includes the other branches of a fork.
-  const isCombined =
-    hops.length === 0 &&
-    (route.id !== route.step.name || route.stops.some((stop) => stop.type === 'hop' && stop.branch))
-  const rate =
-    (isLit || isCause) &&
-    isMeasured &&
-    !isCombined &&
-    readRoute(scene.readings, route.id, firstIndex)
+  const rate = (isLit || isCause) && readLeg(scene, leg)
   const nameSlot = (count: number) =>
     t('board.arrow', {
       step: route.id,
@@ -42,9 +35,11 @@ export function StepLabel(props: { leg: Leg; number: number | undefined; namesEn
     <div className="overview-step" data-lit={isLit} data-harm={isCause}>
       <Handle className="overview-slot" target={first!} isLit={isLit} title={route.step.summary}>
         <span className="hidden-text">{nameSlot(0)}</span>
-        {isCause && <Icon name="cross" size={12} />}
-        {isLit && <i>{number}</i>} {describeLeg(leg)}{' '}
-        {namesEnd && t('overview.inService', { name: to.name })}{' '}
+        {isCause && !scene.mark && <Icon name="cross" size={12} />}
+        {numbers.map((number) => (
+          <StepNumber key={number.position} {...number} />
+        ))}{' '}
+        {describeLeg(leg)} {namesEnd && t('overview.inService', { name: to.name })}{' '}
         {rate ? <small>{formatRate(rate)}</small> : null}
       </Handle>
       {hops.map((stop, count) => (
@@ -58,6 +53,7 @@ export function StepLabel(props: { leg: Leg; number: number | undefined; namesEn
           )}
         </Fragment>
       ))}
+      {isCause && scene.mark && <strong>{scene.mark.text}</strong>}
     </div>
   )
 }
@@ -73,6 +69,7 @@ function Part(props: { route: string; stop: HopStop; isLit: boolean }) {
       {formatHopTitle(hop)}{' '}
       <span className="hidden-text">{t('board.onStep', { step: route })}</span>
       {['cache', 'batch', 'timer'].includes(hop.part) && summarizeHop(hop)}
+      {hop.part === 'outbox' && stop.isInTransaction && t('overview.sameCommit')}
       {hits && ` · ${hits}`}
     </Handle>
   )

@@ -10,7 +10,8 @@ import type { OverviewGraph } from './overview-graph.ts'
 
 /** The room in a window of 1280 × 720. A larger window has the same arrangement. */
 const page: Size = { width: 930, height: 425 }
-const rowGapPx = 62
+/** The label of a vertical arrow has room for three lines, or for four in a wide gap. */
+const [rowGapPx, wideRowGapPx] = [62, 84]
 const minGapPx = 36
 /** The width that the label of a horizontal arrow needs. */
 const gapsPx = { entry: minGapPx, idle: 60, calls: 160, standby: 64, replication: 90 }
@@ -50,9 +51,16 @@ function listTracks(
   }
   for (const { from, to, kind } of axis === 'x' ? arrows : []) {
     const [a, b] = [cells.get(from), cells.get(to)]
-    if (!a || !b || Math.abs(a.x - b.x) !== 1) continue
+    if (!a || !b || a.x === b.x) continue
+    if (tracks.some(({ index }) => (index - a.x) * (index - b.x) < 0)) continue
+    const isAdjacent = a.y === b.y && Math.abs(a.x - b.x) === 1
     const track = find(Math.max(a.x, b.x))!
-    track.gapPx = Math.max(track.gapPx, gapsPx[kind] / (a.y === b.y ? 1 : 2))
+    track.gapPx = Math.max(track.gapPx, gapsPx[kind] / (isAdjacent ? 1 : 2))
+  }
+  for (const { from, to, legs } of axis === 'y' ? arrows : []) {
+    const [a, b] = [cells.get(from), cells.get(to)]
+    if (legs.length > 3 && a && b && a.x === b.x && Math.abs(a.y - b.y) === 1)
+      find(Math.max(a.y, b.y))!.gapPx = wideRowGapPx
   }
   tracks.sort((a, b) => a.index - b.index)[0]!.gapPx = 0
   return { tracks, totalPx: sum(tracks.map(({ sizePx, gapPx }) => sizePx + gapPx)) }
@@ -71,7 +79,7 @@ function addBox(graph: OverviewGraph, before: Arrangement, key: string, cell: Po
   for (const arrow of graph.arrows) {
     if (arrow.from !== key && arrow.to !== key) continue
     const [a, b] = [cells.get(arrow.from), cells.get(arrow.to)]
-    if (!a || !b) continue
+    if (!a || !b || a === b) continue
     const isStraight = a.x === b.x || a.y === b.y
     const middle = (a.x + b.x) / 2
     const corners = isStraight

@@ -1,18 +1,40 @@
 /** Words the steps on an arrow of the overview, and finds the places at which they accept parts. */
+
+import { listHopStops } from '../../../../app/design/whiteboard/check-route.ts'
 import { capitalize, separateWords } from '../../../../app/design/whiteboard/code-snippets.ts'
+import type { KitItem } from '../../../../app/design/whiteboard/kit-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import type { Scene } from '../drawing/scene.ts'
+import { summarizeHop } from '../model/describe-parts.ts'
 import { findBox } from '../model/design-graph.ts'
+import { readRoute } from '../model/readings.ts'
 import { getTargetKey, type Target } from '../model/targets.ts'
-import { getOverviewKey, type Leg } from './list-legs.ts'
+import { getOverviewKey, type Leg, listLegs } from './list-legs.ts'
+import type { LegNumbers } from './number-legs.ts'
 import type { OverviewArrow } from './overview-graph.ts'
 
-/** Turns `findLink` into "Find link", and the branch `findLink:hot` into "Find link (hot)". */
-export const formatStepName = (id: string): string =>
-  capitalize(separateWords(id, ' ').trim()).replace(/:(.*)/, ' ($1)')
+/** Without a label, this turns `findLink` into "Find link". */
+export const formatItemName = ({ name, label }: KitItem): string =>
+  label ?? capitalize(separateWords(name, ' ').trim())
 
-export function describeLeg({ route, role, call }: Leg): string {
-  const name = t('overview.step', { step: formatStepName(route.id), role: role ?? 'none' })
+/** Returns the inputs that take a leg after a fork, such as "long" or "not long". */
+function describeBranch({ route, firstIndex, hops, to }: Leg): string {
+  // Both branches end in the same call.
+  if (to.kind === 'external' && hops.length === 0) return ''
+  const passed = listHopStops(route).slice(0, firstIndex + hops.length)
+  const excluded = passed.filter(({ branch }) => branch).map(({ hop }) => summarizeHop(hop))
+  return route.id.split(':')[1] ?? excluded.join(', ')
+}
+
+export function describeLeg(leg: Leg): string {
+  const { route, role = 'none', call } = leg
+  const branch = describeBranch(leg)
+  const step = formatItemName(route.step) + (branch && ` (${branch})`)
+  if (role === 'fallback') {
+    const { hop } = listHopStops(route).find((stop) => stop.hop.part === 'replica')!
+    return t('overview.fallback', { onMiss: hop.onMiss ?? '', lag: String(hop.maxLagMs) })
+  }
+  const name = t('overview.step', { step, role })
   if (isUnstarted(route)) return `${name} (${t('board.neverRuns')})`
   const isNotable = call?.shards && (call.shards !== 'one' || call.to === call.service)
   return isNotable ? `${name} ${t('board.toShards', { shards: call.shards })}` : name
@@ -20,6 +42,23 @@ export function describeLeg({ route, role, call }: Leg): string {
 
 const isUnstarted = ({ step, stops }: Leg['route']): boolean =>
   step.kind === 'job' && stops.every((stop) => stop.type === 'call' || stop.hop.part !== 'timer')
+
+/** Returns the calls per second, unless the run has not counted them for this leg alone. */
+export function readLeg({ design, readings }: Scene, leg: Leg): number | undefined {
+  const { route, hops, firstIndex, from, to, role } = leg
+  // A run counts the calls of a step, which differ from the files that users transfer.
+  if (from.kind === 'users' || from.kind === 'cdn' || role === 'fallback') return undefined
+  // Within a box, a rate would change the size of the box.
+  if (design.mode === 'code' || getOverviewKey(from) === getOverviewKey(to)) return undefined
+  const index = (hops.findLast(({ branch }) => branch)?.index ?? firstIndex - 1) + 1
+  // The count includes every calling service and, after the last hop, every branch of a fork.
+  const isLast = index === listHopStops(route).length
+  const counted = design.routes.filter(({ id, step }) =>
+    isLast ? step === route.step : id === route.id,
+  )
+  const isOwn = counted.every((other) => listLegs(design, other).some(({ key }) => key === leg.key))
+  return isOwn ? readRoute(readings, route.id, index) : undefined
+}
 
 /** Returns the slot before each hop of a leg and, unless the next leg has it, the last one. */
 export function listSlots({
@@ -31,7 +70,7 @@ export function listSlots({
   endsAtHop,
 }: Leg): Target[] {
   return Array.from({ length: hops.length + (endsAtHop ? 0 : 1) }, (_, count) => {
-    const precedesCall = count === hops.length && call && call.to !== call.service
+    const precedesCall = count === hops.length && call
     const side = followsCall && count === 0 ? 'owner' : precedesCall ? 'caller' : undefined
     return { type: 'slot', route: route.id, index: firstIndex + count, side }
   })
@@ -41,14 +80,15 @@ export function listSlots({
 export function findArrowTarget(
   { accepts }: Scene,
   { key, legs }: OverviewArrow,
-  numbers: ReadonlyMap<string, number>,
+  numbers: LegNumbers,
 ): Target {
   const slots = [...legs.filter((leg) => numbers.has(leg.key)), ...legs].flatMap(listSlots)
   return (accepts && slots.find(accepts)) ?? slots[0] ?? { type: 'shape', key }
 }
 
 /** Returns whether a leg caused the failure, or most of the load of an exhausted machine. */
-export function isHarmful({ design, readings, faulty = [] }: Scene, leg: Leg): boolean {
+export function isHarmful({ design, readings, faulty = [], mark }: Scene, leg: Leg): boolean {
+  if (mark) return mark.leg === leg.key
   const { route, hops, firstIndex } = leg
   const targets: Target[] = [
     { type: 'slot', route: route.id, index: firstIndex },

@@ -22,6 +22,16 @@ const spanPoints = (a: Point, b: Point): Rect => ({
 export const listSegments = (path: readonly Point[]): Rect[] =>
   path.slice(1).map((point, index) => spanPoints(path[index]!, point))
 
+/** Returns the point of a path that is nearest to another point, apart from its corners. */
+export function findNearestPoint(path: readonly Point[], to: Point): Point | undefined {
+  const clamp = (value: number, center: number, length: number) =>
+    Math.min(center + length / 4, Math.max(center - length / 4, value))
+  const getDistance = ({ x, y }: Point) => Math.hypot(x - to.x, y - to.y)
+  return listSegments(path)
+    .map(({ x, y, width, height }) => ({ x: clamp(to.x, x, width), y: clamp(to.y, y, height) }))
+    .sort((a, b) => getDistance(a) - getDistance(b))[0]
+}
+
 export function getBounds(rects: readonly Rect[], margin = 0): Rect {
   const getCorner = (pick: typeof Math.min, sign: number): Point => ({
     x: pick(...rects.map(({ x, width }) => x + sign * (width / 2 + margin))),

@@ -30,19 +30,31 @@ export interface Leg {
   readonly key: string
   readonly route: ResolvedRoute
   readonly from: OverviewBox
-  /** A step that stays within its service has the same box at both ends. */
+  /** A step within one service, or between its shards, has the same box at both ends. */
   readonly to: OverviewBox
   readonly hops: readonly HopStop[]
   /** The number of the route's hops in its earlier legs. */
   readonly firstIndex: number
-  readonly role?: 'miss' | 'delivery' | 'push' | 'upload' | 'download' | undefined
+  readonly role?:
+    | 'miss'
+    | 'fallback'
+    | 'delivery'
+    | 'relay'
+    | 'push'
+    | 'upload'
+    | 'download'
+    | undefined
   readonly call?: CallStop
   readonly followsCall?: boolean
-  /** Whether the leg ends at the cache or the broker of its last hop. */
+  /** Whether the leg ends at the cache, the broker, or the outbox of its last hop. */
   readonly endsAtHop?: boolean
 }
 
-export function listLegs({ kit, board, spec }: BoardDesign, route: ResolvedRoute): Leg[] {
+/** Returns whether the caller continues without waiting for the rest of the route. */
+export const detaches = ({ hop }: HopStop): boolean =>
+  ['queue', 'log', 'outbox', 'background', 'pubsub'].includes(hop.part)
+
+export function listLegs({ kit, board }: BoardDesign, route: ResolvedRoute): Leg[] {
   const { step } = route
   const legs: Leg[] = []
   let open: Omit<Leg, 'key' | 'route' | 'to'> = {
@@ -63,28 +75,27 @@ export function listLegs({ kit, board, spec }: BoardDesign, route: ResolvedRoute
       close(stop.machine!.kind === 'log' ? broker : stop.machine!, { endsAtHop: true })
       if (stop.hop.part === 'cache') open = { ...open, from: next, role: 'miss' }
       else close(next, { role: 'delivery' })
-    } else if (stop.to !== stop.service) {
+    } else if (stop.type === 'hop' && stop.hop.part === 'outbox' && stop.machine) {
+      close(stop.machine, { endsAtHop: true })
+      open = { ...open, from: next, role: 'relay' }
+    } else if (stop.to !== stop.service || stop.type === 'call') {
       close(next)
       open = { ...open, followsCall: stop.type === 'call' }
     }
   }
   const service = toService(route.service)
   const end = findDestination(board, route)
-  // An external service that uses its caller's CPU stands for a library.
-  const isLibrary = Object.keys(spec.callCpuMs ?? {}).some((method) =>
-    method.startsWith(`${step.external}.`),
-  )
   if (step.isPush) close(users, { role: 'push' })
   else if (step.kind === 'download') {
     const usesCdn = open.hops.length > 0
     close(usesCdn ? cdn : end, { from: users, role: 'download' })
     if (usesCdn) close(end, { role: 'miss' })
-  } else if (end.kind === 'local' || (end.kind === 'external' && isLibrary)) {
+  } else if (end.kind === 'local') {
     if (legs.at(-1)?.role !== 'delivery' || open.hops.length > 0) close(service)
   } else {
-    if (step.external && end.kind !== 'external' && !isLibrary)
-      close({ kind: 'external', name: step.external })
+    if (step.external && end.kind !== 'external') close({ kind: 'external', name: step.external })
     close(end, { from: service })
+    if (end.kind === 'replicas') close(route.store!, { from: service, role: 'fallback' })
     if (selectDeclaration(kit, board, step.name)?.code.includes("getSignedUrl('PUT'"))
       close(end, { from: users, role: 'upload' })
   }

@@ -1,7 +1,6 @@
 /** Turns a design into one box for each machine, and one arrow for each pair of boxes. */
 import type { CallRate } from '../../../../app/design/challenge/count-calls.ts'
-import type { ResolvedRoute } from '../../../../app/design/whiteboard/route-types.ts'
-import type { BoardDesign, Design } from '../model/design.ts'
+import type { Design } from '../model/design.ts'
 import { findBox, listMachines, listSystemParts, toService } from '../model/design-graph.ts'
 import {
   balancer,
@@ -79,7 +78,13 @@ export function buildOverviewGraph(design: Design, calls: readonly CallRate[] = 
 }
 
 function mergePools(boxes: Map<string, OverviewBox>, all: readonly OverviewArrow[]): OverviewGraph {
-  let arrows = all.filter(({ from, to }) => from !== to)
+  // A call between the shards of a service is drawn as a loop.
+  const localLegs = all.flatMap(({ from, to, legs }) =>
+    legs.filter(({ call }) => from === to && !call),
+  )
+  let arrows = all
+    .map((arrow) => ({ ...arrow, legs: arrow.legs.filter((leg) => !localLegs.includes(leg)) }))
+    .filter(({ from, to, legs }) => from !== to || legs.length > 0)
   const pools = new Map<string, OverviewBox[]>()
   const sharedLegs = new Map<string, string>()
   const listArrows = (key: string) => arrows.filter(({ from, to }) => from === key || to === key)
@@ -101,7 +106,9 @@ function mergePools(boxes: Map<string, OverviewBox>, all: readonly OverviewArrow
       )!
       for (const leg of arrow.legs) {
         const same = legs.find(
-          ({ route, firstIndex }) => route.id === leg.route.id && firstIndex === leg.firstIndex,
+          ({ route, firstIndex }) =>
+            (route.id === leg.route.id && firstIndex === leg.firstIndex) ||
+            (route.step === leg.route.step && leg.to.kind === 'external' && leg.hops.length === 0),
         )
         if (same) sharedLegs.set(leg.key, same.key)
         else legs.push(leg)
@@ -111,21 +118,5 @@ function mergePools(boxes: Map<string, OverviewBox>, all: readonly OverviewArrow
     boxes.delete(key)
     arrows = arrows.filter((arrow) => !own.includes(arrow))
   }
-  const localLegs = all.flatMap(({ from, to, legs }) => (from === to ? legs : []))
   return { boxes, arrows, localLegs, pools, sharedLegs }
-}
-
-/** Numbers the legs of some routes from 1, in the order of the code. */
-export function numberLegs(
-  design: BoardDesign,
-  { sharedLegs }: OverviewGraph,
-  routes: readonly ResolvedRoute[],
-): Map<string, number> {
-  const list = (route: ResolvedRoute): Leg[] => [
-    ...listLegs(design, route),
-    ...route.calls.flatMap(list),
-    ...route.stops.flatMap((stop) => (stop.type === 'hop' && stop.branch ? list(stop.branch) : [])),
-  ]
-  const keys = new Set(routes.flatMap(list).map(({ key }) => sharedLegs.get(key) ?? key))
-  return new Map([...keys].map((key, index) => [key, index + 1]))
 }

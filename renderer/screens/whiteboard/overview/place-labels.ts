@@ -30,6 +30,7 @@ function listPlaces(path: Path, size: Size): { rect: Rect; cost: number }[] {
 /** Each label has several sizes, because its text can wrap at different widths. */
 export function placeLabels(
   paths: ReadonlyMap<string, Path>,
+  loops: readonly string[],
   sizes: ReadonlyMap<string, readonly Size[]>,
   boxes: readonly Rect[],
   bounds: Rect,
@@ -37,9 +38,11 @@ export function placeLabels(
   const lines = [...paths].flatMap(([key, path]) => listSegments(path).map((at) => ({ key, at })))
   const labels = [...paths].flatMap(([key, path]) => {
     if (!sizes.has(key)) return []
+    // A label beside the short sides of a loop would seem to belong to a neighboring arrow.
+    const labeled = loops.includes(key) ? path.slice(1, -1) : path
     const places = sizes
       .get(key)!
-      .flatMap((size) => listPlaces(path, size))
+      .flatMap((size) => listPlaces(labeled, size))
       .map(({ rect, cost }) => {
         const outside = rect.width * rect.height - getSharedArea(rect, bounds)
         const covered = sum(boxes.map((box) => getSharedArea(rect, box)))

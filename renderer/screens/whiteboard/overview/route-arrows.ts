@@ -9,6 +9,7 @@ export type Path = readonly Point[]
 /** Each cost is the length of a detour that is equally bad. */
 const costsPx = { bend: 70, crossing: 160, sharedLine: 900, box: 4000, shortEnd: 300 }
 const clearancePx = 20
+const loopPx = 30
 const portOffsetsPx = [0, -18, 18]
 
 /** Returns the point at which a line from inside a box to an outer point leaves the box. */
@@ -32,6 +33,14 @@ function listPaths(a: Rect, b: Rect, boxes: readonly Rect[]): { path: Path; cost
       path: [findExit(a, corners[0]!), ...corners, findExit(b, corners.at(-1)!)],
       costPx: costPx + corners.length * costsPx.bend,
     })
+  if (a === b) {
+    for (const x of [-1, 1].map((side) => a.x + side * (a.width / 2 + loopPx)))
+      add(
+        [-loopPx, loopPx].map((offset) => ({ x, y: a.y + offset })),
+        0,
+      )
+    return paths
+  }
   const channels = new Set([
     (findExit(a, b).x + findExit(b, a).x) / 2,
     ...boxes.flatMap(({ x, width }) => [x - width / 2 - clearancePx, x + width / 2 + clearancePx]),
@@ -56,10 +65,13 @@ function listPaths(a: Rect, b: Rect, boxes: readonly Rect[]): { path: Path; cost
 }
 
 function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect[]): Path {
-  const vertical = listPaths(transpose(a), transpose(b), boxes.map(transpose)).map((item) => ({
-    ...item,
-    path: item.path.map(({ x, y }) => ({ x: y, y: x })),
-  }))
+  const start = transpose(a)
+  const vertical = listPaths(start, a === b ? start : transpose(b), boxes.map(transpose)).map(
+    (item) => ({
+      ...item,
+      path: item.path.map(({ x, y }) => ({ x: y, y: x })),
+    }),
+  )
   let best = { path: [] as Path, costPx: Number.POSITIVE_INFINITY }
   for (let { path, costPx } of [...listPaths(a, b, boxes), ...vertical]) {
     if (costPx >= best.costPx) continue
@@ -72,7 +84,10 @@ function findPath(a: Rect, b: Rect, boxes: readonly Rect[], lines: readonly Rect
         if (overlaps(segment, box, box === a || box === b ? -1 : 10)) costPx += costsPx.box
       for (const line of lines) {
         const isParallel = (line.width === 0) === (segment.width === 0)
-        if (overlaps(segment, line, 9)) costPx += isParallel ? costsPx.sharedLine : costsPx.crossing
+        if (!overlaps(segment, line, 9)) continue
+        // A crossing near the end of a horizontal line leaves room for that line's label.
+        const toEndPx = Math.max(0, line.width / 2 - Math.abs(segment.x - line.x))
+        costPx += isParallel ? costsPx.sharedLine : costsPx.crossing + toEndPx / 4
       }
     }
     if (costPx < best.costPx) best = { path, costPx }
@@ -89,6 +104,7 @@ export function routeArrows(
   // gets the left or upper side, where its label usually has more room.
   const rank = (arrow: OverviewArrow) => {
     const [a, b] = getEnds(arrow)
+    if (a === b) return Number.MAX_SAFE_INTEGER
     return (Math.abs(a.x - b.x) + 1) * (Math.abs(a.y - b.y) + 1) + arrow.legs.length
   }
   const paths = new Map<string, Path>()

@@ -18,12 +18,13 @@ import { type Path, routeArrows } from './route-arrows.ts'
 
 /** A drawing that does not fit at the smallest scale scrolls. */
 const [minScale, maxScale] = [0.7, 1.15]
-const labelWidthsPx = [300, 210, 152, 104]
+const labelWidthsPx = [360, 280, 210, 152, 104, 78]
 
 export interface Layout {
   /** The boxes, notes, and labels, by their `data-item`. */
   readonly rects: ReadonlyMap<string, Rect>
   readonly paths: ReadonlyMap<string, Path>
+  readonly contentHeightPx: number
   /** The part of the drawing's plane that is displayed. */
   readonly view: Rect & { readonly scale: number }
 }
@@ -88,9 +89,15 @@ export function useLayout(graph: OverviewGraph, drawing: BoardDrawing, isDraggin
       frame === last.current.frame &&
       (isDragging || getSharedArea(bounds, layout.view) >= bounds.width * bounds.height)
     const view = keepsView ? layout.view : fitView(getBounds(content, 14), frameSize)
-    const labels = placeLabels(paths, labelSizes, [...rects.values()], view)
+    const loops = graph.arrows.filter(({ from, to }) => from === to).map(({ key }) => key)
+    const labels = placeLabels(paths, loops, labelSizes, [...rects.values()], view)
     last.current = { shape, input, frame, arranged }
-    setLayout({ rects: new Map([...rects, ...labels]), paths, view })
+    setLayout({
+      rects: new Map([...rects, ...labels]),
+      paths,
+      contentHeightPx: bounds.height,
+      view,
+    })
   })
   return { ref, layout }
 }

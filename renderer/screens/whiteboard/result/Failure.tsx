@@ -74,6 +74,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
           readings={measurements ?? null}
           calls={measurements?.links}
           isEditable={isCurrent}
+          failure={isOverload(result) ? undefined : failure}
           causes={failure?.isConclusive ? failure.places : undefined}
         />
       )}
