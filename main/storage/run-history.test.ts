@@ -45,7 +45,9 @@ test('persists runs and replaces an earlier entry for the same run', async () =>
   const [only, ...none] = later.list('saga')
   expect([only!.title, only!.edited, none]).toEqual(['second', false, []])
   expect(parseReplay(later.getReplayText(only!.at))).toEqual(run(2, { lab: 'saga', batches: [] }))
-  expect(() => later.getReplayText('2020-01-01T00:00:00.000Z')).toThrow('no longer in the history')
+  expect(() => later.getReplayText('2020-01-01T00:00:00.000Z')).toThrow(
+    'no longer among the recent runs',
+  )
 })
 
 test('evicts the oldest runs at the limits and preserves unrecognized lines', async () => {

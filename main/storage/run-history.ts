@@ -21,7 +21,7 @@ export class RunHistoryStore {
   readonly #lines: JsonLinesFile<RunHistoryEntry>
 
   constructor(folder: string, writer = new AtomicWriter(), notify?: NotifyUser) {
-    const entry = { label: 'The run history', isValid: isRunHistoryEntry }
+    const entry = { label: 'The list of recent runs', isValid: isRunHistoryEntry }
     this.#lines = new JsonLinesFile(path.join(folder, 'history.jsonl'), entry, writer, notify)
   }
 
@@ -60,7 +60,7 @@ export class RunHistoryStore {
   getReplayText(at: string): string {
     const entry = this.#lines.all().find((existing) => existing.at === at)
     if (entry === undefined)
-      throw createOrreryError('not-found', 'This run is no longer in the history.')
+      throw createOrreryError('not-found', 'This run is no longer among the recent runs.')
     return JSON.stringify(entry.run)
   }
 

@@ -51,7 +51,7 @@ test('has no serious axe violations and no tiny text', async ({ orrery }) => {
   await expectAccessible('the comparison')
   for (const [key, tool] of [
     ['k', 'Experiment'],
-    ['b', 'History'],
+    ['b', 'Runs'],
   ] as const) {
     await panes.clearFocus()
     await page.keyboard.press(key)

@@ -72,7 +72,7 @@ test('creates a card from a failed run and replays the failure as its answer', a
 }) => {
   orrery.preferExplore()
   const page = await orrery.open('#transactional-outbox?variant=naive&scenario=crash-between')
-  await page.getByRole('button', { name: /^Run/ }).click()
+  await page.getByRole('button', { name: /^Run\b/ }).click()
   await page.getByRole('button', { name: 'create card' }).first().click()
   const form = page.getByRole('dialog', { name: 'Create a card from this failure' })
   await form.getByLabel('Question').fill('Which order is never shipped?')

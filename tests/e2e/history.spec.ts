@@ -31,7 +31,7 @@ test('keeps a run across a restart and replays it identically', async ({ orrery 
   await expect(page.getByRole('button', { name: 'Variant: replay' })).toBeVisible()
 
   await page.keyboard.press('b')
-  const history = page.getByRole('region', { name: 'History' })
+  const history = page.getByRole('region', { name: 'Runs', exact: true })
   await expect(history.locator('.kept-name')).toHaveCount(1)
   await expect(history.locator('.run-variant')).toHaveText([/^(?!Your code).+edited code/])
   await expect(history.locator('.kept-name')).toHaveText(/^seed \d/)

@@ -38,7 +38,7 @@ test('restores the state of a lab when the user returns to it', async ({ orrery 
     await page.keyboard.press('k')
     await expect(seed).toHaveValue('1')
     // The history contains only the lesson's first run.
-    await expect(bar.getByRole('button', { name: /^History/ })).toHaveText('History 1')
+    await expect(bar.getByRole('button', { name: /^Runs \d/ })).toHaveText('Runs 1')
     await page.keyboard.press('ControlOrMeta+b')
     await panes.getLabLink('load-balancer').press('Enter')
     await panes.waitForRunEnd()

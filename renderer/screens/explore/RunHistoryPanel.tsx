@@ -21,8 +21,8 @@ export function RunHistoryPanel() {
     target?.focus()
   }, [])
   return (
-    <section className="tool col" aria-label={t('stage.history')}>
-      <ToolPanelHeader title={t('stage.history')} description={t('stage.historySubtitle')} />
+    <section className="tool col" aria-label={t('stage.runs')}>
+      <ToolPanelHeader title={t('stage.runs')} description={t('stage.runsSubtitle')} />
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls by keyboard */}
       <div ref={list} className="rest scroll" tabIndex={0}>
         {isCovered ? (

@@ -49,13 +49,13 @@ export function SimulationToolbar() {
           inToolbar
           weight="quiet"
           icon="clock"
-          tooltip={t('stage.showHistory')}
+          tooltip={t('stage.showRuns')}
           keys={formatShortcut('runs')}
-          aria-label={[t('stage.history'), runCount || ''].join(' ').trim()}
+          aria-label={[t('stage.runs'), runCount || ''].join(' ').trim()}
           aria-pressed={tool === 'history'}
           onClick={() => toggleToolPanel('history')}
         >
-          <span className="long">{t('stage.history')}</span>{' '}
+          <span className="long">{t('stage.runs')}</span>{' '}
           {runCount > 0 && <b className="num">{runCount}</b>}
         </Button>
       )}
