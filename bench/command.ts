@@ -35,7 +35,7 @@ export function alternate(samplers: readonly (() => Sample)[], rounds: number): 
   return builds.map(({ samples }) => samples)
 }
 
-/** Returns the exit code, which is 0 even if a goal is missed. */
+/** Returns the exit code, which does not depend on the measured values. */
 export async function runBenchmarks(root: string, args: readonly string[]): Promise<number> {
   let options: ReturnType<typeof parseOptions>
   let commit: string | null
@@ -61,10 +61,10 @@ export async function runBenchmarks(root: string, args: readonly string[]): Prom
       const [samples = [], others = []] = alternate(samplers, rounds)
       const wasBusy = wasBusyBefore || (await isMachineBusy())
       const against = commit === null ? null : { commit: commit.slice(0, 8), samples: others }
-      const result: SuiteResult = { environment, wasBusy, samples, against }
+      const result: SuiteResult = { environment, wasBusy, samples }
       const seconds = Math.round((Date.now() - startedMs) / 1_000)
       console.log(`\n${name} (${seconds} s${wasBusy ? ', on a busy machine' : ''})`)
-      for (const row of rows) console.log(formatTerminalRow(row, result))
+      for (const row of rows) console.log(formatTerminalRow(row, samples, against))
       if (writes) storeResult(root, name, result)
     } catch (error) {
       console.error(`\nThe suite '${name}' failed. ${(error as Error).message}`)

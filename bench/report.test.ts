@@ -10,34 +10,29 @@ import {
   type SuiteResult,
   updatePage,
 } from './report.ts'
-import { goalCommit } from './suites.ts'
 
 const root = path.dirname(import.meta.dirname)
 const page = readFileSync(path.join(root, benchmarksPage), 'utf8').replaceAll('\r\n', '\n')
 
-function createResult(own: number[], others: number[], wasBusy = false): SuiteResult {
-  const toSamples = (values: number[]) => values.map((sweep) => ({ sweep }))
-  const against = { commit: goalCommit, samples: toSamples(others) }
-  return { environment: 'two cores', wasBusy, samples: toSamples(own), against }
+const toSamples = (values: number[]) => values.map((sweep) => ({ sweep }))
+
+function createResult(values: number[], wasBusy = false): SuiteResult {
+  return { environment: 'two cores', wasBusy, samples: toSamples(values) }
 }
 
 test('the page shows the stored results', () => {
   expect(page, 'Run npm run bench -- --write SUITE').toBe(updatePage(page, readResults(root)))
 })
 
-test.each([
-  [[40, 100], [100, 200], '0.45 (0.40 to 0.50); goal: 0.5, met'],
-  [[40, 120], [100, 200], '0.50 (0.40 to 0.60); goal: 0.5, inconclusive'],
-  [[80, 120], [100, 200], '0.70 (0.60 to 0.80); goal: 0.5, missed'],
-  [[40], [100], '0.40; goal: 0.5, inconclusive'],
-])('divides %j by %j round by round', (own, others, expected) => {
-  const row = { id: 'sweep', title: 'Sweep', goal: 0.5 }
-  expect(formatTerminalRow(row, createResult(own, others))).toContain(expected)
+test('divides by the other build round by round', () => {
+  const other = { commit: 'main', samples: toSamples([100, 200]) }
+  const text = formatTerminalRow({ id: 'sweep', title: 'Sweep' }, toSamples([40, 100]), other)
+  expect(text).toContain('70 ms (40 to 100); ratio to main: 0.45 (0.40 to 0.50)')
 })
 
 test('the page omits an elapsed time from a busy machine', () => {
-  expect(updatePage(page, { sweeps: createResult([1_234], [1]) })).toContain('| 1,234 ms |')
-  expect(updatePage(page, { sweeps: createResult([1_234], [1], true) })).not.toContain('1,234')
+  expect(updatePage(page, { sweeps: createResult([1_234]) })).toContain('| 1,234 ms |')
+  expect(updatePage(page, { sweeps: createResult([1_234], true) })).not.toContain('1,234')
 })
 
 test('the builds take turns at going first', () => {

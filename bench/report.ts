@@ -2,14 +2,17 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { median } from './statistics.ts'
-import { goalCommit, type Row, type Sample, suites } from './suites.ts'
+import { type Row, type Sample, suites } from './suites.ts'
 
 export interface SuiteResult {
   readonly environment: string
   readonly wasBusy: boolean
   readonly samples: readonly Sample[]
-  /** The samples of the other build, from the same rounds. */
-  readonly against: { readonly commit: string; readonly samples: readonly Sample[] } | null
+}
+/** The samples of another build, from the same rounds. They are printed but never stored. */
+interface OtherBuild {
+  readonly commit: string
+  readonly samples: readonly Sample[]
 }
 type StoredResults = Readonly<Record<string, SuiteResult>>
 
@@ -24,62 +27,46 @@ function formatValues(values: readonly number[], digits: number, unit = ''): str
   return `${format(median(values))}${unit}${values.length > 1 ? range : ''}`
 }
 
-/** A goal is met or missed only if several rounds on an idle machine agree. */
-function judgeGoal(goal: number, ratios: readonly number[], wasBusy: boolean): string {
-  const metCount = ratios.filter((ratio) => ratio <= goal).length
-  if (wasBusy || ratios.length < 2 || (metCount > 0 && metCount < ratios.length))
-    return 'inconclusive'
-  return metCount > 0 ? 'met' : 'missed'
+/** Divides the values round by round. */
+function formatRatio(values: readonly number[], others: readonly Sample[], id: string): string {
+  const ratios = values.map((value, round) => value / others[round]![id]!)
+  return formatValues(ratios, 2)
 }
 
-function formatCells(
-  { id, unit, baseline, goal }: Row,
-  { samples, against, wasBusy }: SuiteResult,
-) {
+function formatResult({ id, unit, baseline }: Row, samples: readonly Sample[]): string {
   const values = samples.map((sample) => sample[id]!)
-  const divideBy = (others: readonly Sample[], key: string) =>
-    values.map((value, round) => value / others[round]![key]!)
   const comparison = baseline
-    ? `, ${formatValues(divideBy(samples, baseline.id), 2)} times that of ${baseline.name}`
+    ? `, ${formatRatio(values, samples, baseline.id)} times that of ${baseline.name}`
     : ''
-  // An older build can lack the feature.
-  const ratios = against?.samples[0]?.[id] === undefined ? [] : divideBy(against.samples, id)
-  const hasGoal = goal !== undefined && against?.commit === goalCommit
-  return {
-    value: formatValues(values, 0, ` ${unit ?? 'ms'}`) + comparison,
-    ratio: ratios.length > 0 ? formatValues(ratios, 2) : '',
-    goal: hasGoal ? `${goal}, ${judgeGoal(goal, ratios, wasBusy)}` : '',
-  }
+  return formatValues(values, 0, ` ${unit ?? 'ms'}`) + comparison
 }
 
-export function formatTerminalRow(row: Row, result: SuiteResult): string {
-  const { value, ratio, goal } = formatCells(row, result)
-  const details = [
-    value,
-    ratio && `ratio to ${result.against?.commit}: ${ratio}`,
-    goal && `goal: ${goal}`,
-  ]
-  return `  ${row.title}\n    ${details.filter(Boolean).join('; ')}`
+export function formatTerminalRow(
+  row: Row,
+  samples: readonly Sample[],
+  other: OtherBuild | null,
+): string {
+  const text = `  ${row.title}\n    ${formatResult(row, samples)}`
+  // An older build can lack the feature.
+  if (other?.samples[0]?.[row.id] === undefined) return text
+  const values = samples.map((sample) => sample[row.id]!)
+  return `${text}; ratio to ${other.commit}: ${formatRatio(values, other.samples, row.id)}`
 }
 
 function formatPageRow(suite: string, row: Row, result: SuiteResult | undefined): string {
   // On a busy machine, an elapsed time mostly measures the other programs.
   const isShown =
     result?.samples[0]?.[row.id] !== undefined && !(result.wasBusy && row.unit === undefined)
-  const { value, ratio, goal } = isShown
-    ? formatCells(row, result)
-    : { value: 'Not measured on an idle machine', ratio: '', goal: '' }
+  const value = isShown ? formatResult(row, result.samples) : 'Not measured on an idle machine'
   const note = isShown && result.wasBusy ? ', on a busy machine' : ''
-  const other = result?.against?.commit
-  const base = ratio && other !== goalCommit ? `, against ${other}` : ''
-  return `| \`${suite}\` | ${row.title} | ${value}${note} | ${ratio}${base} | ${goal || (row.goal ?? '')} |`
+  return `| \`${suite}\` | ${row.title} | ${value}${note} |`
 }
 
 function listConditions(results: StoredResults): string[] {
   const namesByText = new Map<string, string[]>()
-  for (const [name, { samples, against, environment, wasBusy }] of Object.entries(results)) {
+  for (const [name, { samples, environment, wasBusy }] of Object.entries(results)) {
     const rounds = samples.length === 1 ? '1 round' : `${samples.length} rounds`
-    const text = `${rounds}${against ? ` against ${against.commit}` : ''} on ${wasBusy ? 'a busy' : 'an idle'} machine with ${environment}`
+    const text = `${rounds} on ${wasBusy ? 'a busy' : 'an idle'} machine with ${environment}`
     namesByText.set(text, [...(namesByText.get(text) ?? []), `\`${name}\``])
   }
   return [...namesByText].map(([text, names]) => `- ${names.join(', ')}: ${text}.`)
@@ -88,8 +75,8 @@ function listConditions(results: StoredResults): string[] {
 /** Replaces the text between the page's two comments. */
 export function updatePage(page: string, results: StoredResults): string {
   const lines = [
-    '| Suite | Benchmark | Result | Ratio | Goal |',
-    '|---|---|---|---|---|',
+    '| Suite | Benchmark | Result |',
+    '|---|---|---|',
     ...suites.flatMap(({ name, rows }) =>
       rows.map((row) => formatPageRow(name, row, results[name])),
     ),

@@ -13,8 +13,6 @@ export interface Row {
   readonly unit?: 'ms of CPU time' | 'MB'
   /** Another implementation of the same work. */
   readonly baseline?: { readonly id: string; readonly name: string }
-  /** The highest intended ratio to {@link goalCommit}. */
-  readonly goal?: number
 }
 
 export interface Suite {
@@ -22,8 +20,6 @@ export interface Suite {
   readonly needsWindow?: true
   readonly rows: readonly Row[]
 }
-
-export const goalCommit = '3ea13a43'
 
 const cpu = 'ms of CPU time'
 const queue = { unit: cpu, baseline: { id: 'queue-simjs', name: 'simjs' } } as const
@@ -34,20 +30,14 @@ export const suites: readonly Suite[] = [
     name: 'start',
     needsWindow: true,
     rows: [
-      {
-        id: 'start-home',
-        title: 'Cold start, until the home page shows its figure and its labs',
-        goal: 0.9,
-      },
+      { id: 'start-home', title: 'Cold start, until the home page shows its figure and its labs' },
       {
         id: 'start-editor',
         title: 'Cold start in Solve, until the editor shows a typed character',
-        goal: 0.9,
       },
       {
         id: 'start-later',
         title: 'A later start, until the home page shows its figure and its labs',
-        goal: 0.9,
       },
     ],
   },
@@ -55,9 +45,9 @@ export const suites: readonly Suite[] = [
     name: 'app',
     needsWindow: true,
     rows: [
-      { id: 'open', title: 'Opening a typical lab, until its first figure' },
-      { id: 'open-slowest', title: 'Opening the slowest lab, until its first figure' },
-      { id: 'slider', title: 'Moving a slider, until the updated figure', goal: 0.85 },
+      { id: 'open', title: 'Opening the first lab after the start, until its figure' },
+      { id: 'open-slowest', title: 'Opening a further, large lab, until its figure' },
+      { id: 'slider', title: 'Moving a slider, until the updated figure' },
     ],
   },
   {
@@ -85,17 +75,17 @@ export const suites: readonly Suite[] = [
     name: 'challenges',
     needsWindow: true,
     rows: [
-      { id: 'preview', title: 'Previewing a board at peak load', goal: 0.7 },
-      { id: 'preview-again', title: 'Previewing it again at another load', goal: 0.55 },
-      { id: 'submit-overload', title: 'Submitting an overloaded design in the app', goal: 0.75 },
-      { id: 'submit-pass', title: 'Submitting a passing design in the app', goal: 0.65 },
+      { id: 'preview', title: 'Previewing a board at peak load' },
+      { id: 'preview-again', title: 'Previewing it again at another load' },
+      { id: 'submit-overload', title: 'Submitting an overloaded design in the app' },
+      { id: 'submit-pass', title: 'Submitting a passing design in the app' },
     ],
   },
   {
     name: 'commands',
     rows: [
-      { id: 'run', title: 'Running a lab on the command line', goal: 0.9 },
-      { id: 'submit', title: 'Submitting a design on the command line', goal: 0.9 },
+      { id: 'run', title: 'Running a lab on the command line' },
+      { id: 'submit', title: 'Submitting a design on the command line' },
     ],
   },
   {
@@ -109,9 +99,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'install',
-    rows: [
-      { id: 'install', title: 'Installing and building a clean copy with `npm ci`', goal: 0.65 },
-    ],
+    rows: [{ id: 'install', title: 'Installing and building a clean copy with `npm ci`' }],
   },
   {
     name: 'engine',
@@ -140,7 +128,7 @@ export const suites: readonly Suite[] = [
         id: 'save',
         title: 'Saving 600 reviews and interviews, with 50,000 reviews and 300 interviews stored',
         unit: cpu,
-        baseline: { id: 'save-usual', name: 'a tenth of that history' },
+        baseline: { id: 'save-usual', name: 'a tenth of that data' },
       },
     ],
   },
