@@ -23,11 +23,11 @@ export class AnimationRecorder {
     await this.#page.evaluate('void (performance.getEntriesByName = () => [{ duration: 0 }])')
   }
 
-  /** Records the page while its clock advances. */
-  async play(durationMs: number): Promise<void> {
+  /** Advances the clock without recording, slowly enough for the backend to answer. */
+  async skip(durationMs: number): Promise<void> {
     for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += frameMs) {
       await this.#page.clock.runFor(frameMs)
-      await this.hold(frameMs)
+      await this.#page.waitForTimeout(500)
     }
   }
 
@@ -43,17 +43,16 @@ export class AnimationRecorder {
     const mark = (outline: string) =>
       target.evaluate(({ style }, outline) => void Object.assign(style, { outline }), outline)
     await mark('4px solid orange')
-    await this.hold(1_200)
+    await this.hold(500)
     await mark('')
-    await target.dispatchEvent('click')
+    // Waiting for a stable element would need the clock.
+    await target.click({ force: true })
+    await this.#page.mouse.move(0, 0)
   }
 
   /** Advances the clock without recording until the target appears. */
   async skipTo(target: Locator): Promise<void> {
-    while (!(await target.isVisible())) {
-      await this.#page.clock.runFor(20)
-      await this.#page.waitForTimeout(200)
-    }
+    while (!(await target.isVisible())) await this.skip(frameMs)
   }
 
   save(file: string): void {

@@ -1,54 +1,59 @@
-/** Takes the screenshots and the animation of the learner's guide and the README. */
-import { cpSync } from 'node:fs'
+/** Takes the screenshots and the animation of the manual and the README. */
+import { cpSync, readFileSync } from 'node:fs'
 import path from 'node:path'
+import type { Locator } from '@playwright/test'
+import { launchSheetBrowser } from '../figures/figure-sheet.ts'
 import { AnimationRecorder } from './animation-recorder.ts'
 import { expect, test } from './fixtures.ts'
 import { e2eRepositoryRoot } from './orrery.ts'
 import { AppPageObject } from './panes.ts'
 
-test('the animation of an edit', async ({ orrery }) => {
-  const page = await orrery.open('#rate-limiting', {
+const getImagePath = (name: string): string => path.join(e2eRepositoryRoot, 'docs', 'images', name)
+
+test('the animation of a course page', async ({ orrery }) => {
+  const chapter = '#/courses/cloud-patterns/transactional-outbox'
+  const page = await orrery.open(`${chapter}?section=three-problems-and-their-solutions`, {
     colorScheme: 'light',
     reducedMotion: 'reduce',
-    viewport: { width: 1280, height: 760 },
+    viewport: { width: 1440, height: 810 },
     beforeLoad: (page) => page.clock.install(),
   })
-  const { note, bar } = new AppPageObject(page)
   const recorder = new AnimationRecorder(page, orrery.folder)
-  const figure = bar.getByRole('figure')
-  const playFromStart = async (durationMs: number) => {
-    await figure.getByRole('slider', { name: 'Time in the figure' }).press('Home')
-    await figure.locator('.figure-play').dispatchEvent('click')
-    await page.locator(':focus').blur()
-    await recorder.play(durationMs)
-    await figure.locator('.figure-play').dispatchEvent('click')
-  }
-  await note.getByRole('link', { name: 'has ended' }).click()
-  await expect(figure).toContainText('35rejected')
-  await page.keyboard.press('u')
-  const moment = note.getByRole('link', { name: 'The sixth' })
-  const edit = note.getByRole('button', { name: 'Edit and run' }).first()
-  await note.getByText('This gateway keeps').evaluate((text) => text.scrollIntoView())
-  await moment.click()
+  const stage = page.locator('.course-stage')
+  const getButton = (name: string) => stage.getByRole('button', { name, exact: true })
+  const time = stage.getByRole('slider', { name: 'Time in the figure' })
+  // The lines are recorded first, so that the animation does not wait for them.
+  await time.waitFor()
+  await getButton('Trace').click()
+  await page.locator('.step-variable').first().waitFor()
+  await getButton('Figure').click()
   await page.mouse.move(0, 0)
+  await time.waitFor()
   await recorder.stopClock()
-  await page.emulateMedia({ reducedMotion: 'no-preference' })
-  await playFromStart(8_000)
+  await recorder.hold(2_500)
 
-  await recorder.click(edit)
-  await recorder.skipTo(page.locator('.view-line span', { hasText: /^return$/ }).first())
-  await recorder.play(1_000)
-  await page.keyboard.insertText('// ')
-  await recorder.play(500)
-  await recorder.hold(1_000)
-  await page.keyboard.press('ControlOrMeta+Enter')
+  const clickAndShow = async (target: Locator, durationMs: number) => {
+    await recorder.click(target)
+    await recorder.skip(600)
+    await recorder.hold(durationMs)
+  }
+  await clickAndShow(getButton('Trace'), 2_000)
+  await clickAndShow(stage.locator('.trace-stop').nth(1), 700)
+  for (let step = 0; step < 4; step++) await clickAndShow(getButton('Next line'), 700)
+  // These stops are the relay, its crash, the shipment, and the duplicate.
+  for (const stop of [3, 4, 5, 7]) await clickAndShow(stage.locator('.trace-stop').nth(stop), 1_300)
+  await recorder.click(page.locator('.course-note.current').getByText('Apply and run'))
   await recorder.skipTo(page.getByText('Now fails:').first())
-  await playFromStart(4_500)
+  await recorder.skip(2_000)
   await recorder.hold(3_000)
-  recorder.save(path.join(e2eRepositoryRoot, 'docs', 'images', 'edit.gif'))
+  await clickAndShow(getButton('Figure'), 500)
+  await time.press('End')
+  await recorder.skip(600)
+  await recorder.hold(3_000)
+  recorder.save(getImagePath('course.gif'))
 })
 
-test('the three layouts', async ({ orrery }) => {
+test('the three layouts and the shop', async ({ orrery }) => {
   const page = await orrery.open('#rate-limiting', {
     colorScheme: 'light',
     reducedMotion: 'reduce',
@@ -57,7 +62,7 @@ test('the three layouts', async ({ orrery }) => {
   const save = async (name: string) => {
     await page.mouse.move(0, 0)
     await panes.waitForRender()
-    await page.screenshot({ path: path.join(e2eRepositoryRoot, 'docs', 'images', `${name}.png`) })
+    await page.screenshot({ path: getImagePath(`${name}.png`) })
   }
 
   await panes.note.getByText('has ended').click()
@@ -66,9 +71,12 @@ test('the three layouts', async ({ orrery }) => {
 
   await panes.showLayout('Solve')
   await page.getByRole('button', { name: /^Check my solution/ }).click()
-  await expect(page.locator('.story-rows')).toBeVisible()
+  await expect(page.locator('.step-variable').first()).toBeVisible()
   // Monaco colors the code when the window is idle.
-  await page.locator('.view-line span', { hasText: /^import$/ }).waitFor()
+  await page
+    .locator('.view-line span', { hasText: /^const$/ })
+    .first()
+    .waitFor()
   await save('solve')
 
   await page.evaluate(() =>
@@ -77,8 +85,14 @@ test('the three layouts', async ({ orrery }) => {
   await expect(page.locator('.map').getByRole('option', { name: /^server 5/ })).toBeVisible()
   await panes.waitForRunEnd()
   await panes.show('Trace')
+  await page.locator('.trace-stop').nth(1).click()
   await expect(page.locator('.step-variable').first()).toBeVisible()
   await save('explore')
+
+  await page.evaluate(() => location.assign('#reference-shop?layout=read'))
+  await panes.note.getByRole('link', { name: 'one event' }).click()
+  await expect(panes.bar.getByRole('figure')).toContainText('order.shipped')
+  await save('shop')
 })
 
 test('the diagram of a design', async ({ orrery }) => {
@@ -96,5 +110,23 @@ test('the diagram of a design', async ({ orrery }) => {
   const diagram = page.getByRole('region', { name: 'Architecture' })
   await expect(diagram).toContainText('The busiest machine', { timeout: 200_000 })
   await page.mouse.move(0, 0)
-  await page.screenshot({ path: path.join(e2eRepositoryRoot, 'docs', 'images', 'design.png') })
+  await page.screenshot({ path: getImagePath('design.png') })
+})
+
+test('the kinds of figures', async () => {
+  const read = (file: string, encoding: BufferEncoding) =>
+    readFileSync(path.join(e2eRepositoryRoot, file), encoding)
+  // The manual lists each kind with its labs, and the first lab's thumbnail shows that kind.
+  const kinds = [...read('docs/figures.md', 'utf8').matchAll(/^- `(\w+)`: `([\w-]+)`/gm)]
+  const cells = kinds.map(([, kind, lab]) => {
+    const image = read(`renderer/panes/figure/thumbnails/${lab}.light.webp`, 'base64')
+    return `<div style="padding: 12px; outline: 1px solid #ddd">${kind}<br><img src="data:image/webp;base64,${image}"></div>`
+  })
+  expect(cells).not.toEqual([])
+  const browser = await launchSheetBrowser()
+  const page = await browser.newPage()
+  const style = 'display: inline-grid; grid: auto / repeat(3, auto); font: bold 24px/2 monospace'
+  await page.setContent(`<main style="${style}">${cells.join('')}</main>`)
+  await page.locator('main').screenshot({ path: getImagePath('figure-kinds.jpg'), quality: 75 })
+  await browser.close()
 })

@@ -7,7 +7,7 @@ export interface HelpAddress {
   readonly section?: string | undefined
 }
 
-export const manualStartPage = 'README'
+export const manualStartPage = 'docs/README'
 export const licensesPage = 'licenses'
 
 export function formatHelpUrlHash({ page, section }: HelpAddress): string {

@@ -32,22 +32,24 @@ test('finds the images of a page outside its code examples', () => {
   ])
 })
 
-test('bundles every image except the screenshot in the README', () => {
-  const images = manualPages.slice(1).flatMap((page) => splitPageAtImages(page))
-  expect(images.flatMap(({ image }) => (image && !image.url ? image.file : []))).toEqual([])
+test('bundles every image except the animation in the README', () => {
+  const images = manualPages.flatMap((page) => splitPageAtImages(page))
+  expect(images.flatMap(({ image }) => (image && !image.url ? image.file : []))).toEqual([
+    'docs/images/course.gif',
+  ])
 })
 
-test('starts with the README and leaves code examples unchanged', () => {
-  expect(manualPages[0]!.title).toBe('Orrery')
+test('starts with the contents and leaves code examples unchanged', () => {
+  expect(manualPages[0]!.title).toBe('Orrery manual')
   const code = manualPages.flatMap(({ markdown }) =>
     parseMarkdownBlocks(markdown).flatMap((block) => (block.kind === 'code' ? [block.text] : [])),
   )
   expect(code.join()).not.toContain('#/help/')
 })
 
-test('the README lists every page in one of four groups', () => {
+test('the start page lists every page in one of four groups', () => {
   const [start, ...pages] = manualPages
-  expect(pages.filter(({ id }) => !start!.markdown.includes(`(#/help/${id}) |`))).toEqual([])
+  expect(pages.filter(({ id }) => !start!.markdown.includes(`(#/help/${id})`))).toEqual([])
   expect([...new Set(pages.map(({ group }) => group))]).toEqual([
     'Using Orrery',
     'Writing services',

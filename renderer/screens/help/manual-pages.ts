@@ -5,13 +5,13 @@ export interface ManualPage {
   readonly id: string
   readonly title: string
   readonly markdown: string
-  /** The heading above the page in the README's table of contents. */
+  /** The heading above the page in the start page's table of contents. */
   readonly group?: string | undefined
 }
 
 const files = import.meta.glob<string>(
   [
-    '../../../{README,ARCHITECTURE}.md',
+    '../../../{README,ARCHITECTURE,CHANGELOG}.md',
     '../../../docs/*.md',
     '../../../patterns/{README,simulation}.md',
   ],
@@ -47,20 +47,20 @@ function createPage(id: string, source: string): ManualPage {
 function listPages(): ManualPage[] {
   const pages = [...sources].map(([id, source]) => createPage(id, source))
   const start = pages.find(({ id }) => id === manualStartPage)!
-  const contents = start.markdown.slice(start.markdown.indexOf('## Documentation'))
+  const contents = start.markdown.slice(start.markdown.indexOf('## '))
   const getPosition = ({ id }: ManualPage) => {
     const position = contents.indexOf(`(${formatHelpUrlHash({ page: id })})`)
     return position < 0 ? contents.length : position
   }
   const getGroup = (page: ManualPage) =>
-    [...contents.slice(0, getPosition(page)).matchAll(/^### (.+)/gm)].at(-1)?.[1]
+    [...contents.slice(0, getPosition(page)).matchAll(/^## (.+)/gm)].at(-1)?.[1]
   const others = pages
     .filter((page) => page !== start)
     .map((page) => ({ ...page, group: getGroup(page) }))
   return [start, ...others.sort((a, b) => getPosition(a) - getPosition(b))]
 }
 
-/** The pages are in the order of the README's table of contents. */
+/** The pages are in the order of the start page's table of contents. */
 export const manualPages: readonly ManualPage[] = listPages()
 
 /** Returns whether an anchor, in the form that GitHub derives from a heading, names `heading`. */
