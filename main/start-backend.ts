@@ -78,6 +78,7 @@ export function startBackend(options: BackendOptions): OrreryBackend {
     path.join(dataFolder, 'cache', 'descriptions.json'),
     (lab) => supervisor.describe(lab),
     customLabs,
+    study.boards,
   )
   const shippedLabs = {
     all: () => catalogue.allShipped(),

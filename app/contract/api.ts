@@ -43,6 +43,7 @@ import { exerciseCodeSchema, exerciseEvents, exerciseMethods } from './exercises
 import { guideMethods, guideSummarySchema } from './guides.ts'
 import { importExportMethods } from './import-export.ts'
 import { interviewMethods } from './interviews.ts'
+import { ownDesignMethods, ownDesignSummarySchema } from './own-designs.ts'
 import { postgresEvents, postgresMethods } from './postgres.ts'
 import { preferenceMethods } from './preferences.ts'
 import { replayMethods } from './replays.ts'
@@ -89,6 +90,7 @@ const catalogue = createTitledObjectSchema('Catalogue', {
   labs: z.array(labSummary),
   /** The design challenges, which do not count as labs. Absent if there are none. */
   challenges: z.array(challengeSummarySchema).optional(),
+  ownDesigns: z.array(ownDesignSummarySchema).optional(),
   /** The guides in reading order. Absent if there are none. */
   guides: z.array(guideSummarySchema).optional(),
   /** The reading progress in each course. Absent if there are no course notes. */
@@ -234,6 +236,7 @@ export const apiMethods = {
   ...exerciseMethods,
   ...challengeMethods,
   ...whiteboardMethods,
+  ...ownDesignMethods,
   findServers: {
     params: noParams,
     result: z.object({ missing: z.array(z.string()) }),

@@ -105,6 +105,8 @@ export function createChallengeHandlers(
     submitDesign: async (params, caller) => {
       const { stage, board } = params
       const challenge = designs.requireStage(params.challenge, stage)
+      if (challenge.own)
+        throw createOrreryError('invalid', 'This design has no stages. Call testOwnDesign instead.')
       designs.cancel('preview', caller)
       const group = designs.begin('submission', caller)
       const { files, drawn } = await designs

@@ -32,6 +32,7 @@ import { createExerciseHandlers } from './exercises.ts'
 import { createGuideHandlers, listGuideSummaries } from './guides.ts'
 import { createImportExportHandlers } from './import-export.ts'
 import { createInterviewHandlers } from './interviews.ts'
+import { createOwnDesignHandlers } from './own-designs.ts'
 import { createPostgresHandlers } from './postgres.ts'
 import { createReplayHandlers } from './replays.ts'
 import { createStudyHandlers } from './study.ts'
@@ -70,6 +71,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     catalogue: async () => {
       searchService.prepareSoon()
       const summaries = listChallengeSummaries(challenges, options.study.challenges)
+      const ownDesigns = challenges.own.list()
       const courses = listCourseSummaries(options.catalogue.courseChapters, options.study.courses)
       const labs = await labService.catalogue()
       const guides = listGuideSummaries(options.catalogue.guides, options.study.guides)
@@ -78,6 +80,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
         ...(guides[0] && { guides }),
         ...(courses[0] && { courses }),
         ...(summaries[0] && { challenges: summaries }),
+        ...(ownDesigns[0] && { ownDesigns }),
       }
     },
     simulationPage: async () => ({ markdown: await options.catalogue.simulationPage() }),
@@ -133,7 +136,8 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     queryTables: ({ run, ...query }, caller) => runs.query(run, query, caller),
     ...createExerciseHandlers(labService, files, runs, options.supervisor, options.study),
     ...createChallengeHandlers(designs, options.study, files.backups, labService),
-    ...createWhiteboardHandlers(designs, options.study.boards, labService),
+    ...createWhiteboardHandlers(designs, options.study.boards, labService, challenges.own),
+    ...createOwnDesignHandlers(designs, options.study.boards, labService, challenges.own),
     ...createInterviewHandlers(designs, options.study.interviews),
     ...createReplayHandlers(options, labService, runs),
     ...createStudyHandlers(labService, options.study, options),

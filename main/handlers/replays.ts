@@ -14,6 +14,7 @@ import type { runHistoryMethods } from '../../app/contract/run-history.ts'
 import { maxReplayCharacters } from '../../app/model/protocol/input-limits.ts'
 import { version as appVersion } from '../../package.json' with { type: 'json' }
 import type { ConsentManager } from '../consent/consent.ts'
+import type { LabRepository } from '../labs/lab-repository.ts'
 import type { LabService } from '../labs/lab-service.ts'
 import type { ReplayOpenQueue } from '../replay-open-queue.ts'
 import type { RunManager } from '../run-manager.ts'
@@ -22,6 +23,7 @@ import type { RunHistoryStore } from '../storage/run-history.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 
 export interface ReplayHandlerOptions {
+  readonly catalogue: LabRepository
   readonly replays: ReplayStore
   readonly history: RunHistoryStore
   readonly replayOpenQueue: ReplayOpenQueue
@@ -36,6 +38,7 @@ export function createReplayHandlers(
     replayOpenQueue: pendingReplays,
     files: userFiles,
     consent,
+    catalogue,
   }: ReplayHandlerOptions,
   labService: LabService,
   runs: RunManager,
@@ -67,9 +70,10 @@ export function createReplayHandlers(
     keepReplay: async ({ text }) => ({ file: await replays.save(text) }),
     keptReplays: () => replays.list(),
     readReplay: async (source) => {
-      const replay = await replays.read(
+      const recorded = await replays.read(
         'at' in source ? { text: history.getReplayText(source.at) } : source,
       )
+      const replay = { ...recorded, lab: catalogue.challenges.own.provideLab(recorded) }
       const names = { exercise: replay.exercise }
       const lab = await labService.lab(replay.lab, { replay, names })
       const { files, revisions, challenge, archivedChallenge } = lab
@@ -77,7 +81,8 @@ export function createReplayHandlers(
       const spec = replayToRunSpec(challenge ? { ...replay, code: {} } : replay, files)
       if (typeof spec === 'string') throw createOrreryError('invalid', spec)
       await recordCode(replay)
-      const labChanged = archivedChallenge === undefined && labHasChanged(replay, files)
+      const labChanged =
+        archivedChallenge === undefined && labHasChanged(replay, { ...files, id: recorded.lab })
       const revision = archivedChallenge?.archivedPlatform?.version ?? revisions?.revision
       return { replay, labChanged, ...(revision !== undefined && { revision }) }
     },

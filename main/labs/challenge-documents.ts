@@ -4,7 +4,9 @@ import { blocksToPlainText } from '../../app/content/lesson/plain-text.ts'
 import type { SearchHitLocation } from '../../app/content/search/lab-documents.ts'
 import type { SearchDocument } from '../../app/content/search/search-index.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
+import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import { formatRequirements, splitRequirements } from '../../app/design/challenge/format-brief.ts'
+import type { SystemModel } from '../../app/design/model/model-types.ts'
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
 import { getChallengeLabId } from './challenge-labs.ts'
 
@@ -22,6 +24,13 @@ export function createChallengeSummaryDocument(challenge: Challenge): ChallengeD
     text: `Design challenge: ${summary}`,
     place: { kind: 'lab', lab },
   }
+}
+
+export function createOwnDesignDocument(id: string, model: SystemModel): ChallengeDocument {
+  const lab = challengeLabPrefix + id
+  const names = [...model.tables, ...model.operations].map(({ name }) => name).join(', ')
+  const text = `${model.about ?? ''} ${names}`.trim()
+  return { kind: 'lab', lab, title: model.name, text, place: { kind: 'lab', lab } }
 }
 
 export function createChallengeSearchDocuments(challenge: Challenge): ChallengeDocument[] {

@@ -5,26 +5,36 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
-import { type Challenge, challengesFolder } from '../../app/design/challenge/challenge-library.ts'
+import {
+  type Challenge,
+  challengesFolder,
+  getDesignId,
+} from '../../app/design/challenge/challenge-library.ts'
 import {
   assembleStartingLab,
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
+import type { SystemModel } from '../../app/design/model/model-types.ts'
 import {
   findReplayChallenge,
   readArchivedChallenges,
   readChallenges,
 } from '../../workers/read-challenges.ts'
+import type { BoardStore } from '../storage/board-store.ts'
 import { blankNote, type LoadedLab } from './lab-folders.ts'
+import { OwnDesigns } from './own-designs.ts'
 
-export const getChallengeLabId = ({ id }: Challenge): string => challengeLabPrefix + id
+export const getChallengeLabId = (challenge: Challenge): string =>
+  challengeLabPrefix + getDesignId(challenge)
 
-/** Challenges never change while the app runs, so they are read once. */
+/** The shipped challenges never change while the app runs, so they are read once. */
 export class ChallengeLabs {
+  readonly own: OwnDesigns
   readonly #labsFolder: string
   #challenges: readonly Challenge[] | undefined
 
-  constructor(labsFolder: string) {
+  constructor(labsFolder: string, boards?: BoardStore) {
+    this.own = new OwnDesigns(() => this.list()[0]?.library ?? {}, boards)
     this.#labsFolder = labsFolder
   }
 
@@ -32,6 +42,10 @@ export class ChallengeLabs {
     const exists = () => existsSync(path.join(this.#labsFolder, challengesFolder))
     this.#challenges ??= exists() ? readChallenges(this.#labsFolder) : []
     return this.#challenges
+  }
+
+  find(id: string, unsaved?: SystemModel): Challenge | undefined {
+    return this.list().find((challenge) => challenge.id === id) ?? this.own.find(id, unsaved)
   }
 
   /** Returns the challenge of a lab as it was released with a platform version. */
@@ -48,7 +62,7 @@ export class ChallengeLabs {
   /** Returns the lab of the starting design, or null if the ID does not belong to a challenge. */
   findLab(id: string): LoadedLab | null {
     if (!id.startsWith(challengeLabPrefix)) return null
-    const challenge = this.list().find((candidate) => getChallengeLabId(candidate) === id)
+    const challenge = this.find(id.slice(challengeLabPrefix.length))
     if (challenge === undefined) return null
     const { title, summary } = challenge.spec
     const files = assembleStartingLab(challenge)

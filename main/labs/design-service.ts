@@ -66,8 +66,9 @@ export class DesignService {
     this.#supervisor = supervisor
   }
 
-  requireStage(id: string, stage = 1): Challenge {
-    const challenge = this.#challenges.list().find((candidate) => candidate.id === id)
+  /** For one of the user's own designs, the model of `board` replaces the stored one. */
+  requireStage(id: string, stage = 1, board?: Board): Challenge {
+    const challenge = this.#challenges.find(id, board?.model)
     if (challenge === undefined)
       throw createOrreryError('not-found', `There is no challenge “${id}”.`)
     if (stage > challenge.spec.stages.length)

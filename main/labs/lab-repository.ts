@@ -14,6 +14,7 @@ import type { ReleasedIdTable } from '../../app/progress/ids/released-ids.ts'
 import { listArchivedLabIds, readLabArchive } from '../../workers/lab-archive.ts'
 import { type LoadedChapter, readCourseChapters } from '../../workers/read-courses.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
+import type { BoardStore } from '../storage/board-store.ts'
 import { ChallengeLabs } from './challenge-labs.ts'
 import { readContentIndex } from './content-index.ts'
 import type { CustomLabStore } from './custom-labs.ts'
@@ -75,16 +76,17 @@ export class LabRepository {
 
   /**
    * `cacheFile` is only an optimization and may be missing or damaged. `customLabs` holds the
-   * user's labs.
+   * user's labs, and `boards` the user's own designs.
    */
   constructor(
     folder: string,
     cacheFile: string,
     describe: (lab: LabFiles) => Promise<LabDescribedReport>,
     customLabs: CustomLabStore | null = null,
+    boards?: BoardStore,
   ) {
     this.#folder = folder
-    this.challenges = new ChallengeLabs(folder)
+    this.challenges = new ChallengeLabs(folder, boards)
     this.#shippedLabs = new LabFolderReader(folder, null)
     this.#customLabs = customLabs && new LabFolderReader(customLabs.folder, customLabs)
     this.#customFolder = customLabs?.folder

@@ -21,12 +21,15 @@ import {
 import { type Subject, SubjectIndex } from '../../app/content/search/subject-index.ts'
 import { TermIndex } from '../../app/content/search/term-index.ts'
 import type { ApiParams, ApiResult } from '../../app/contract/api.ts'
+import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
+import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import type { GlossaryTerm } from '../../app/model/lab/glossary.ts'
 import type { StudyStore } from '../storage/flashcard-store.ts'
 import type { UserFiles } from '../storage/user-files.ts'
 import {
   createChallengeSearchDocuments,
   createChallengeSummaryDocument,
+  createOwnDesignDocument,
 } from './challenge-documents.ts'
 import type { LoadedLab } from './lab-folders.ts'
 import type { LabRepository } from './lab-repository.ts'
@@ -203,7 +206,16 @@ export class SearchService {
   }
 
   async #indexUserContent(): Promise<void> {
-    const labs = this.#files.listLabsWithUserContent()
+    const designs = this.#study.boards.listOwn().flatMap((id) => {
+      const model = this.#study.boards.readOwn(id).board?.model
+      return model ? createOwnDesignDocument(id, model) : []
+    })
+    await this.#updateIndex('designs', JSON.stringify(designs), () => designs)
+    // A deleted design keeps its code for a restore.
+    const isDeleted = (lab: string): boolean =>
+      lab.startsWith(challengeLabPrefix + ownDesignPrefix) &&
+      !designs.some((design) => design.lab === lab)
+    const labs = this.#files.listLabsWithUserContent().filter((lab) => !isDeleted(lab))
     for (const lab of labs) {
       const edits = await this.#files.edits(await this.#user.findWorkspace(lab))
       const note = await this.#files.note(lab)

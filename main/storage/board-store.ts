@@ -1,10 +1,12 @@
-/** Stores each challenge's board in `boards/<id>/`, and its mode and answers in `designs.json`. */
+/** Stores each design's board in `boards/<id>/`, and its mode and answers in `designs.json`. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
+import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
+import { parseOwnBoard } from '../../app/design/model/own-challenge.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
 import {
@@ -13,12 +15,13 @@ import {
   maxBoardLength,
   parseBoard,
 } from '../../app/design/whiteboard/parse-board.ts'
-import type { AtomicWriter } from './atomic-writer.ts'
+import { type AtomicWriter, listUnsavedChanges } from './atomic-writer.ts'
 import { backUpDamagedFile } from './backup-copies.ts'
 import { type CodeBackupCause, CodeBackupStore } from './code-backup-store.ts'
 import { isJsonObject, type JsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import { JsonObjectFile, type NotifyUser } from './json-file.ts'
+import { listNames } from './list-folder.ts'
 
 type OpenedBoard = ApiResult<'openBoard'>
 
@@ -26,7 +29,20 @@ const historyFile = 'history.json'
 const maxUndoSteps = 100
 const maxListedBackups = 50
 
-const getSource = ({ challenge }: Kit): string => `boards/${challenge}`
+/** The user's own design has only an ID, because its kit derives from its board. */
+export type BoardOwner = Kit | Pick<Kit, 'challenge'>
+
+const getSource = ({ challenge }: BoardOwner): string => `boards/${challenge}`
+
+const parseStored = (text: string, owner: BoardOwner): Board =>
+  'steps' in owner ? parseBoard(text, owner) : parseOwnBoard(text)
+
+const toStoredSteps = (boards: readonly Board[]): unknown[] =>
+  boards.slice(-maxUndoSteps).map((board) => JSON.parse(formatBoard(board)))
+
+/** Returns the ID of the user's own design that a path in the data folder belongs to. */
+const findOwnId = (file: string): string[] =>
+  new RegExp(`^boards/(${ownDesignPrefix}[a-z0-9-]{1,50})(?:/|$)`).exec(file)?.slice(1) ?? []
 
 function isDesignEntry(entry: unknown): boolean {
   if (!isJsonObject(entry)) return false
@@ -58,38 +74,73 @@ export class BoardStore {
   }
 
   /** The board is null if none is saved or if there is a problem. */
-  open(kit: Kit): Pick<OpenedBoard, 'board' | 'problem' | 'history' | 'backups'> {
-    const stored = this.#read(kit)
-    this.#markAsSeen(kit, stored.board)
-    return { ...stored, history: this.#readHistory(kit), backups: this.#listBackups(kit) }
+  open(owner: BoardOwner): Pick<OpenedBoard, 'board' | 'problem' | 'history' | 'backups'> {
+    const stored = this.#read(owner)
+    this.#markAsSeen(owner, stored.board)
+    return { ...stored, history: this.#readHistory(owner), backups: this.#listBackups(owner) }
   }
 
-  async save(kit: Kit, board: Board, history?: OpenedBoard['history']): Promise<void> {
-    const file = this.#getPath(kit, historyFile)
+  async save(owner: BoardOwner, board: Board, history?: OpenedBoard['history']): Promise<void> {
+    const file = this.#getPath(owner, historyFile)
     const keepDamagedHistory = (): void => {
       if (this.#damagedHistories.has(file) && existsSync(file))
         backUpDamagedFile(file, this.#notify)
       this.#damagedHistories.delete(file)
     }
     const kept = history && {
-      undo: history.undo.slice(-maxUndoSteps),
-      redo: history.redo.slice(-maxUndoSteps),
+      undo: toStoredSteps(history.undo),
+      redo: toStoredSteps(history.redo),
     }
     await Promise.all([
-      this.#write(kit, board),
+      this.#write(owner, board),
       kept && this.#writer.save(file, `${JSON.stringify(kept)}\n`, keepDamagedHistory),
     ])
   }
 
-  async reset(kit: Kit, start: Board): Promise<void> {
-    const { board } = this.#read(kit)
-    if (board !== null) this.backUp(kit, board, { reason: 'reset' }, 'Nothing was reset')
-    this.#markAsSeen(kit, board)
-    await this.#write(kit, start)
+  async reset(owner: BoardOwner, start: Board): Promise<void> {
+    const { board } = this.#read(owner)
+    if (board !== null) this.backUp(owner, board, { reason: 'reset' }, 'Nothing was reset')
+    this.#markAsSeen(owner, board)
+    await this.#write(owner, start)
   }
 
-  backUp(kit: Kit, board: Board, cause: CodeBackupCause, consequence: string): void {
-    this.#backups.add(getSource(kit), { [boardFile]: formatBoard(board) }, cause, consequence)
+  /** Unlike `open`, this does not count as having seen another editor's changes. */
+  readOwn(challenge: string): Pick<OpenedBoard, 'board' | 'problem'> {
+    return this.#read({ challenge })
+  }
+
+  /** Returns the IDs of the user's own designs, including those that are not on disk yet. */
+  listOwn(): string[] {
+    const folders = listNames(path.join(this.#folder, 'boards')).map((name) => `boards/${name}`)
+    const ids = [...folders, ...listUnsavedChanges(this.#folder).keys()].flatMap(findOwnId)
+    return [...new Set(ids)].filter((challenge) => {
+      const file = this.#getPath({ challenge }, boardFile)
+      const unsaved = this.#writer.unsaved(file)
+      return unsaved === undefined ? existsSync(file) : unsaved !== null
+    })
+  }
+
+  /** Returns the newest backup of each deleted design, by its ID. */
+  listDeleted(): Map<string, Board> {
+    const existing = this.listOwn()
+    const ids = new Set(this.#backups.listOfBoards().flatMap(({ source }) => findOwnId(source)))
+    return new Map(
+      [...ids].flatMap((challenge) => {
+        const [newest] = existing.includes(challenge) ? [] : this.#listBackups({ challenge })
+        return newest ? [[challenge, newest.board]] : []
+      }),
+    )
+  }
+
+  async remove(owner: BoardOwner): Promise<void> {
+    const { board } = this.#read(owner)
+    if (board !== null) this.backUp(owner, board, { reason: 'delete' }, 'Nothing was deleted')
+    this.#markAsSeen(owner, board)
+    await this.#write(owner, null)
+  }
+
+  backUp(owner: BoardOwner, board: Board, cause: CodeBackupCause, consequence: string): void {
+    this.#backups.add(getSource(owner), { [boardFile]: formatBoard(board) }, cause, consequence)
   }
 
   readMode(challenge: string): OpenedBoard['mode'] | undefined {
@@ -121,30 +172,30 @@ export class BoardStore {
     return isJsonObject(entry) ? entry : {}
   }
 
-  #getPath(kit: Kit, name: string): string {
-    return path.join(this.#folder, getSource(kit), name)
+  #getPath(owner: BoardOwner, name: string): string {
+    return path.join(this.#folder, getSource(owner), name)
   }
 
-  #markAsSeen(kit: Kit, board: Board | null): void {
-    if (board !== null && this.#writer.unsaved(this.#getPath(kit, boardFile)) === undefined)
-      this.#knownHashes.set(kit.challenge, hashText(formatBoard(board)))
+  #markAsSeen(owner: BoardOwner, board: Board | null): void {
+    if (board !== null && this.#writer.unsaved(this.#getPath(owner, boardFile)) === undefined)
+      this.#knownHashes.set(owner.challenge, hashText(formatBoard(board)))
   }
 
   /** A damaged file and another editor's board are backed up right before they are replaced. */
-  #write(kit: Kit, board: Board): Promise<void> {
-    const text = formatBoard(board)
-    const file = this.#getPath(kit, boardFile)
+  #write(owner: BoardOwner, board: Board | null): Promise<void> {
+    const text = board && formatBoard(board)
+    const file = this.#getPath(owner, boardFile)
     return this.#writer.save(file, text, () => {
-      const { board: stored, problem } = this.#read(kit, 'on-disk')
+      const { board: stored, problem } = this.#read(owner, 'on-disk')
       if (problem !== null) backUpDamagedFile(file, this.#notify)
-      if (stored && hashText(formatBoard(stored)) !== this.#knownHashes.get(kit.challenge))
-        this.backUp(kit, stored, { reason: 'restore' }, 'the existing board stays')
-      this.#knownHashes.set(kit.challenge, hashText(text))
+      if (stored && hashText(formatBoard(stored)) !== this.#knownHashes.get(owner.challenge))
+        this.backUp(owner, stored, { reason: 'restore' }, 'the existing board stays')
+      this.#knownHashes.set(owner.challenge, hashText(text ?? ''))
     })
   }
 
-  #readText(kit: Kit, name: string, maxBytes: number, version?: 'on-disk'): string {
-    const file = this.#getPath(kit, name)
+  #readText(owner: BoardOwner, name: string, maxBytes: number, version?: 'on-disk'): string {
+    const file = this.#getPath(owner, name)
     const unsaved = this.#writer.unsaved(file)
     if (typeof unsaved === 'string' && version !== 'on-disk') return unsaved
     const { size } = statSync(file)
@@ -155,46 +206,48 @@ export class BoardStore {
     throw new DesignError(name, undefined, `The file ${fault}. Correct it, or restore a backup.`)
   }
 
-  #read(kit: Kit, version?: 'on-disk'): Pick<OpenedBoard, 'board' | 'problem'> {
+  #read(owner: BoardOwner, version?: 'on-disk'): Pick<OpenedBoard, 'board' | 'problem'> {
+    const isDeleted = this.#writer.unsaved(this.#getPath(owner, boardFile)) === null
+    if (isDeleted && version !== 'on-disk') return { board: null, problem: null }
     try {
       // A character takes at most three bytes.
-      const text = this.#readText(kit, boardFile, 3 * maxBoardLength, version)
-      return { board: parseBoard(text, kit), problem: null }
+      const text = this.#readText(owner, boardFile, 3 * maxBoardLength, version)
+      return { board: parseStored(text, owner), problem: null }
     } catch (error) {
       if (isFileNotFoundError(error)) return { board: null, problem: null }
       const message =
         error instanceof DesignError
           ? error.message
           : `${boardFile} could not be read: ${describeFsError(error)}.`
-      return { board: null, problem: `${getSource(kit)}/${message}` }
+      return { board: null, problem: `${getSource(owner)}/${message}` }
     }
   }
 
   /** A missing or damaged history must not keep the board from opening. */
-  #readHistory(kit: Kit): OpenedBoard['history'] {
+  #readHistory(owner: BoardOwner): OpenedBoard['history'] {
     const parse = (boards: unknown[]) =>
-      boards.slice(-maxUndoSteps).map((board) => parseBoard(JSON.stringify(board), kit))
+      boards.slice(-maxUndoSteps).map((board) => parseStored(JSON.stringify(board), owner))
     try {
-      const text = this.#readText(kit, historyFile, 2 * maxUndoSteps * maxBoardLength)
+      const text = this.#readText(owner, historyFile, 2 * maxUndoSteps * maxBoardLength)
       const { undo, redo } = JSON.parse(text) as Record<'undo' | 'redo', unknown[]>
       return { undo: parse(undo), redo: parse(redo) }
     } catch (error) {
-      const file = this.#getPath(kit, historyFile)
+      const file = this.#getPath(owner, historyFile)
       if (existsSync(file) && !this.#damagedHistories.has(file)) {
         this.#damagedHistories.add(file)
-        const problem = `${getSource(kit)}/${historyFile} could not be read`
+        const problem = `${getSource(owner)}/${historyFile} could not be read`
         this.#notify(`${problem}, so you cannot undo earlier edits.`, describeFsError(error))
       }
       return { undo: [], redo: [] }
     }
   }
 
-  #listBackups(kit: Kit): OpenedBoard['backups'] {
-    const backups = this.#backups.listOfSource(getSource(kit)).slice(0, maxListedBackups)
+  #listBackups(owner: BoardOwner): OpenedBoard['backups'] {
+    const backups = this.#backups.listOfSource(getSource(owner)).slice(0, maxListedBackups)
     return backups.flatMap((backup) => {
       const { at, reason, stage } = backup
       try {
-        const board = parseBoard(this.#backups.read(backup)[boardFile] ?? '', kit)
+        const board = parseStored(this.#backups.read(backup)[boardFile] ?? '', owner)
         return { at, reason, ...(stage && { stage }), board }
       } catch {
         return []

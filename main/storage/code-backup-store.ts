@@ -83,6 +83,13 @@ export class CodeBackupStore {
     return this.#list(() => [source])
   }
 
+  /** Lists the backups of all boards, newest first. */
+  listOfBoards(): StoredCodeBackup[] {
+    return this.#list((name) =>
+      listNames(path.join(this.#folder, name, 'boards')).map((id) => `boards/${id}`),
+    )
+  }
+
   #list(listSources: (name: string) => string[]): StoredCodeBackup[] {
     const backups = listNames(this.#folder).flatMap((name) => {
       const header = parseFolderName(name)

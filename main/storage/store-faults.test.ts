@@ -19,6 +19,7 @@ import {
   jsonLinesFiles,
   jsonObjectFiles,
 } from '../../app/contract/data-folder-paths.ts'
+import { createBlankBoard } from '../../app/design/model/edit-model.ts'
 import { getKit, getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { CustomLabStore } from '../labs/custom-labs.ts'
@@ -150,6 +151,15 @@ const stores: Readonly<Record<string, Store>> = {
       const { board, problem } = study.boards.open(kit)
       if (problem !== null) reports.push(problem)
       return board?.system.services.api?.replicas
+    },
+  },
+  'boards/own-1/board.json': {
+    save: ({ study }, version) =>
+      study.boards.save({ challenge: 'own-1' }, createBlankBoard(`${version}`)),
+    read: ({ study, reports }) => {
+      const { board, problem } = study.boards.open({ challenge: study.boards.listOwn()[0]! })
+      if (problem !== null) reports.push(problem)
+      return board?.model?.name
     },
   },
   'workspace/retry/shop.ts': describeWorkspace(lab),

@@ -12,12 +12,14 @@ import {
 } from '../../app/design/challenge/challenge-library.ts'
 import { hashDesign } from '../../app/design/challenge/design-workspace.ts'
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
+import { changeModel } from '../../app/design/model/edit-model.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
 import { startBackend } from '../../main/start-backend.ts'
 import { readDesignFolder } from '../../workers/cli/read-design-folder.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
+import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
 vi.setConfig({ testTimeout: 300_000 })
@@ -320,4 +322,75 @@ test('the results of boards are explained, kept apart, and exported', async () =
   // The files in an imported result need approval, but the code that Orrery generates does not.
   await expect(run(failing)).rejects.toMatchObject(consentFailure)
   expect((await client.previewDesign({ ...firstStage, board })).error).toBeNull()
+})
+
+test('an own design keeps its history and code through a copy, a deletion, and a restart', async () => {
+  const { client: first, dataFolder } = openApp()
+  const created = await first.createOwnDesign({ from: { example: 'likes' } })
+  const own = { challenge: created.id }
+  const example = (await first.openBoard(own)).board!
+  const tables = example.model!.tables.map((table) => ({ ...table, name: `Größe ${table.id}` }))
+  const board = changeModel(example, { ...example.model!, name: 'Applause', tables })
+  const steps = { undo: [example], redo: [] }
+  await first.saveBoard({ ...own, board, history: steps })
+  await first.continueInCode({ ...own, stage: 1, board })
+  const copy = await first.createOwnDesign({ from: { copyOf: created.id } })
+  expect(copy.title).toBe('Applause 2')
+  const readCode = (name: string) =>
+    readFileSync(path.join(dataFolder, 'workspace', name, 'api.ts'), 'utf8')
+  expect(readCode(copy.lab)).toBe(readCode(created.lab))
+  await first.deleteOwnDesign(own)
+
+  const { client } = openApp(dataFolder)
+  expect(await client.listOwnDesigns({})).toMatchObject({
+    designs: [copy],
+    deleted: [{ title: 'Applause' }],
+  })
+  await client.restoreOwnDesign(own)
+  expect(await client.openBoard(own)).toMatchObject({ board, history: steps, mode: 'code' })
+  await expect(client.restoreOwnDesign(own)).rejects.toMatchObject({ code: 'not-found' })
+})
+
+test('a damaged own design is refused as an import, and kept if it is deleted', async () => {
+  const { client, dataFolder } = openApp()
+  const { id } = await client.createOwnDesign({ from: { name: 'Draft' } })
+  const folder = path.join(dataFolder, 'boards', id)
+  const text = readFileSync(path.join(folder, 'board.json'), 'utf8')
+  const load = (file: string) => client.createOwnDesign({ from: { text: file } })
+  await expect(load(text.slice(0, 50))).rejects.toThrow('not valid JSON')
+  await expect(load(text.padEnd(70_000))).rejects.toThrow('but the limit is')
+  await expect(load(JSON.stringify(firstBoard))).rejects.toThrow('Open that challenge')
+  writeFileSync(path.join(folder, 'board.json'), text.slice(0, 50))
+  expect((await client.listOwnDesigns({})).designs).toMatchObject([{ id, isDamaged: true }])
+  expect((await client.openBoard({ challenge: id })).problem).toContain('not valid JSON')
+  await client.deleteOwnDesign({ challenge: id })
+  expect(readdirSync(folder)).toEqual([expect.stringContaining('board.json.as-it-was-')])
+  expect((await load(text)).title).toBe('Draft')
+})
+
+test('a replay of an own design runs without that design', async () => {
+  const author = openApp()
+  const own = await author.client.createOwnDesign({ from: { example: 'likes' } })
+  const { board } = await author.client.openBoard({ challenge: own.id })
+  await author.client.continueInCode({ challenge: own.id, stage: 1, board: board! })
+  const original = await author.run({ lab: own.lab, scenario: 'normal' })
+  expect(original.result.error).toBeNull()
+  const { text } = await author.client.replayText({ run: original.run, rows: [] })
+  expect((await author.client.readReplay({ text })).replay.lab).toBe(own.lab)
+
+  const { client, run, dataFolder } = openApp()
+  const { replay, labChanged } = await client.readReplay({ text })
+  expect(labChanged).toBe(false)
+  const request = { lab: replay.lab, variant: replay.variant, code: replay.code }
+  await expect(run({ ...request, scenario: 'normal' })).rejects.toMatchObject(consentFailure)
+  const { files } = await client.reviewCode(request)
+  await client.approveCode({ lab: replay.lab, hashes: files.map(({ hash }) => hash) })
+  const { result } = await run({ ...request, scenario: 'normal' })
+  expect(result.fingerprint).toBe(original.result.fingerprint)
+  expect((await client.listOwnDesigns({})).designs).toEqual([])
+  const file = path.join(dataFolder, 'likes.orrery')
+  writeFileSync(file, text)
+  expect((await runOrreryCli('replay', file)).out).toContain('identical')
+  const damaged = JSON.stringify({ ...JSON.parse(text), model: { name: 'Likes' } })
+  await expect(client.readReplay({ text: damaged })).rejects.toThrow('The model in this replay')
 })

@@ -79,6 +79,7 @@ const layers: readonly Layer[] = [
       'app/design/challenge/',
       'app/design/whiteboard/',
       'app/design/diagnosis/',
+      'app/design/model/',
       'app/contract/',
       'app/content/course/',
       'app/content/guide/',

@@ -6,6 +6,7 @@ import {
   assembleStartingLab,
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
+import { createOwnChallenge, parseReplayModel } from '../../app/design/model/own-challenge.ts'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { findReplayChallenge, readChallenges } from '../read-challenges.ts'
 import type { CliCommandContext } from './resolve-run-arguments.ts'
@@ -22,8 +23,14 @@ export function planDesignReplay(
   replay: Replay,
 ): ReplayPlan | string | null {
   if (!replay.lab.startsWith(challengeLabPrefix)) return null
-  const current = readChallenges(folder).filter(({ id }) => challengeLabPrefix + id === replay.lab)
-  const challenge = findReplayChallenge(folder, current, replay) ?? current[0]
+  const model = replay.model && parseReplayModel(replay.model)
+  if (typeof model === 'string') return model
+  const all = readChallenges(folder)
+  const designId = replay.lab.slice(challengeLabPrefix.length)
+  const current = all.filter(({ id }) => id === designId)
+  const challenge = model
+    ? createOwnChallenge(all[0]!.library, designId, model)
+    : (findReplayChallenge(folder, current, replay) ?? current[0])
   if (challenge === undefined) return null
   const { id, archivedPlatform } = challenge
   if (archivedPlatform) {

@@ -41,6 +41,7 @@ const replayFileSchema = z.strictObject({
   libraries: z.record(packageName, libraryVersion).optional(),
   fingerprint: digest(64),
   events: z.int().nonnegative(),
+  model: z.looseObject({}).optional(),
   code: z.record(codeFileNameSchema, source.pipe(sourceTextSchema)).default({}),
   batches: z.array(digest(16)).max(100_000).default([]),
   rows: z.array(z.string().regex(/^[A-Za-z0-9+/=]{1,100}$/)).default([]),

@@ -46,6 +46,8 @@ export interface Replay {
   readonly exercise: string | null
   /** Edited service files and modules by name, which override the variant's files. */
   readonly code: Readonly<Record<string, string>>
+  /** The model of the user's own design, from which its lab is compiled. */
+  readonly model?: object | undefined
   /** The {@link computeLabDigest} of the lab that produced the run. */
   readonly shipped: string
   /** Absent if the services import no library, and in files from before libraries existed. */
@@ -66,7 +68,10 @@ export type ReplayedRunOutcome = Pick<RunResult, 'fingerprint' | 'events'> & {
 }
 
 /** Returns a replay without rows, or an error message if the run is not reproducible. */
-export function createReplay(spec: RunSpec, outcome: ReplayedRunOutcome): Replay | string {
+export function createReplay(
+  spec: RunSpec & Pick<Replay, 'model'>,
+  outcome: ReplayedRunOutcome,
+): Replay | string {
   const { lab, variant, scenario, seed, knobs, faults = [], withoutScenarioFaults = false } = spec
   if (spec.host !== undefined && spec.host !== 'simulation') {
     return `A run on ${spec.host} is not deterministic, so it cannot be replayed. Use a simulated run.`
@@ -90,6 +95,7 @@ export function createReplay(spec: RunSpec, outcome: ReplayedRunOutcome): Replay
     withoutScenarioFaults,
     exercise: spec.exercise ?? null,
     code,
+    ...(spec.model && { model: spec.model }),
     shipped: computeLabDigest(lab, variant, code),
     ...(outcome.libraries ? { libraries: outcome.libraries } : {}),
     fingerprint,
@@ -120,6 +126,7 @@ export function serializeReplay(replay: Replay): string {
     ...(replay.libraries ? { libraries: replay.libraries } : {}),
     fingerprint: replay.fingerprint,
     events: replay.events,
+    model: replay.model,
     // Each source line becomes one line of the file, which keeps the code readable.
     ...(isNonEmpty(code) ? { code: Object.fromEntries(lines) } : {}),
     ...(isNonEmpty(batches) ? { batches } : {}),

@@ -19,7 +19,15 @@ export interface Challenge {
   readonly labels?: ReadonlyMap<string, string>
   /** Present if this is the challenge of a released platform version. */
   readonly archivedPlatform?: ChallengePlatform
+  /** Present for one of the user's own designs, all of which have the same challenge ID. */
+  readonly own?: { readonly id: string; readonly model: object }
 }
+
+/** Returns the ID under which the app stores the user's work. */
+export const getDesignId = ({ id, own }: Challenge): string => own?.id ?? id
+
+export const ownDesignPrefix = 'own-'
+export const replayedDesignPrefix = `${ownDesignPrefix}replay-`
 
 /** Returns the files below a folder, by their path within it. */
 export function selectFolder(files: LabFileMap, folder: string): LabFileMap {

@@ -2,14 +2,14 @@
 import { labHasChanged, type Replay } from '../../analysis/replay/replay-format.ts'
 import type { LabFiles } from '../../model/protocol/run-types.ts'
 import { assembleDesignLab, prepareDesign } from './assemble-lab.ts'
-import { type Challenge, getStartingDesign } from './challenge-library.ts'
+import { type Challenge, getDesignId, getStartingDesign } from './challenge-library.ts'
 
 /** The prefix keeps a challenge apart from a lab with the same name. */
 export const challengeLabPrefix = 'challenge-'
 
 export function assembleStartingLab(challenge: Challenge): LabFiles {
   const { files } = assembleDesignLab(prepareDesign(challenge, getStartingDesign(challenge)))
-  return { id: challengeLabPrefix + challenge.id, files }
+  return { id: challengeLabPrefix + getDesignId(challenge), files }
 }
 
 export const isRecordedWith = (replay: Replay, challenge: Challenge): boolean =>

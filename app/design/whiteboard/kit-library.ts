@@ -1,4 +1,4 @@
-/** Finds a challenge's kit and boards. This loads the parser, so the UI gets them as data. */
+/** Finds a challenge's kit and boards. This loads the parser, so import it on demand. */
 import type { Challenge } from '../challenge/challenge-library.ts'
 import { getRevision } from '../challenge/challenge-revision.ts'
 import type { Board } from './board-types.ts'

@@ -9,6 +9,7 @@ import {
   type Challenge,
   type DesignFiles,
   getBuildingBlocks,
+  getDesignId,
   getReferenceDesign,
   getStartingDesign,
 } from '../../../app/design/challenge/challenge-library.ts'
@@ -78,7 +79,10 @@ export class DesignWorkspace extends LabWorkspace {
       const design = prepareDesign(this.lab.archivedChallenge ?? this.#challenge, code)
       const run = createDesignRunSpec(design, params.scenario, params.seed)
       const spec = { ...run, lab: { ...run.lab, id: this.lab.id }, ...getRunSettings(params) }
-      return { spec, replaySource: { lab: this.lab.files, code } }
+      return {
+        spec,
+        replaySource: { lab: this.lab.files, code, model: this.#challenge.own?.model },
+      }
     } catch (error) {
       throw error instanceof DesignError ? createOrreryError('invalid', error.message) : error
     }
@@ -109,12 +113,12 @@ export class DesignWorkspace extends LabWorkspace {
       variants: { pattern: { ...getStartingDesign(challenge) } },
       definition: {},
       challenge: {
-        id: challenge.id,
+        id: getDesignId(challenge),
         spec: challenge.spec,
         requirements: formatRequirements(challenge),
         platformRules: formatPlatformRules(challenge),
         blocks: { ...getBuildingBlocks(challenge) },
-        references: challenge.spec.stages.map((_, at) => ({
+        references: (challenge.own ? [] : challenge.spec.stages).map((_, at) => ({
           ...getReferenceDesign(challenge, at + 1),
         })),
       },

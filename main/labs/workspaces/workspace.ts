@@ -44,7 +44,7 @@ export type RunParams = Omit<Parameters<ApiHandlers['startRun']>[0], 'history' |
 export interface PlannedRun {
   readonly spec: RunSpec
   /** What a replay records, if that differs from the generated lab in `spec`. */
-  readonly replaySource?: Pick<RunSpec, 'lab' | 'code'>
+  readonly replaySource?: Pick<RunSpec, 'lab' | 'code'> & { readonly model?: object | undefined }
 }
 
 /** Returns the fields of a run specification that do not depend on the workspace. */

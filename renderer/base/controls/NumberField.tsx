@@ -10,8 +10,8 @@ interface NumberFieldProps extends FieldRules {
   /** Undefined leaves the field blank. */
   value: number | undefined
   step?: number
-  /** The width in characters. The default is 8. */
-  width?: number
+  /** The width in characters. The default is 8, and `auto` leaves it to the class. */
+  width?: number | 'auto'
   className?: string
   format?: (value: number) => string
   onChange: (value: number) => void
@@ -82,7 +82,7 @@ export function NumberField(props: NumberFieldProps) {
       <input
         ref={input}
         className={props.className ?? 'field num'}
-        style={{ width: `calc(${props.width ?? 8}ch + 12px)` }}
+        style={props.width === 'auto' ? {} : { width: `calc(${props.width ?? 8}ch + 12px)` }}
         aria-label={label}
         aria-invalid={isExplained}
         aria-describedby={isExplained ? messageId : undefined}

@@ -32,6 +32,7 @@ import courses from './courses/en.json' with { type: 'json' }
 import app from './en.json' with { type: 'json' }
 import guides from './guides/en.json' with { type: 'json' }
 import interview from './interview/en.json' with { type: 'json' }
+import model from './model/en.json' with { type: 'json' }
 import story from './story/en.json' with { type: 'json' }
 import study from './study/en.json' with { type: 'json' }
 import trace from './trace/en.json' with { type: 'json' }
@@ -43,6 +44,7 @@ export const english = {
   ...courses,
   ...guides,
   ...interview,
+  ...model,
   ...story,
   ...study,
   ...trace,

@@ -20,6 +20,9 @@ export function listChaptersWithLabs(catalogue: LabCatalogue): ChapterWithLabs[]
 export const findChallenge = (catalogue: LabCatalogue | null, id: string | null) =>
   catalogue?.challenges?.find(({ lab }) => lab === id)
 
+export const findOwnDesign = (catalogue: LabCatalogue | null, id: string | null) =>
+  catalogue?.ownDesigns?.find(({ lab }) => lab === id)
+
 /** Returns the guide whose cards have this lab ID, if any. */
 export const findGuide = (catalogue: LabCatalogue | null, id: string | null) =>
   catalogue?.guides?.find(({ lab }) => lab === id)
@@ -32,5 +35,6 @@ export function findChapterTitle(catalogue: LabCatalogue, id: string): string | 
 /** Falls back to the ID if the lab is not in the catalogue. */
 export function getLabTitle(catalogue: LabCatalogue | null, id: string): string {
   const lab = catalogue?.labs.find((other) => other.id === id)
-  return (lab ?? findChallenge(catalogue, id) ?? findGuide(catalogue, id))?.title ?? id
+  const design = findChallenge(catalogue, id) ?? findOwnDesign(catalogue, id)
+  return (lab ?? design ?? findGuide(catalogue, id))?.title ?? id
 }

@@ -6,9 +6,10 @@ import { Page } from '../study/Page.tsx'
 import { ProgressMark } from '../study/ProgressMark.tsx'
 import { SubjectPicture, SubjectStatus } from '../study/SubjectTile.tsx'
 import { describeChallenge, type Subject, useSubjects } from '../study/subjects.ts'
+import { OwnDesignList } from './OwnDesignList.tsx'
 import './catalogue.css'
 
-/** Lists the guides and the challenges. */
+/** Lists the user's own designs, the guides, and the challenges. */
 export function DesignPage() {
   const { subjects } = useSubjects()
   return (
@@ -16,6 +17,7 @@ export function DesignPage() {
       <header className="page-heading">
         <h1>{t('pages.design')}</h1>
       </header>
+      <OwnDesignList />
       <Group
         title={t('catalogue.guides')}
         help={t('catalogue.guidesHelp')}

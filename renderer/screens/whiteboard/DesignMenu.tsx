@@ -12,16 +12,26 @@ import { showError, showNotice } from '../../base/store/rpc-client-and-notices.t
 import { useStore } from '../../create-store.ts'
 import { renderElementAsSvg } from '../../panes/export/svg/svg-image.ts'
 import { rasterizeSvgToPng } from '../../panes/export/svg/svg-to-png.ts'
+import {
+  createOwnDesign,
+  deleteOwnDesign,
+  importOwnDesign,
+} from '../../workspace/own-designs/own-designs.ts'
 import { HandInItems } from './HandInItems.tsx'
 import { boardStore, replaceBoard, startOver, switchMode } from './model/board-store.ts'
 import { exploreDesign } from './model/challenge-store.ts'
 import type { BoardDesign } from './model/design.ts'
 import type { StageState } from './model/use-stage-state.ts'
 
-async function saveImage({ challenge, stage }: StageState, format: 'png' | 'svg'): Promise<void> {
+async function saveImage(
+  { challenge, stage, model }: StageState,
+  format: 'png' | 'svg',
+): Promise<void> {
   const { title, stages } = challenge.spec
   const view = document.querySelector<HTMLElement>('.board-view')!
-  const run = t('challenge.stageTitle', { stage, title: stages[stage - 1]!.title })
+  const run = model
+    ? t('model.yourDesign')
+    : t('challenge.stageTitle', { stage, title: stages[stage - 1]!.title })
   const description = view.querySelector('[role=status]')?.textContent ?? run
   // The view grows to the size of its content while it is read, so that nothing is cut off.
   const scrolled = view.querySelector('.scroll') ?? view.querySelector('.board-frame') ?? view
@@ -31,7 +41,7 @@ async function saveImage({ challenge, stage }: StageState, format: 'png' | 'svg'
   view.removeAttribute('style')
   const image = await pending
   downloadFile(
-    `${challenge.id}-stage-${stage}.${format}`,
+    model ? `design.${format}` : `${challenge.id}-stage-${stage}.${format}`,
     format === 'svg' ? [image.svg] : await rasterizeSvgToPng(image),
   )
 }
@@ -50,7 +60,7 @@ async function importBoard({ kit }: BoardDesign, file: ChosenFile): Promise<void
 }
 
 export function DesignMenu({ state }: { state: StageState }) {
-  const { design, challenge, stage } = state
+  const { design, challenge, stage, model } = state
   const opened = useStore(boardStore, (all) => all.opened)
   const hasCode = useStore(labStore, ({ edits }) => Object.keys(edits).length > 0)
   return (
@@ -60,7 +70,7 @@ export function DesignMenu({ state }: { state: StageState }) {
           {t('board.saveImage', { format: format.toUpperCase() })}
         </MenuItem>
       ))}
-      <HandInItems state={state} />
+      {!model && <HandInItems state={state} />}
       {(['trace', 'map'] as const).map((view) => (
         <MenuItem
           key={view}
@@ -83,25 +93,44 @@ export function DesignMenu({ state }: { state: StageState }) {
           </MenuItem>
           <MenuItem
             onSelect={() =>
-              chooseFile({ title: t('board.import'), extension: 'json' }, (file) =>
-                importBoard(design, file).catch(showError),
-              )
+              model
+                ? importOwnDesign()
+                : chooseFile({ title: t('board.import'), extension: 'json' }, (file) =>
+                    importBoard(design, file).catch(showError),
+                  )
             }
           >
             {t('board.import')}
           </MenuItem>
-          <MenuItem onSelect={() => switchMode(challenge.id, 'code').catch(showError)}>
-            {t(hasCode ? 'board.openCode' : 'board.codeFromScratch')}
-          </MenuItem>
+          {(hasCode || !model) && (
+            <MenuItem onSelect={() => switchMode(challenge.id, 'code').catch(showError)}>
+              {t(hasCode ? 'board.openCode' : 'board.codeFromScratch')}
+            </MenuItem>
+          )}
           <MenuSeparator />
           <MenuItem onSelect={() => startOver(challenge.id).catch(showError)}>
-            {t('board.startOver')}
+            {t(model ? 'model.removeParts' : 'board.startOver')}
           </MenuItem>
           {opened.backups.map(({ at, board }, index) => (
             <MenuItem key={index} onSelect={() => replaceBoard(board)}>
               {t('board.restore', { time: new Date(at).toLocaleString() })}
             </MenuItem>
           ))}
+        </>
+      )}
+      {model && (
+        <>
+          <MenuSeparator />
+          <MenuItem onSelect={() => createOwnDesign({ copyOf: challenge.id })}>
+            {t('model.copy')}
+          </MenuItem>
+          <MenuItem
+            onSelect={() =>
+              deleteOwnDesign({ id: challenge.id, title: model.name, isDamaged: false })
+            }
+          >
+            {t('model.deleteDesign')}
+          </MenuItem>
         </>
       )}
     </Menu>

@@ -1,21 +1,16 @@
 import { useEffect } from 'react'
-import type { ApiParams, LabContents } from '../../../app/contract/api.ts'
-import { omitDrawing } from '../../../app/design/whiteboard/board-drawing.ts'
-import { useCommandHandlers } from '../../base/commands/command-registry.ts'
+import type { LabContents } from '../../../app/contract/api.ts'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
-import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { dismissNoticesByTopic, showNotice } from '../../base/store/rpc-client-and-notices.ts'
-import { sdkReferenceStore } from '../../base/store/sdk-reference.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { useStore } from '../../create-store.ts'
+import { BoardSection } from './BoardSection.tsx'
 import { DesignMenu } from './DesignMenu.tsx'
 import { closePopover, findOperation, select } from './editing/board-actions.ts'
-import { focusTarget } from './editing/board-elements.ts'
 import { LiveBoard } from './LiveBoard.tsx'
-import { stepBoard } from './model/board-store.ts'
-import { cancelSubmission, submitDesign } from './model/challenge-store.ts'
-import { usePreview } from './model/use-preview.ts'
+import { submitDesign } from './model/challenge-store.ts'
+import { toPreviewRequest, usePreview } from './model/use-preview.ts'
 import type { StageState } from './model/use-stage-state.ts'
 import { leaveResult, viewStore } from './model/view-store.ts'
 import { formatVerdict } from './panel/Result.tsx'
@@ -23,10 +18,10 @@ import { SidePanel } from './panel/SidePanel.tsx'
 import { Debrief } from './result/Debrief.tsx'
 import { Failure } from './result/Failure.tsx'
 import { StageLoader } from './StageLoader.tsx'
-import { DebriefTray, EditingTray } from './Tray.tsx'
+import { DebriefTray } from './Tray.tsx'
 
-const Reference = createLazyComponent(
-  async () => (await import('../../panes/sdk-reference/SdkReferencePane.tsx')).SdkReferencePane,
+const OwnDesignScreen = createLazyComponent(
+  async () => (await import('./OwnDesignScreen.tsx')).OwnDesignScreen,
 )
 
 /** The screen of a design challenge, for both the whiteboard and code. */
@@ -35,26 +30,15 @@ export function DesignScreen({ contents }: { contents: LabContents }) {
   useEffect(() => showVariant(userVariant), [])
   return (
     <StageLoader key={contents.summary.id} contents={contents}>
-      {(state) => <StageScreen key={`${state.design.mode}/${state.stage}`} state={state} />}
+      {(state) =>
+        state.model ? (
+          <OwnDesignScreen key={state.design.mode} state={state} model={state.model} />
+        ) : (
+          <StageScreen key={`${state.design.mode}/${state.stage}`} state={state} />
+        )
+      }
     </StageLoader>
   )
-}
-
-/** Returns null if the design cannot run now. */
-function toPreviewRequest({
-  contents,
-  challenge,
-  stage,
-  design,
-  isJudging,
-}: StageState): ApiParams<'previewDesign'> | null {
-  const { load, crash } = viewStore.get()
-  const hasMachine = crash !== null && design.machines.some(({ name }) => name === crash)
-  const request = { challenge: challenge.id, stage, load, ...(hasMachine && { crash }) }
-  if (isJudging) return null
-  if (design.mode === 'board')
-    return design.problems.length > 0 ? null : { ...request, board: omitDrawing(design.board) }
-  return design.problem || contents.needsConsent ? null : { ...request, code: { ...design.files } }
 }
 
 /** Judges the design, or opens the first thing that is unfinished. */
@@ -78,7 +62,6 @@ async function submit({ design, stage, isJudging, interview }: StageState): Prom
 
 export function StageScreen({ state }: { state: StageState }) {
   const { tab, showsReference, load, crash } = useStore(viewStore, (view) => view)
-  const showsSdk = useStore(sdkReferenceStore, ({ request }) => request !== null)
   const latest = tab === 'result' ? state.verdict : null
   const isDone = showsReference || latest?.result.passed
   // An interview shows the references only at its end, so the user's board stays after a pass.
@@ -86,17 +69,6 @@ export function StageScreen({ state }: { state: StageState }) {
   const verdict = isDone ? null : latest
   const preview = usePreview(verdict || isDebrief ? null : toPreviewRequest(state))
   const onSubmit = () => void submit(state)
-  useCommandHandlers({
-    run: onSubmit,
-    stop: cancelSubmission,
-    'submit-design': onSubmit,
-    'edit-architecture': () => {
-      leaveResult()
-      focusTarget({ type: 'board' })
-    },
-    'undo-faults': () => state.design.mode === 'board' && stepBoard('undo'),
-    'redo-faults': () => state.design.mode === 'board' && stepBoard('redo'),
-  })
   return (
     <div className="design-screen">
       <SidePanel
@@ -104,19 +76,19 @@ export function StageScreen({ state }: { state: StageState }) {
         preview={load === 1 && crash === null ? preview.measurements : null}
         tools={!state.interview && <DesignMenu state={state} />}
       />
-      <section className="board" aria-label={t('challenge.architecture')} data-pane="run">
-        <div className="board-view" inert={showsSdk}>
-          {isDebrief ? (
-            <Debrief state={state} />
-          ) : verdict ? (
-            <Failure state={state} verdict={verdict} />
-          ) : (
-            <LiveBoard state={state} preview={preview} />
-          )}
-        </div>
-        {isDone ? <DebriefTray state={state} /> : <EditingTray state={state} onSubmit={onSubmit} />}
-        {showsSdk && <Reference />}
-      </section>
+      <BoardSection
+        state={state}
+        onSubmit={onSubmit}
+        tray={isDone && <DebriefTray state={state} />}
+      >
+        {isDebrief ? (
+          <Debrief state={state} />
+        ) : verdict ? (
+          <Failure state={state} verdict={verdict} />
+        ) : (
+          <LiveBoard state={state} preview={preview} />
+        )}
+      </BoardSection>
     </div>
   )
 }

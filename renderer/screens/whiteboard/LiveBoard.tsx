@@ -6,7 +6,7 @@ import { omitDrawing } from '../../../app/design/whiteboard/board-drawing.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
-import { BillGauge, Heading, LatencyGauge } from './drawing/Heading.tsx'
+import { BillGauge, Heading, type HeadingProps, LatencyGauge } from './drawing/Heading.tsx'
 import { BoardEditor } from './editing/BoardEditor.tsx'
 import { select } from './editing/board-actions.ts'
 import { boardStore } from './model/board-store.ts'
@@ -51,7 +51,13 @@ function useFrame(measurements: DesignMeasurements | null) {
 }
 
 /** The design that the user is editing, with the measurements of its preview. */
-export function LiveBoard({ state, preview }: { state: StageState; preview: Preview }) {
+export function LiveBoard(props: {
+  state: StageState
+  preview: Preview
+  /** Replaces the caption of the preview. */
+  heading?: HeadingProps | undefined
+}) {
+  const { state, preview, heading } = props
   const { contents, design, stage, isJudging } = state
   const { measurements, previous } = preview
   const { spec } = design
@@ -60,6 +66,7 @@ export function LiveBoard({ state, preview }: { state: StageState; preview: Prev
   const start = useStore(boardStore, ({ opened }) => opened?.start)
   const isUntouched =
     design.mode === 'board' && stage === 1 && isSameData(omitDrawing(design.board), start)
+  const isEmpty = design.mode === 'board' && design.routes.length === 0
   const frame = frames[index]
   const trial = spec.trials[findEstimatedTrial(spec, stage)]!
   const error = (design.mode === 'code' && design.problem) || preview.error
@@ -101,6 +108,7 @@ export function LiveBoard({ state, preview }: { state: StageState; preview: Prev
               )
             : error && <OpenLine design={design} location={error} />
         }
+        {...(heading && { isBusy: false, action: null, ...heading })}
       >
         <LatencyGauge
           isPreview
@@ -108,9 +116,12 @@ export function LiveBoard({ state, preview }: { state: StageState; preview: Prev
           limitMs={trial.p99Ms}
           previousMs={crash ? null : previous?.p99Ms}
         />
-        <BillGauge bill={design.bill} budget={spec.stages[stage - 1]!.budget} />
+        <BillGauge
+          bill={design.bill}
+          budget={state.model ? null : spec.stages[stage - 1]!.budget}
+        />
       </Heading>
-      {isUntouched && (
+      {isUntouched && !state.model && (
         <p className="board-first-steps" data-picture="none">
           {t('board.firstSteps')}
         </p>
@@ -152,7 +163,7 @@ export function LiveBoard({ state, preview }: { state: StageState; preview: Prev
                 weight="quiet"
                 icon="trace"
                 data-picture="none"
-                disabled={unfinished !== undefined || isJudging}
+                disabled={unfinished !== undefined || isJudging || isEmpty}
                 onClick={() => exploreDesign(stage, design, 'trace')}
               >
                 {t('trace.stepThrough')}

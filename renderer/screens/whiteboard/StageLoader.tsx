@@ -69,9 +69,11 @@ function DamagedBoard({ challenge }: { challenge: string }) {
           </Button>
         )}
         <Button onClick={() => replace(start).catch(showError)}>{t('board.startOver')}</Button>
-        <Button onClick={() => switchMode(challenge, 'code').catch(showError)}>
-          {t('board.openCode')}
-        </Button>
+        {!start.model && (
+          <Button onClick={() => switchMode(challenge, 'code').catch(showError)}>
+            {t('board.openCode')}
+          </Button>
+        )}
       </div>
     </div>
   )

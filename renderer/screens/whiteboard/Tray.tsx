@@ -40,7 +40,7 @@ export function EditingTray({ state, onSubmit }: { state: StageState; onSubmit: 
       )}
       {/* One button changes its purpose, so that it keeps the keyboard focus. */}
       <Button inToolbar weight="primary" onClick={isJudging ? cancelSubmission : onSubmit}>
-        {t(isJudging ? 'board.cancel' : 'board.submit')}
+        {t(isJudging ? 'board.cancel' : state.model ? 'model.test' : 'board.submit')}
       </Button>
     </ControlToolbar>
   )

@@ -13,7 +13,7 @@ import { commandHandlersStore, formatShortcut } from '../../base/commands/comman
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalogue.ts'
-import { findChallenge, getLabTitle } from '../../base/store/chapters.ts'
+import { findChallenge, findOwnDesign, getLabTitle } from '../../base/store/chapters.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
@@ -160,7 +160,9 @@ function HitContent({ hit }: { hit: PaletteHit }) {
   const isSubject = kind === 'lab' || kind === 'subject'
   const labTitle = lab === null || isSubject ? '' : getLabTitle(catalogue, lab)
   const from = place.kind === 'course' ? getCourseTitle(place.course) : labTitle
-  const isChallenge = isSubject && findChallenge(catalogue, lab) !== undefined
+  const designLabel = findOwnDesign(catalogue, lab)
+    ? t('model.yourDesign')
+    : findChallenge(catalogue, lab) && t('palette.challenge')
   const kindLabel = place.kind === 'guide' ? t('guide.label') : getKindLabels()[kind]
   const where = isNamed ? from : [from, title].filter(Boolean).join(' · ')
   return (
@@ -173,7 +175,7 @@ function HitContent({ hit }: { hit: PaletteHit }) {
       <span className="where cut">
         {place.kind === 'definition' ? t('palette.glossary') : where}
       </span>
-      <span className="group">{isChallenge ? t('palette.challenge') : kindLabel}</span>
+      <span className="group">{(isSubject && designLabel) || kindLabel}</span>
     </>
   )
 }

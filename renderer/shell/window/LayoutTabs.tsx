@@ -28,7 +28,11 @@ export function LayoutTabs() {
   const layout = useStore(labLayoutStore, (state) => state.layout)
   const ids = listLabLayouts(contents, layout)
   if (ids.length === 0)
-    return <span>{contents?.challenge && <StagePicker challenge={contents.challenge} />}</span>
+    return (
+      <span>
+        {contents?.challenge?.spec.stages[1] && <StagePicker challenge={contents.challenge} />}
+      </span>
+    )
   return (
     <Tabs.Root value={layout} className="layout-tabs">
       <Tabs.List className="tabs" aria-label={t('layouts.label')}>

@@ -108,7 +108,10 @@ function Logo() {
 function Breadcrumb() {
   const catalogue = useStore(catalogueStore, (state) => state.catalogue)
   const id = useStore(labStore, (state) => (state.isEmbedded ? null : state.id))
-  const title = id === null ? null : getLabTitle(catalogue, id)
+  // The design of a replay is not in the catalog.
+  const design = useStore(labStore, ({ contents }) => contents?.challenge?.spec.title)
+  const listed = id && getLabTitle(catalogue, id)
+  const title = listed === id ? (design ?? id) : listed
   // The title distinguishes browser tabs, bookmarks, and history entries.
   useEffect(() => {
     document.title = [title, 'Orrery'].filter(Boolean).join(' · ')

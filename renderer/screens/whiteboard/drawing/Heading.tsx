@@ -5,14 +5,16 @@ import { t } from '../../../base/i18n/translate.ts'
 
 import './heading.css'
 
-export function Heading(props: {
+export interface HeadingProps {
   kind: string
   context: string
   caption: string
   isBusy?: boolean
   action?: ReactNode
   children?: ReactNode
-}) {
+}
+
+export function Heading(props: HeadingProps) {
   const { kind, context, caption, isBusy = false, action, children } = props
   return (
     <div className="board-heading">
@@ -63,17 +65,20 @@ export function LatencyGauge(props: {
 export const formatLatency = (ms: number | null): string =>
   ms === null ? '∞' : `${Math.round(ms)} ms`
 
-export function BillGauge({ bill, budget }: { bill: number | null; budget: number }) {
+export function BillGauge({ bill, budget }: { bill: number | null; budget: number | null }) {
+  const isOver = budget !== null && (bill ?? 0) > budget
   return (
-    <div className="board-gauge" data-bill data-over={(bill ?? 0) > budget}>
-      {t((bill ?? 0) > budget ? 'board.overBudget' : 'board.bill')}
+    <div className="board-gauge" data-bill data-over={isOver}>
+      {t(isOver ? 'board.overBudget' : 'board.bill')}
       <p>
         <strong>{bill === null ? '–' : t('challenge.dollars', { amount: bill })}</strong>{' '}
-        {t('board.ofBudget', { budget })}
+        {budget !== null && t('board.ofBudget', { budget })}
       </p>
-      <div>
-        <i style={{ width: `${Math.min(1, (bill ?? 0) / budget) * 100}%` }} />
-      </div>
+      {budget !== null && (
+        <div>
+          <i style={{ width: `${Math.min(1, (bill ?? 0) / budget) * 100}%` }} />
+        </div>
+      )}
     </div>
   )
 }

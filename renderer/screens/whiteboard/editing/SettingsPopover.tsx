@@ -38,7 +38,10 @@ function createForm(design: Design, target: Target) {
       const hop = design.board.routes[target.route]?.[target.index]
       if (hop === undefined) return null
       return {
-        title: t('board.partOn', { part: formatHopTitle(hop), step: target.route }),
+        title: t('board.partOn', {
+          part: formatHopTitle(hop),
+          step: formatRoute(design, target.route),
+        }),
         form: <PartSettings design={design} slot={target} hop={hop} />,
       }
     }
@@ -82,11 +85,17 @@ function createForm(design: Design, target: Target) {
     default: {
       const slot = { route: findRouteId(target)!, index: target.type === 'slot' ? target.index : 0 }
       return {
-        title: t('board.addTo', { step: slot.route }),
+        title: t('board.addTo', { step: formatRoute(design, slot.route) }),
         form: <PossibleParts design={design} slot={slot} />,
       }
     }
   }
+}
+
+/** The steps of the user's own design have generated names, so their labels appear instead. */
+function formatRoute({ board, kit }: BoardDesign, route: string): string {
+  const label = board.model && kit.steps.find(({ name }) => name === route)?.label
+  return label ? t('overview.quoted', { name: label }) : route
 }
 
 /** A preview shifts the parts by less than this, which must not move a slider that is in use. */
@@ -236,7 +245,7 @@ function PossibleParts({ design, slot }: { design: BoardDesign; slot: Slot }) {
   return (
     <>
       <p lang="en">{findStep(design.kit, slot.route)?.summary}</p>
-      {caller && <p>{t('board.calledBy', { caller: caller.id })}</p>}
+      {caller && <p>{t('board.calledBy', { caller: formatRoute(design, caller.id) })}</p>}
       {call && <p>{t('board.callsOwner', { caller: call.service, owner: call.to })}</p>}
       {parts.length === 0 && <p>{t('board.noPossibleParts')}</p>}
       {parts.map((held) => (

@@ -3,6 +3,8 @@ import type { ApiResult } from '../../../../app/contract/api.ts'
 import { toApiFailure } from '../../../../app/contract/errors.ts'
 import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import type { Board } from '../../../../app/design/whiteboard/board-types.ts'
+import type { Kit } from '../../../../app/design/whiteboard/kit-types.ts'
+import { loadBoardParser } from '../../../../app/design/whiteboard/load-board-parser.ts'
 import { resolveBoard } from '../../../../app/design/whiteboard/resolve-board.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { labStore } from '../../../base/store/lab.ts'
@@ -26,6 +28,11 @@ export const boardStore = createStore<{
 const topic = 'board'
 let saving: Promise<unknown> = Promise.resolve()
 let saveBorrowed: ((board: Board) => void) | null = null
+let compiler: typeof import('./compile-kit.ts') | undefined
+
+/** The kit of the user's own design follows each edit of its model. */
+export const getBoardKit = ({ model }: Board, challengeKit: Kit): Kit =>
+  model ? compiler!.compileKit(model) : challengeKit
 
 /** Edits another board than the user's own until the returned function is called. */
 export function borrowBoard(
@@ -49,6 +56,8 @@ export async function loadBoard(challenge: string): Promise<void> {
       if (toApiFailure(error).code !== 'not-found') showError(error)
       return null
     })
+  if (opened?.start.model)
+    compiler ??= await loadBoardParser().then(() => import('./compile-kit.ts'))
   if (labStore.get().contents?.challenge?.id !== challenge) return
   if (boardStore.get().challenge !== challenge) resetView()
   const history = opened?.board ? { board: opened.board, ...opened.history } : null
@@ -67,7 +76,7 @@ function saveHistory(history: BoardHistory): void {
   else
     saving = getRpcClient()
       .saveBoard({
-        challenge: board.challenge,
+        challenge: boardStore.get().challenge!,
         board,
         history: { undo: [...undo], redo: [...redo] },
       })
@@ -79,7 +88,9 @@ export function editBoard(board: Board, gesture?: string): boolean {
   const { history, opened } = boardStore.get()
   if (history === null || opened === null) return false
   const findInvalid = (item: Board) =>
-    resolveBoard(opened.kit, item, 1).problems.find(({ code }) => code === 'invalidSystem')
+    resolveBoard(getBoardKit(item, opened.kit), item, 1).problems.find(
+      ({ code }) => code === 'invalidSystem',
+    )
   const problem = findInvalid(board)
   if (problem && !findInvalid(history.board)) {
     showNotice(problem.message, { topic })
@@ -131,7 +142,7 @@ export async function saveAnswer(key: string, text: string): Promise<void> {
 
 /** Makes the generated files the design's code. */
 export async function continueInCode(board: Board, stage: number): Promise<void> {
-  const { challenge } = board
+  const challenge = boardStore.get().challenge!
   const lab = labStore.get().id
   await getRpcClient().continueInCode({ challenge, board, stage })
   if (labStore.get().id !== lab) return

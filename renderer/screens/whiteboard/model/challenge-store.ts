@@ -102,11 +102,22 @@ export async function submitDesign(stage: number, board?: Board): Promise<Design
 }
 
 /** Reports the progress of a submission until `onResult` has finished. */
-export async function judgeDesign(
+export function judgeDesign(
   request: ApiParams<'submitDesign'>,
   onResult: (result: DesignResult | null) => void | Promise<void>,
 ): Promise<DesignResult | null> {
-  const { challenge, stage } = request
+  return trackSubmission(request, async () => {
+    const { result } = await getRpcClient().submitDesign(request)
+    await onResult(result)
+    return result
+  })
+}
+
+/** Publishes the progress of a submission or a test. If it throws, the result is null. */
+export async function trackSubmission<Result>(
+  { challenge, stage }: Omit<Submission, 'progress'>,
+  judge: () => Promise<Result>,
+): Promise<Result | null> {
   const id = ++latestSubmission
   const update = (submission: Submission | null) => {
     if (id === latestSubmission) challengeStore.set({ submission })
@@ -116,9 +127,7 @@ export async function judgeDesign(
     update({ challenge, stage, progress }),
   )
   try {
-    const { result } = await getRpcClient().submitDesign(request)
-    await onResult(result)
-    return result
+    return await judge()
   } catch (error) {
     showError(error)
     return null

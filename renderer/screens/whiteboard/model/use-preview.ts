@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react'
 import type { ApiParams, ApiResult } from '../../../../app/contract/api.ts'
 import { toApiFailure } from '../../../../app/contract/errors.ts'
 import type { DesignMeasurements } from '../../../../app/design/diagnosis/measurement-types.ts'
+import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { getRpcClient, showError } from '../../../base/store/rpc-client-and-notices.ts'
+import type { StageState } from './use-stage-state.ts'
+import { viewStore } from './view-store.ts'
 
 export interface Preview extends ApiResult<'previewDesign'> {
   /** The measurements of the preview before this one. */
@@ -11,6 +14,23 @@ export interface Preview extends ApiResult<'previewDesign'> {
 
 /** A preview starts once the design has been unchanged for this long. */
 const delaysMs = { board: 200, code: 1200 }
+
+/** Returns null if the design cannot run now. */
+export function toPreviewRequest({
+  contents,
+  challenge,
+  stage,
+  design,
+  isJudging,
+}: StageState): ApiParams<'previewDesign'> | null {
+  const { load, crash } = viewStore.get()
+  const hasMachine = crash !== null && design.machines.some(({ name }) => name === crash)
+  const request = { challenge: challenge.id, stage, load, ...(hasMachine && { crash }) }
+  if (isJudging) return null
+  if (design.mode === 'board')
+    return design.problems.length > 0 ? null : { ...request, board: omitDrawing(design.board) }
+  return design.problem || contents.needsConsent ? null : { ...request, code: { ...design.files } }
+}
 
 /** Measures a design. A result is returned only for the request that produced it. */
 export function usePreview(request: ApiParams<'previewDesign'> | null): Preview {

@@ -1,12 +1,16 @@
 import { type ReactNode, useMemo } from 'react'
 import type { LabContents } from '../../../../app/contract/api.ts'
 import type { ChallengeContents, DesignResult } from '../../../../app/contract/challenges.ts'
-import type { DesignFiles } from '../../../../app/design/challenge/challenge-library.ts'
+import {
+  type DesignFiles,
+  ownDesignPrefix,
+} from '../../../../app/design/challenge/challenge-library.ts'
+import type { SystemModel } from '../../../../app/design/model/model-types.ts'
 import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { getDesignFiles } from '../../../base/store/design-files.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { useStore } from '../../../create-store.ts'
-import { boardStore } from './board-store.ts'
+import { boardStore, getBoardKit } from './board-store.ts'
 import { challengeStore, findJudgedDesign, useSelectedStage } from './challenge-store.ts'
 import { analyzeBoard, analyzeCode, type Design, isSameData } from './design.ts'
 
@@ -24,6 +28,8 @@ export interface StageState {
   readonly challenge: ChallengeContents
   readonly stage: number
   readonly design: Design
+  /** Present for the user's own design, which has no budget and is its own reference. */
+  readonly model?: SystemModel | undefined
   readonly reference: Design
   /** The results of all stages in this mode, oldest first. */
   readonly results: readonly DesignResult[]
@@ -55,9 +61,13 @@ export function useStageState(
   const isJudging = useStore(challengeStore, ({ submission }) => submission?.challenge === id)
   return useMemo(() => {
     const design = kit
-      ? board && analyzeBoard(kit, board, stage)
+      ? board && analyzeBoard(getBoardKit(board, kit), board, stage)
       : analyzeCode(spec, getDesignFiles(contents, edits))
     if (design === undefined) return null
+    if (id.startsWith(ownDesignPrefix)) {
+      const own = { model: board?.model, reference: design, results: [], verdict: null }
+      return board ? { contents, challenge, stage, design, isJudging, ...own } : null
+    }
     const reference = kit
       ? analyzeBoard(kit, references![stage - 1]!, stage)
       : analyzeCode(spec, challenge.references[stage - 1]!)
@@ -65,7 +75,7 @@ export function useStageState(
     const result = results.findLast((item) => item.stage === stage)
     const verdict = result && !isJudging ? toVerdict(result, design) : null
     return { contents, challenge, stage, design, reference, results, verdict, isJudging }
-  }, [contents, challenge, spec, stage, kit, board, references, edits, progress, isJudging])
+  }, [contents, challenge, id, spec, stage, kit, board, references, edits, progress, isJudging])
 }
 
 export function toVerdict(result: DesignResult, current: Design): Verdict {

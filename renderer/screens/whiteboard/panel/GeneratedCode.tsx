@@ -16,7 +16,7 @@ import { showError } from '../../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../../create-store.ts'
 import { listChangedLines } from '../../solve/changed-lines.ts'
 import { select } from '../editing/board-actions.ts'
-import { boardStore, continueInCode } from '../model/board-store.ts'
+import { boardStore, continueInCode, getBoardKit } from '../model/board-store.ts'
 import { describeProblem } from '../model/describe-parts.ts'
 import type { BoardDesign } from '../model/design.ts'
 import { findRouteId, getTargetKey, type Target } from '../model/targets.ts'
@@ -65,7 +65,8 @@ export function GeneratedCode({
   const undo = useStore(boardStore, ({ history }) => history?.undo)
   const current = useMemo(() => generateDesign(kit, board, stage).design, [kit, board, stage])
   const previous = useMemo(() => {
-    const generate = (item: typeof board) => generateDesign(kit, item, stage).design
+    const generate = (item: typeof board) =>
+      generateDesign(getBoardKit(item, kit), item, stage).design
     const finished = undo?.findLast(generate)
     return finished ? generate(finished) : null
   }, [kit, undo, stage])

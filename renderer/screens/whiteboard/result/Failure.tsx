@@ -24,11 +24,17 @@ const describeOverload = ({ exhausted, ...readings }: Readings): string =>
   })
 
 /** Shows the run that failed, on the design that was submitted. */
-export function Failure({ state, verdict }: { state: StageState; verdict: Verdict }) {
+export function Failure(props: {
+  state: StageState
+  verdict: Verdict
+  /** The step whose promise broke. It is drawn in red unless the history singles out a decision. */
+  step?: string | undefined
+}) {
+  const { state, verdict, step } = props
   const { result, design, isCurrent } = verdict
   const { failure, measurements, requirements, error } = result
   const { trials, stages } = state.challenge.spec
-  const [prefersHistory, setPrefersHistory] = useState(!isOverload(result))
+  const [prefersHistory, setPrefersHistory] = useState(!isOverload(result) && !state.model)
   const [isDetailed, setDetailed] = useState(false)
   const showsHistory =
     failure && failure.story.rows.length > 0 && (prefersHistory || design === null)
@@ -48,17 +54,20 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
   return (
     <>
       <Heading
-        kind={t('board.submission')}
+        kind={t(state.model ? 'model.test' : 'board.submission')}
         context={context.filter(Boolean).join(' · ')}
         caption={
           cause ??
           (!failure && measurements?.exhausted ? describeOverload(measurements) : joinUnits(reason))
         }
       >
-        {!showsHistory && measurements && (
+        {!showsHistory && !step && measurements && (
           <LatencyGauge p99Ms={measurements.p99Ms} limitMs={measurements.limitMs} />
         )}
-        <BillGauge bill={result.bill} budget={stages[state.stage - 1]!.budget} />
+        <BillGauge
+          bill={result.bill}
+          budget={state.model ? null : stages[state.stage - 1]!.budget}
+        />
       </Heading>
       {!showsHistory && (failure || cause) && measurements?.exhausted && (
         <p className="board-first-steps">
@@ -75,7 +84,9 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
           calls={measurements?.links}
           isEditable={isCurrent}
           failure={isOverload(result) ? undefined : failure}
-          causes={failure?.isConclusive ? failure.places : undefined}
+          causes={
+            failure?.isConclusive ? failure.places : step ? [{ type: 'step', step }] : undefined
+          }
         />
       )}
       <div className="board-note" data-picture="none">
@@ -86,7 +97,7 @@ export function Failure({ state, verdict }: { state: StageState; verdict: Verdic
         )}
         {failure && design && (
           <Button
-            weight="quiet"
+            weight={state.model ? 'plain' : 'quiet'}
             icon={showsHistory ? 'map' : 'trace'}
             onClick={() => setPrefersHistory(!prefersHistory)}
           >

@@ -1,0 +1,126 @@
+import { useEffect } from 'react'
+import type { OwnDesignSummary } from '../../../app/contract/own-designs.ts'
+import { Button, IconButton } from '../../base/controls/Button.tsx'
+import { Menu, MenuItem } from '../../base/controls/Menu.tsx'
+import { t } from '../../base/i18n/translate.ts'
+import { catalogueStore } from '../../base/store/catalogue.ts'
+import { showError } from '../../base/store/rpc-client-and-notices.ts'
+import { useStore } from '../../create-store.ts'
+import {
+  createOwnDesign,
+  deleteOwnDesign,
+  importOwnDesign,
+  loadOwnDesigns,
+  ownDesignsStore,
+  restoreOwnDesign,
+} from '../../workspace/own-designs/own-designs.ts'
+
+const prompts = [
+  'pastebin',
+  'photos',
+  'hotel',
+  'poll',
+  'webhooks',
+  'comments',
+  'wiki',
+  'coupons',
+  'clicks',
+  'mail',
+] as const
+
+/** Lists the user's own designs, and the examples and prompts from which a new one can start. */
+export function OwnDesignList() {
+  const { deleted, examples } = useStore(ownDesignsStore, (all) => all)
+  const designs = useStore(catalogueStore, ({ catalogue }) => catalogue?.ownDesigns)
+  useEffect(() => void loadOwnDesigns().catch(showError), [])
+  return (
+    <section className="own-designs" aria-label={t('model.yourDesigns')}>
+      <header className="section-heading">
+        <h2>{t('model.yourDesigns')}</h2>
+        <p className="grow dim">{t('model.listHelp')}</p>
+        <Button onClick={importOwnDesign}>{t('board.import')}</Button>
+        <Button
+          weight="primary"
+          icon="plus"
+          onClick={() => createOwnDesign({ name: t('model.untitled') })}
+        >
+          {t('model.newDesign')}
+        </Button>
+      </header>
+      <ul>
+        {designs?.map((design) => (
+          <DesignCard key={design.id} design={design} />
+        ))}
+        {examples.map(({ id, title, summary }) => (
+          <StartCard
+            key={id}
+            title={t('model.example', { title })}
+            summary={summary}
+            onClick={() => createOwnDesign({ example: id })}
+          />
+        ))}
+      </ul>
+      <details>
+        <summary>{t('model.prompts', { count: prompts.length })}</summary>
+        <ul>
+          {prompts.map((id) => {
+            const [name, about] = [t(`modelPromptName.${id}`), t(`modelPrompt.${id}`)]
+            return (
+              <StartCard
+                key={id}
+                title={name}
+                summary={about}
+                onClick={() => createOwnDesign({ name, about })}
+              />
+            )
+          })}
+        </ul>
+      </details>
+      {deleted.length > 0 && (
+        <details>
+          <summary>{t('model.deletedDesigns')}</summary>
+          <ul>
+            {deleted.map(({ id, title, summary }) => (
+              <StartCard
+                key={id}
+                title={t('model.restoreNamed', { title })}
+                summary={summary}
+                onClick={() => restoreOwnDesign(id)}
+              />
+            ))}
+          </ul>
+        </details>
+      )}
+    </section>
+  )
+}
+
+function DesignCard({ design }: { design: OwnDesignSummary }) {
+  const { id, lab, title, summary, isDamaged } = design
+  return (
+    <li>
+      <a href={`#${lab}`}>
+        <b>{title}</b> {isDamaged ? t('board.damaged') : summary}
+      </a>
+      <Menu
+        align="end"
+        trigger={<IconButton icon="more" label={t('model.actionsOf', { name: title })} />}
+      >
+        <MenuItem disabled={isDamaged} onSelect={() => createOwnDesign({ copyOf: id })}>
+          {t('model.copy')}
+        </MenuItem>
+        <MenuItem onSelect={() => deleteOwnDesign(design)}>{t('model.deleteDesign')}</MenuItem>
+      </Menu>
+    </li>
+  )
+}
+
+function StartCard(props: { title: string; summary: string; onClick: () => void }) {
+  return (
+    <li>
+      <button type="button" onClick={props.onClick}>
+        <b>{props.title}</b> {props.summary}
+      </button>
+    </li>
+  )
+}

@@ -1,0 +1,115 @@
+import { useEffect, useMemo } from 'react'
+import type { JudgingProgress } from '../../../app/design/challenge/verdict-types.ts'
+import { checkModel } from '../../../app/design/model/check-model.ts'
+import type { SystemModel } from '../../../app/design/model/model-types.ts'
+import { t } from '../../base/i18n/translate.ts'
+import { catalogueStore } from '../../base/store/catalogue.ts'
+import { labStore } from '../../base/store/lab.ts'
+import { useStore } from '../../create-store.ts'
+import { BoardSection } from './BoardSection.tsx'
+import { DesignMenu } from './DesignMenu.tsx'
+import type { HeadingProps } from './drawing/Heading.tsx'
+import { LiveBoard } from './LiveBoard.tsx'
+import { challengeStore } from './model/challenge-store.ts'
+import { toPreviewRequest, usePreview } from './model/use-preview.ts'
+import type { StageState } from './model/use-stage-state.ts'
+import { viewStore } from './model/view-store.ts'
+import { describeModelProblem, describeTestResult } from './own/describe-model.ts'
+import { ModelPanel } from './own/ModelPanel.tsx'
+import { findPromisedRoute, testDesign, toBreachVerdict, useDesignTest } from './own/test-store.ts'
+import { OpenLine } from './panel/Result.tsx'
+import { SidePanel } from './panel/SidePanel.tsx'
+import { Failure } from './result/Failure.tsx'
+
+/** The instruments read the specification of the open lab, and the breadcrumb reads the catalog. */
+function usePublishedModel(
+  { contents, challenge: { id }, design: { spec } }: StageState,
+  title: string,
+): void {
+  const lab = contents.summary.id
+  useEffect(() => {
+    const open = labStore.get().contents
+    if (open?.challenge?.id === id)
+      labStore.set({ contents: { ...open, challenge: { ...open.challenge, spec } } })
+  }, [id, spec])
+  useEffect(() => {
+    const { catalogue } = catalogueStore.get()
+    const ownDesigns = catalogue?.ownDesigns?.map((item) =>
+      item.lab === lab ? { ...item, title } : item,
+    )
+    if (catalogue) catalogueStore.set({ catalogue: { ...catalogue, ownDesigns } })
+  }, [lab, title])
+}
+
+function describeProgress(progress: JudgingProgress | null | undefined): HeadingProps {
+  const { done, total, title = t('model.testing') } = progress ?? {}
+  return {
+    kind: t('model.test'),
+    context: progress
+      ? t('model.progress', { done: progress.done, total: progress.total })
+      : t('model.testScope'),
+    caption: title,
+    isBusy: true,
+    action: <progress aria-label={t('model.testing')} value={done} max={total} />,
+  }
+}
+
+/** The screen of a design whose tables, operations, and promises the user declares. */
+export function OwnDesignScreen({ state, model }: { state: StageState; model: SystemModel }) {
+  const { design, isJudging } = state
+  const { tab, crash, load } = useStore(viewStore, (view) => view)
+  const progress = useStore(challengeStore, ({ submission }) => submission?.progress)
+  const latest = useDesignTest(state)
+  const test = tab === 'result' ? latest : null
+  const verdict = test && toBreachVerdict(test)
+  const [problem] = useMemo(() => checkModel(model), [model])
+  const preview = usePreview(verdict || problem ? null : toPreviewRequest(state))
+  usePublishedModel(state, model.name)
+  const describeState = (): HeadingProps | undefined => {
+    if (isJudging) return describeProgress(progress)
+    if (problem) {
+      const caption =
+        model.operations.length > 0
+          ? describeModelProblem(problem)
+          : t(model.tables.length === 0 ? 'model.firstTable' : 'model.firstOperation')
+      return { kind: t('model.yourDesign'), context: t('model.unfinished'), caption }
+    }
+    if (!test?.isCurrent || crash !== null || load !== 1) return undefined
+    const { error, runs } = test.result
+    return {
+      kind: t('model.test'),
+      context: error ? t('challenge.couldNotRun') : t('model.testedIn', { runs }),
+      caption: describeTestResult(test.result),
+      action: error && <OpenLine design={design} location={error} />,
+    }
+  }
+  return (
+    <div className="design-screen" data-own>
+      <SidePanel
+        state={state}
+        preview={null}
+        tools={<DesignMenu state={state} />}
+        tabs={[
+          {
+            id: 'brief',
+            label: t('model.tab'),
+            content: <ModelPanel state={state} model={model} />,
+          },
+          { id: 'result', label: '', content: null },
+        ]}
+      />
+      <BoardSection state={state} onSubmit={() => void testDesign(state, model)}>
+        {verdict ? (
+          <Failure
+            key={test.selected?.id}
+            state={state}
+            verdict={verdict}
+            step={findPromisedRoute(test.model, test.selected!)}
+          />
+        ) : (
+          <LiveBoard state={state} preview={preview} heading={describeState()} />
+        )}
+      </BoardSection>
+    </div>
+  )
+}

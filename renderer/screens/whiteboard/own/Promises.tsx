@@ -1,0 +1,209 @@
+import { useEffect, useMemo, useRef, useState } from 'react'
+import {
+  listModelPromises,
+  type ModelPromise,
+} from '../../../../app/design/model/model-promises.ts'
+import { modelLimits } from '../../../../app/design/model/model-types.ts'
+import type { Breach } from '../../../../app/design/model/test-types.ts'
+import { runCommand } from '../../../base/commands/command-registry.ts'
+import { CodeText } from '../../../base/controls/CodeText.tsx'
+import { Icon } from '../../../base/controls/Icon.tsx'
+import { NumberField } from '../../../base/controls/NumberField.tsx'
+import { t } from '../../../base/i18n/translate.ts'
+import { catalogueStore } from '../../../base/store/catalogue.ts'
+import { getLabTitle } from '../../../base/store/chapters.ts'
+import { labStore } from '../../../base/store/lab.ts'
+import { useStore } from '../../../create-store.ts'
+import { InstallPostgres } from '../../../panes/instruments/checks/InstallPostgres.tsx'
+import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
+import { endGesture } from '../model/board-store.ts'
+import { showFailingMoment } from '../model/challenge-store.ts'
+import { formatBoxName, formatDecision } from '../model/describe-parts.ts'
+import { getTargetKey } from '../model/targets.ts'
+import { viewStore } from '../model/view-store.ts'
+import { TextButton } from './blanks.tsx'
+import { describePromise, describeTestResult } from './describe-model.ts'
+import { editPromise } from './model-edits.ts'
+import { ArrowLinks, IndexLink } from './model-parts.tsx'
+import { type ModelView, openOnBoard, openOperationStore } from './model-view.ts'
+import { type DesignTest, showBreach } from './test-store.ts'
+
+interface PromisesProps {
+  readonly view: ModelView
+  readonly test: DesignTest | null
+}
+
+const statusIcons = { held: 'check', broken: 'cross', untested: 'minus' } as const
+
+const findResult = (test: DesignTest | null, { id, isOff }: ModelPromise) =>
+  isOff ? undefined : test?.result.promises.find((item) => item.id === id)
+
+/** The broken promises come first, and the others are grouped by their operation. */
+export function Promises({ view, test }: PromisesProps) {
+  const { model } = view
+  const promises = useMemo(() => listModelPromises(model), [model])
+  const open = useStore(openOperationStore, ({ id }) => id) ?? model.operations[0]?.id
+  const broken = promises.filter((promise) => findResult(test, promise)?.status === 'broken')
+  const renderList = (items: readonly ModelPromise[]) => (
+    <ul>
+      {items.map((promise) => (
+        <PromiseItem key={promise.id} view={view} test={test} promise={promise} />
+      ))}
+    </ul>
+  )
+  const hasSteps = promises.some(({ operation }) => operation)
+  const groups = hasSteps
+    ? [...model.operations, { id: undefined, name: t('model.wholeSystem') }]
+    : []
+  return (
+    <section data-outdated={test?.isCurrent === false}>
+      <header>
+        <h3>{t('model.promises')}</h3>
+      </header>
+      {!hasSteps && <small>{t('model.noPromises')}</small>}
+      {test?.isCurrent === false && <p className="caveat">{t('model.outdated')}</p>}
+      {test?.isCurrent && <p className="dim">{describeTestResult(test.result)}</p>}
+      {renderList(broken)}
+      {groups.map(({ id, name }) => {
+        const all = promises.filter(({ operation }) => operation === id)
+        const items = all.filter((promise) => !broken.includes(promise))
+        const held = all.filter((promise) => findResult(test, promise)?.status === 'held').length
+        return (
+          items.length > 0 && (
+            <details key={id ?? ''} open={id === open && broken.length === 0}>
+              <summary>
+                {name}{' '}
+                <small className="model-count">
+                  {t(test ? 'model.heldCount' : 'model.promiseCount', { held, count: all.length })}
+                </small>
+              </summary>
+              {renderList(items)}
+            </details>
+          )
+        )
+      })}
+    </section>
+  )
+}
+
+function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPromise }) {
+  const { id, isOff, withinMs } = promise
+  const result = findResult(test, promise)
+  const { status = 'untested', breach } = result ?? {}
+  const isSelected = result !== undefined && result === test?.selected
+  const isDrawn = useStore(viewStore, ({ tab }) => tab === 'result') && isSelected
+  const item = useRef<HTMLLIElement>(null)
+  useEffect(() => {
+    if (isSelected) requestAnimationFrame(() => item.current?.scrollIntoView({ block: 'nearest' }))
+  }, [isSelected])
+  const limit = (
+    <NumberField
+      {...modelLimits.withinMs}
+      unit="ms"
+      needsUnit
+      isInteger
+      step={500}
+      className="model-blank"
+      width="auto"
+      label={t('model.limit')}
+      value={withinMs}
+      format={(ms) => formatDecision('ttlMs', ms)}
+      onChange={(ms) => editPromise(id, { withinMs: ms }, 'limit')}
+      onFinish={endGesture}
+    />
+  )
+  return (
+    <li ref={item} className="model-promise" data-status={status} data-selected={isSelected}>
+      <Icon name={statusIcons[status]} size={14} />
+      <p>
+        {status === 'broken' && <span className="hidden-text">{t('model.broken')} </span>}
+        {describePromise(promise, limit)}
+      </p>
+      {result?.reason && !breach && (
+        <small>
+          <CodeText
+            text={
+              status === 'broken' ? result.reason : t('model.untested', { reason: result.reason })
+            }
+          />
+        </small>
+      )}
+      {result?.remedy === 'install-postgres' && (
+        <InstallPostgres
+          retry={{ label: t('model.test'), run: () => runCommand('submit-design') }}
+        />
+      )}
+      {test && breach && isSelected && (
+        <BreachLinks view={view} test={test} promise={promise} breach={breach} />
+      )}
+      <div className="model-links">
+        {!result && <small>{t(isOff ? 'model.turnedOff' : 'model.notTestedYet')}</small>}
+        {result?.status === 'held' && <small>{t('model.held', { probes: result.probes })}</small>}
+        {test && result?.breach && !isDrawn && (
+          <TextButton onClick={() => showBreach(test, result)}>{t('model.showBreach')}</TextButton>
+        )}
+        <TextButton data-quiet onClick={() => editPromise(id, { isOff: !isOff || undefined })}>
+          {t(isOff ? 'model.turnOn' : 'model.turnOff')}
+        </TextButton>
+      </div>
+    </li>
+  )
+}
+
+function BreachLinks(props: {
+  view: ModelView
+  test: DesignTest
+  promise: ModelPromise
+  breach: Breach
+}) {
+  const { view, test, promise, breach } = props
+  const { moment, lab, failure } = breach
+  const { operations, tables } = view.model
+  const [showsHint, setShowsHint] = useState(false)
+  const step = operations.flatMap(({ steps }) => steps).find(({ id }) => id === promise.step)
+  const table = tables.find(({ id }) => id === step?.table)
+  const { design } = view
+  const machines = failure?.places.filter((place) => place.type === 'machine') ?? []
+  const stepThrough = () => {
+    // The breach is detected by the test's own read, long after the code that caused it ran.
+    const { event } =
+      failure?.findings[0] ?? failure?.story.rows.find(({ location }) => location) ?? moment
+    showFailingMoment(labStore.get().id!, test.files, { ...moment, event })
+    openInTrace(event)
+  }
+  return (
+    <>
+      <div className="model-links">
+        {test.hasSameModel && (
+          <TextButton onClick={stepThrough}>{t('model.stepThrough')}</TextButton>
+        )}
+        <TextButton aria-expanded={showsHint} onClick={() => setShowsHint(!showsHint)}>
+          {t('model.hint')}
+        </TextButton>
+      </div>
+      {showsHint && (
+        <small lang="en">
+          <CodeText text={promise.hint} />{' '}
+          {lab && <a href={`#${lab}`}>{getLabTitle(catalogueStore.get().catalogue, lab)}</a>}
+        </small>
+      )}
+      <div className="model-links">
+        {step && <ArrowLinks view={view} step={step.id} />}
+        {design &&
+          !step &&
+          machines.map((place) => (
+            <TextButton key={getTargetKey(place)} onClick={() => openOnBoard(design, place)}>
+              {t('challenge.settingsOf', { name: formatBoxName(place.machine) })}
+            </TextButton>
+          ))}
+        {table && (
+          <IndexLink
+            view={view}
+            table={table.id}
+            label={t('model.indexesOf', { name: table.name })}
+          />
+        )}
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,123 @@
+/** The words of a sentence that the user can change. */
+
+import { type ComponentProps, type ReactNode, useState } from 'react'
+import { type ModelColumn, modelLimits } from '../../../../app/design/model/model-types.ts'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuHeading,
+  MenuRadioGroup,
+} from '../../../base/controls/Menu.tsx'
+import { t } from '../../../base/i18n/translate.ts'
+
+export const TextButton = (props: ComponentProps<'button'>) => (
+  <button type="button" {...props} className="model-link" />
+)
+
+const renderTrigger = (label: string, text: string | undefined) => (
+  <button
+    type="button"
+    className="model-blank"
+    data-blank={!text}
+    aria-label={`${label}: ${text || t('board.choose')}`}
+  >
+    {text || `${label}?`}
+  </button>
+)
+
+export function ChoiceBlank<Value extends string>(props: {
+  label: string
+  value: Value | undefined
+  /** Replaces the label of the chosen option. */
+  text?: string
+  options: readonly { value: Value; label: string; about?: ReactNode }[]
+  /** Says what to do if there are no options. */
+  emptyText?: string
+  onChange: (value: Value) => void
+}) {
+  const { label, value, options } = props
+  const text = props.text ?? options.find((option) => option.value === value)?.label
+  return (
+    <Menu trigger={renderTrigger(label, text)}>
+      {options.length === 0 && <MenuHeading>{props.emptyText}</MenuHeading>}
+      <MenuRadioGroup
+        value={value ?? ('' as Value)}
+        options={options}
+        onChange={(next) => next !== value && props.onChange(next)}
+      />
+    </Menu>
+  )
+}
+
+export function ColumnsBlank(props: {
+  label: string
+  help: string
+  value: readonly string[]
+  options: readonly ModelColumn[]
+  /** Appears instead of a gap if the sentence is complete without a column. */
+  noneText?: string | undefined
+  onChange: (value: string[]) => void
+}) {
+  const { label, value, options } = props
+  const [isOpen, setOpen] = useState(false)
+  const chosen = value.flatMap((id) => options.find((column) => column.id === id) ?? [])
+  const text = chosen.map(({ name }) => name).join(` ${t('model.and')} `)
+  const toggle = (id: string, isChecked: boolean) => {
+    const others = chosen.map((column) => column.id).filter((other) => other !== id)
+    props.onChange(isChecked ? [...others, id] : others)
+    // One column is usually enough.
+    if (others.length === 0 && isChecked) setOpen(false)
+  }
+  return (
+    <Menu
+      open={isOpen}
+      onOpenChange={setOpen}
+      trigger={renderTrigger(label, text || props.noneText)}
+    >
+      <MenuHeading>
+        <span className="menu-note">{props.help}</span>
+      </MenuHeading>
+      {options.map(({ id, name }) => (
+        <MenuCheckboxItem
+          key={id}
+          checked={value.includes(id)}
+          onChange={(isChecked) => toggle(id, isChecked)}
+        >
+          {name}
+        </MenuCheckboxItem>
+      ))}
+    </Menu>
+  )
+}
+
+/** A name applies on Enter or when the field loses the focus. An empty one changes nothing. */
+export function NameBlank(props: {
+  label: string
+  value: string
+  onChange: (name: string) => void
+}) {
+  const { label, value } = props
+  const [draft, setDraft] = useState<string | null>(null)
+  const finish = () => {
+    if (draft?.trim() && draft.trim() !== value) props.onChange(draft.trim())
+    setDraft(null)
+  }
+  return (
+    <input
+      className="model-blank"
+      aria-label={label}
+      placeholder={`${label}?`}
+      data-blank={value === ''}
+      maxLength={modelLimits.nameLength}
+      spellCheck={false}
+      value={draft ?? value}
+      onFocus={({ target }) => target.select()}
+      onChange={({ target }) => setDraft(target.value)}
+      onBlur={finish}
+      onKeyDown={({ key }) => {
+        if (key === 'Enter') finish()
+        if (key === 'Escape') setDraft(null)
+      }}
+    />
+  )
+}

@@ -1,0 +1,24 @@
+import type { ModelStep, SystemModel } from '../../../../app/design/model/model-types.ts'
+import { blanksByVerb, listColumnOptions } from '../../../../app/design/model/step-options.ts'
+import { applyChanges } from './model-edits.ts'
+
+/**
+ * Returns a step after a change of its verb or table. It keeps the choices that still apply, and
+ * fills each blank that has only one option.
+ */
+export function completeStep(model: SystemModel, draft: ModelStep): ModelStep {
+  const { id, verb } = draft
+  const blanks: readonly string[] = blanksByVerb[verb]
+  const choose = (
+    options: readonly { id: string }[],
+    earlier: readonly (string | undefined)[] = [],
+  ): string[] =>
+    options.map((item) => item.id).filter((item) => options.length === 1 || earlier.includes(item))
+  const [table] = blanks.includes('table') ? choose(model.tables, [draft.table]) : []
+  const step = applyChanges<ModelStep>({ id, verb }, { table })
+  const listOptions = (blank: 'by' | 'column') =>
+    blanks.includes(blank) ? listColumnOptions(model, step, blank) : []
+  const by = choose(listOptions('by'), draft.by)
+  const [column] = choose(listOptions('column'), [draft.column])
+  return applyChanges(step, { by: by.length > 0 ? by : undefined, column })
+}

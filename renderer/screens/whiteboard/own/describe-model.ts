@@ -1,0 +1,29 @@
+/** Words the verbs, problems, promises, and test results of a model in the user's language. */
+import type { ReactNode } from 'react'
+import type { ModelProblem } from '../../../../app/design/model/check-model.ts'
+import type { ModelPromise } from '../../../../app/design/model/model-promises.ts'
+import { type Verb, verbGroups } from '../../../../app/design/model/model-types.ts'
+import type { ModelTestResult } from '../../../../app/design/model/test-types.ts'
+import { t } from '../../../base/i18n/translate.ts'
+
+export const listVerbOptions = (): { value: Verb; label: string; about: string }[] =>
+  verbGroups
+    .flat()
+    .map((value) => ({ value, label: t(`modelOption.${value}`), about: t(`modelHelp.${value}`) }))
+
+export const describeModelProblem = ({ code, values }: ModelProblem): string =>
+  t(`modelProblem.${code}`, values)
+
+export const describePromise = ({ kind, values }: ModelPromise, limit: ReactNode): ReactNode =>
+  t.rich(`modelPromise.${kind}`, { ...values, limit: () => limit })
+
+export function describeTestResult({ error, promises }: ModelTestResult): string {
+  if (error) return error.message
+  const count = (wanted: string): number =>
+    promises.filter(({ status }) => status === wanted).length
+  return t('model.summary', {
+    held: count('held'),
+    broken: count('broken'),
+    untested: count('untested'),
+  })
+}

@@ -1,0 +1,26 @@
+import type { ColumnType, ModelColumn } from '../../../../app/design/model/model-types.ts'
+
+/** Each pattern applies to the last word of a name. */
+const patterns: readonly (readonly [ColumnType, RegExp])[] = [
+  ['file', /^(file|blob|image|picture|thumbnail|attachment|media|bytes|datei|bild)$/],
+  ['number', /^(count|counter|total|amount|price|balance|stock|quantity|score|points|tokens)$/],
+  ['number', /^(likes|views|votes|clicks|hits|size|version|at|time|timestamp|anzahl|größe)$/],
+  ['text', /^(text|body|title|name|content|caption|description|subject|url|status|state)$/],
+  ['text', /^(value|payload|data|html|address|location|bio|titel|inhalt)$/],
+]
+
+function guessType(name: string, table: string): ColumnType {
+  const words = name
+    .replace(/(?<=\p{Ll})(?=\p{Lu})/gu, '_')
+    .toLowerCase()
+    .split(/[\s_-]+/)
+  const ownId = `${table.trim().toLowerCase().replace(/s$/, '')}_id`
+  if (['id', ownId].includes(words.join('_'))) return 'id'
+  return patterns.find(([, pattern]) => pattern.test(words.at(-1)!))?.[0] ?? 'reference'
+}
+
+/** Reads a list such as `id, topic, text`. */
+export function guessColumns(text: string, table: string): Pick<ModelColumn, 'name' | 'type'>[] {
+  const names = text.split(/[,;]/).map((name) => name.trim())
+  return [...new Set(names.filter(Boolean))].map((name) => ({ name, type: guessType(name, table) }))
+}
