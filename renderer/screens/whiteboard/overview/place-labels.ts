@@ -6,8 +6,9 @@ import type { Path } from './route-arrows.ts'
 const gapPx = 5
 const shifts = [0, -0.1, 0.1, -0.2, 0.2, -0.3, 0.3, -0.4, 0.4]
 
-function listPlaces(path: Path, size: Size): { rect: Rect; cost: number }[] {
-  return listSegments(path).flatMap(({ x, y, width, height }) =>
+function listPlaces(path: Path, size: Size, isLoop: boolean): { rect: Rect; cost: number }[] {
+  // A label beside the short sides of a loop would seem to belong to a neighboring arrow.
+  return listSegments(isLoop ? path.slice(1, -1) : path).flatMap(({ x, y, width, height }) =>
     shifts.flatMap((shift) =>
       // On side 0, the label interrupts its own arrow.
       [1, -1, 0].map((side) => {
@@ -20,7 +21,8 @@ function listPlaces(path: Path, size: Size): { rect: Rect; cost: number }[] {
           (isLevel ? size.width : size.height) + 16 - (width + height) * (1 - 2 * Math.abs(shift)),
         )
         const sideCost = side === 0 ? 150 + overhangPx * 30 : 5 - 5 * side
-        const cost = sideCost + Math.abs(shift) * 60 + overhangPx * 2 - (width + height) / 20
+        const cost =
+          sideCost + Math.abs(shift) * 60 + overhangPx * (isLoop ? 0.2 : 2) - (width + height) / 20
         return { rect: { ...size, ...center }, cost }
       }),
     ),
@@ -38,11 +40,9 @@ export function placeLabels(
   const lines = [...paths].flatMap(([key, path]) => listSegments(path).map((at) => ({ key, at })))
   const labels = [...paths].flatMap(([key, path]) => {
     if (!sizes.has(key)) return []
-    // A label beside the short sides of a loop would seem to belong to a neighboring arrow.
-    const labeled = loops.includes(key) ? path.slice(1, -1) : path
     const places = sizes
       .get(key)!
-      .flatMap((size) => listPlaces(labeled, size))
+      .flatMap((size) => listPlaces(path, size, loops.includes(key)))
       .map(({ rect, cost }) => {
         const outside = rect.width * rect.height - getSharedArea(rect, bounds)
         const covered = sum(boxes.map((box) => getSharedArea(rect, box)))
