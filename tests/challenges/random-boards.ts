@@ -68,14 +68,19 @@ const removeService: Edit = (_kit, board, choose) =>
 const otherEdits = [moveTables, moveTables, addIndex, changeChoices, removePart, removeService]
 
 /** An edit that makes the board meaningless is undone, except the last of every second board. */
-export function sampleBoards(challenge: Challenge, count: number, seed = 1): Board[] {
+export function sampleBoards(
+  challenge: Challenge,
+  count: number,
+  seed = 1,
+  start?: Board,
+): Board[] {
   const kit = getKit(challenge)
   const numbers = fc.array(fc.nat(), { minLength: 300, maxLength: 300 })
   return fc.sample(numbers, { numRuns: count, seed, unbiased: true }).map((stream, index) => {
     const choose: Choose = (items) => items[stream.pop()! % items.length]!
     const edit = (board: Board) =>
       choose([dropPart, dropPart, choose(otherEdits)])(kit, board, choose)
-    let board = getReferenceBoard(challenge, choose([1, 2, 3, 4]))
+    let board = start ?? getReferenceBoard(challenge, choose([1, 2, 3, 4]))
     for (let step = 0; step < 20; step++) {
       const edited = edit(board)
       if (resolveBoard(kit, edited, 1).problems.length === 0) board = edited

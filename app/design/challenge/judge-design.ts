@@ -42,6 +42,8 @@ import type {
 export interface JudgingRequest extends RunSelection {
   readonly challenge: Challenge
   readonly files: DesignFiles
+  /** Set if the challenge has its own trial for every race, so that no run is repeated for one. */
+  readonly omitsRaceRuns?: boolean
 }
 
 export interface JudgingHost {
@@ -77,7 +79,7 @@ export async function judgeDesign(
     return refuseDesign(request, error)
   }
   const runs = await executeRuns(design, planRuns(design, request), host, 0)
-  if (runs.every(({ status }) => status === 'passed')) {
+  if (!request.omitsRaceRuns && runs.every(({ status }) => status === 'passed')) {
     const passed = runs.map((run) => ({ ...run, overlaps: run.report.overlaps ?? [] }))
     const races = planRaceRuns(challenge.spec, passed)
     runs.push(...(await executeRuns(design, races, host, runs.length)))

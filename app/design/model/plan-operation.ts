@@ -145,7 +145,7 @@ class Binder {
       }
       if (!(name in by)) learned.push({ column, step, isResult: true, use })
     }
-    this.#known.push(...learned)
+    if (step.verb !== 'serve') this.#known.push(...learned)
     return { by, set, outputs, sources, value }
   }
 

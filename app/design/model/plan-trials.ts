@@ -15,8 +15,8 @@ export interface ModelTrial {
 
 /** Faults need only enough traffic to meet them. */
 const maxFaultRate = 8
-/** A step with an outbox and a consumer has about this many moments at which it can crash. */
-const crashesPerStep = 16
+/** This leaves room for the crashes of an outbox and a consumer on each step. */
+const countTurns = (steps: number): number => 10 + 10 * steps
 
 export function planTrials(plan: WorkloadPlan, promises: readonly ModelPromise[]): ModelTrial[] {
   const { scale, subjects, operations } = plan
@@ -46,8 +46,8 @@ export function planTrials(plan: WorkloadPlan, promises: readonly ModelPromise[]
   for (const subject of subjects.filter(({ name, operation }) => name === operation)) {
     const { id, label, steps } = operations.find((item) => item.id === subject.operation)!
     const waitsForPush = steps.some(({ verb }) => verb === 'push')
-    const turnSeconds = 3 + (waitsForPush ? getLimitSeconds([subject]) : 0)
-    const seconds = crashesPerStep * steps.length * turnSeconds
+    const turnSeconds = Math.max(3, waitsForPush ? 1 + getLimitSeconds([subject]) : 0)
+    const seconds = countTurns(steps.length) * turnSeconds
     const title = `A crash at each effect of ${label}`
     const trial: ChallengeTrial = {
       ...withProbes(title, [subject], seconds),

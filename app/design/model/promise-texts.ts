@@ -11,7 +11,7 @@ export const promiseTexts = {
     lab: 'message-queue',
   },
   replaced: {
-    name: 'After {limit}, an old value never returns to {target}.',
+    name: 'The last confirmed change is in {target} within {limit} and stays there.',
     hint: 'A background task is lost in a crash. Outboxes and concurrent consumers can reorder changes, but a log keeps the order of each key.',
     lab: 'partitioned-log',
   },

@@ -89,7 +89,7 @@ async function judgeTrial(
   let run: DesignRun | undefined
   let requests = 0
   const verdict = await judgeDesign(
-    { ...subject, practice: { trials: [item.id], seed: 1 } },
+    { ...subject, practice: { trials: [item.id], seed: 1 }, omitsRaceRuns: true },
     {
       async run(...parameters) {
         const report = await host.run(...parameters)

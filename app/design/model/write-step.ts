@@ -29,7 +29,7 @@ const summaries: Readonly<Record<Verb, string>> = {
   add: 'Inserts a row, unless a unique index rejects it',
   get: 'Finds the newest matching row',
   list: 'Lists the newest matching rows',
-  replace: 'Replaces the values of a row',
+  replace: 'Replaces the values of a row. The last write wins, even if it is a late retry',
   delete: 'Deletes the matching rows',
   increment: 'Changes a counter',
   claim: 'Takes a row that nobody has claimed',
@@ -230,8 +230,7 @@ export class StepWriter {
       ...(readsFirst
         ? [read, check, ...giveUp, write, 'if (rows.length === 0) return []']
         : [write, 'if (rows.length === 0) {', indent(read), ...giveUp]),
-      this.#called.length > 0 && 'const items = [input]',
-      ...this.#writeCalls('items'),
+      ...this.#writeCallsForInput(),
       'return rows',
     ]
   }
@@ -260,6 +259,16 @@ export class StepWriter {
       return `${this.#places.get(variable)}: row.${column}`
     })
     return formatList(`${list}.push({ `, ['...item', ...others, ...entries], ' })')
+  }
+
+  #writeCallsForInput(): Lines {
+    if (this.#called.some(({ isRead }) => isRead))
+      return ['const items = [input]', ...this.#writeCalls('items')]
+    const scope: Scope = (variable) => `input.${this.#places.get(variable)}`
+    return this.#called.map((step) => {
+      const fields = listFields(this.#plan, this.#operation, step)
+      return writeInput(`await ${step.name}([`, fields, scope, '], tx)')
+    })
   }
 
   #writeCalls(first: string): Lines {
