@@ -14,6 +14,7 @@ import type { DesignFailure } from './failure-types.ts'
 import { listDecisions } from './list-decisions.ts'
 import { measureDesign } from './measure-design.ts'
 import type { DesignMeasurements } from './measurement-types.ts'
+import { observeProbe, type ProbedStep } from './observe-probe.ts'
 import {
   followSubject,
   observeBlockedStart,
@@ -54,7 +55,11 @@ const invariantRules = [
 /** An overload can reveal these mistakes, but it does not cause them. */
 const wrongWrites = ['readsEarly', 'secondRow', 'otherShard', 'sameRow', 'sameMessage']
 
-export function explainRun(run: DesignRun, drawn?: BoardDesign): RunExplanation {
+export function explainRun(
+  run: DesignRun,
+  drawn?: BoardDesign,
+  probed?: ProbedStep,
+): RunExplanation {
   const trace = readTrace(run)
   const measurements = measureDesign(run, trace, drawn)
   const { exhausted } = measurements
@@ -72,8 +77,10 @@ export function explainRun(run: DesignRun, drawn?: BoardDesign): RunExplanation 
   const witness = toStoryWitness(check)
   const focus = findFocus(told, witness, toStandardWording(witness.because!))
   if (focus === null) return { measurements }
-  const evidence = collectEvidence(run, check, focus, drawn)
-  let observation: Observation | undefined
+  const collected = collectEvidence(run, check, focus, drawn)
+  const probe = drawn && probed && observeProbe(collected, probed)
+  const evidence = { ...collected, anchor: probe?.anchor ?? collected.anchor }
+  let observation: Observation | undefined = probe?.observation
   for (const rule of isObjective ? objectiveRules : invariantRules) observation ??= rule(evidence)
   observation ??= followSubject(evidence)
   const story = writeHistory(evidence, observation)

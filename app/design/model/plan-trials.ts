@@ -30,7 +30,8 @@ export function planTrials(plan: WorkloadPlan, promises: readonly ModelPromise[]
   const loads = plan.tables.reduce((sum, { rows }) => sum + Math.ceil(rows / plan.loadSize), 0)
   const withTraffic = (id: ModelTrial['objective'], title: string, rate: number, rest = {}) => {
     const p99Ms = promises.find((promise) => promise.id === id)?.withinMs ?? base.p99Ms
-    const seconds = Math.max(2, Math.min(8, Math.ceil(100 / rate))) + Math.max(0, p99Ms / 1000 - 3)
+    const seconds =
+      Math.max(2.5, Math.min(8, Math.ceil(100 / rate))) + Math.max(0, p99Ms / 1000 - 3)
     const setup = { setup: Math.max(1, loads), setupRate: 3 }
     const trial = { ...base, ...setup, title, rate, seconds, p99Ms, probes: true, ...rest }
     return { id, objective: id, trial }

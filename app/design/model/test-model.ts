@@ -6,11 +6,13 @@ import { type JudgingHost, judgeDesign } from '../challenge/judge-design.ts'
 import { objectiveIds } from '../challenge/list-requirements.ts'
 import type { DesignVerdict, RequirementResult } from '../challenge/verdict-types.ts'
 import type { BoardDesign } from '../diagnosis/board-design.ts'
-import { explainRun } from '../diagnosis/explain-run.ts'
+import { explainRun, type RunExplanation } from '../diagnosis/explain-run.ts'
+import type { ProbedStep } from '../diagnosis/observe-probe.ts'
 import { planTest } from './compile-model.ts'
-import type { ModelPromise } from './model-promises.ts'
+import { findFirstChange, type ModelPromise } from './model-promises.ts'
 import type { SystemModel } from './model-types.ts'
 import type { ModelTrial } from './plan-trials.ts'
+import type { ModelPlan } from './plan-types.ts'
 import { promiseTexts } from './promise-texts.ts'
 import type { ModelTestResult, TestedPromise } from './test-types.ts'
 
@@ -32,6 +34,9 @@ interface Outcome extends ModelTrial {
   readonly requests: number
 }
 
+/** Explains the failure of one requirement. */
+type Explain = (run: DesignRun, id: string) => RunExplanation
+
 export async function testModel(
   request: ModelTestRequest,
   host: JudgingHost,
@@ -51,10 +56,17 @@ export async function testModel(
   const hasError = ({ verdict }: Outcome) => verdict.error !== undefined
   const outcomes = await executeInOrder(tasks, host.processes ?? 1, hasError)
   const error = outcomes.find(hasError)?.verdict.error
+  const explain: Explain = (run, id) => {
+    const probed = findProbedStep(
+      plan,
+      promises.find((promise) => promise.id === id),
+    )
+    return explainRun(keepCheck(run, id), drawn, probed)
+  }
   const results = promises.map((promise): TestedPromise => {
     const { id, name, isOff } = promise
     const probes = countProbes(promise, outcomes)
-    const broken = isOff ? undefined : findBreach(promise, outcomes, drawn)
+    const broken = isOff ? undefined : findBreach(promise, outcomes, explain)
     if (broken) return { id, name, status: 'broken', probes, ...broken }
     const reason = untested.get(id) ?? (error && 'The design did not run to the end.')
     const gap = reason ? { reason } : findGap(request, promise, outcomes, probes)
@@ -70,7 +82,7 @@ export async function testModel(
     promises: results,
     scale: plan.scale,
     bill: outcomes[0]?.verdict.bill ?? null,
-    ...(normal && { measurements: explainRun(keepCheck(normal, ''), drawn).measurements }),
+    ...(normal && { measurements: explain(normal, '').measurements }),
     warnings: [...new Map(warnings.map((item) => [`${item.file} ${item.line}`, item])).values()],
     runs: outcomes.reduce((sum, { verdict }) => sum + verdict.runs, 0),
     ...(error && { error }),
@@ -113,6 +125,17 @@ function countProbes({ id }: ModelPromise, outcomes: readonly Outcome[]): number
   return outcomes.reduce((sum, outcome) => sum + count(outcome), 0)
 }
 
+function findProbedStep(plan: ModelPlan, promise?: ModelPromise): ProbedStep | undefined {
+  const aspect = promise?.aspect
+  if (aspect === undefined || aspect === 'fresh' || aspect === 'served') return undefined
+  const operation = plan.operations.find(({ id }) => id === promise!.operation)!
+  const { name, table, caller, verb } = operation.steps.find(({ id }) => id === promise!.step)!
+  const first = verb === 'store' ? undefined : findFirstChange(operation)
+  const others = new Set([operation.steps[caller ?? -1]?.name, first?.name])
+  const callers = [...others].flatMap((other) => (other && other !== name ? other : []))
+  return { operation: operation.name, routes: [name, ...callers], table, aspect }
+}
+
 function keepCheck(run: DesignRun, id: string): DesignRun {
   const { report } = run
   const checks = report.result.checks.filter((check) => check.held || check.id === id)
@@ -122,10 +145,10 @@ function keepCheck(run: DesignRun, id: string): DesignRun {
 function findBreach(
   { id, kind }: ModelPromise,
   outcomes: readonly Outcome[],
-  drawn: BoardDesign | undefined,
+  explain: Explain,
 ): Pick<TestedPromise, 'reason' | 'breach'> | undefined {
-  // A promise's own trial explains it best, followed by those without other traffic.
-  const rank = (item: Outcome) => (item.id === id ? 0 : item.trial.probedWrites ? 1 : 2)
+  // A promise's own trial explains it best. The others have the fewest faults first.
+  const rank = (item: Outcome) => Number(item.id !== id)
   for (const outcome of outcomes.toSorted((a, b) => rank(a) - rank(b))) {
     const { verdict, run, objective } = outcome
     const failed = verdict.requirements.filter(({ status }) => status === 'failed')
@@ -146,7 +169,7 @@ function findBreach(
     const requirements = verdict.requirements.filter((r) => r === own || !failed.includes(r))
     const moment = own.moment!
     const breach = {
-      ...explainRun(keepCheck(run, own.id), drawn),
+      ...explain(run, own.id),
       ...{ trial: outcome.id, moment, verdict: { ...verdict, requirements } },
       title: run.design.scenarios.find((scenario) => scenario.id === moment.scenario)!.title,
       lab: verdict.bottleneck && isObjective(own) ? own.lab : promiseTexts[kind].lab,

@@ -28,7 +28,7 @@ export function writeHandler(plan: ModelPlan, operation: PlannedOperation): stri
 
   function writeSteps([step, ...rest]: readonly PlannedStep[], results: string[]): string[] {
     const respond = (...more: string[]) =>
-      `return { ${[...results, ...more].join(', ')} }`.replace('{  }', '{}')
+      `return { ${[...results, ...more].join(', ') || 'ok: true'} }`
     if (step === undefined) return [respond()]
     const number = steps.indexOf(step) + 1
     const [result, row] = [`result${number}`, `row${number}`]

@@ -98,7 +98,8 @@ export class Probe {
     const reason = [finding, this.circumstance].filter(Boolean).join('. ')
     // A read that sends no request needs its own event, to which the failure can refer.
     const idleMs = performance.now() - (this.#session.requests.at(-1)?.endMs ?? 0)
-    if (idleMs > 100) state.deadlinePassed = key
+    if (this.subject.findings && idleMs > 0) state.brokenPromise = `${id} for ${key}`
+    else if (idleMs > 100) state.deadlinePassed = key
     this.#session.brokenPromises.push({ id, subject: key, reason, atMs: performance.now() })
   }
 }

@@ -36,8 +36,7 @@ export function createRivals(session: Session, data: ProbeData, check: PlannedCh
     if (sent.length < count) return undefined
     if (check.aspect === 'winner') {
       const winners = requests.filter((_, i) => readResult(sent[i]!.answer, step)?.length)
-      const names = winners.map(({ args }) => args.request_id).join(' and ')
-      findings[0] = `${count} ${operation.label} requests competed for ${row}, and ${names ? `${names} each won it` : 'none won it'}`
+      findings[0] = `${count} ${operation.label} requests competed for ${row}, and ${winners.length} of them won it`
       return winners.length
     }
     const [shown] = await observer.count()

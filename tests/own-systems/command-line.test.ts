@@ -1,0 +1,55 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import path from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { exampleNames } from '../../app/design/model/examples.ts'
+import { runOrreryCli } from '../support/build.ts'
+
+const root = mkdtempSync(path.join(tmpdir(), 'orrery-board-'))
+afterAll(() => rmSync(root, { recursive: true }))
+const timeout = 300_000
+
+async function create(example: string, edit = (text: string) => text) {
+  const folder = mkdtempSync(path.join(root, 'board-'))
+  expect((await runOrreryCli('board', 'new', folder, '--example', example)).code).toBe(0)
+  const file = path.join(folder, 'board.json')
+  writeFileSync(file, edit(readFileSync(file, 'utf8')))
+  return folder
+}
+
+test.for(exampleNames)('%s keeps all of its promises', { timeout }, async (example) => {
+  const { code, out } = await runOrreryCli('board', 'test', await create(example), '--json')
+  const { promises, passed, warnings } = JSON.parse(out)
+  expect([code, passed, warnings]).toEqual([0, true, []])
+  expect(promises.length).toBeGreaterThan(8)
+  for (const promise of promises) expect(promise).toMatchObject({ status: 'held' })
+})
+
+test('a file can be renamed by hand, and the report uses the new names', { timeout }, async () => {
+  const edit = (text: string) =>
+    text
+      .replace('"likes"', '"order"')
+      .replace('"totals"', '"Größe"')
+      .replace('"ttlMs": 1500', '"ttlMs": 60000')
+  const folder = await create('likes', edit)
+  const { code, out } = await runOrreryCli('board', 'test', folder, '--fail-on-violation')
+  expect(code).toBe(3)
+  expect(out).toContain('✗ A read of Größe is at most 2 s old.')
+  expect(out).toContain('11 held, 1 broken, 0 not tested')
+  const again = await runOrreryCli('board', 'new', folder, '--example', 'likes')
+  expect(again.error).toContain('Nothing was written')
+})
+
+test.each([
+  ['"table": "t2",', '', 'Step 2 of like: Choose a table for this step.'],
+  ['"verb": "add"', '"verb": "insert"', 'model.operations.0.steps.0.verb'],
+  ['"id": "c2"', '"id": "c1"', 'The ID c1 is used twice'],
+  ['"s5": [', '"s9": [', "no step with the ID 's9'"],
+  ['"routes": {', '"routes": ', 'not valid JSON'],
+  ['"Likes"', `"${'x'.repeat(70_000)}"`, 'the limit is 65536'],
+])('a mistake at %s is reported with its place', async (before, after, message) => {
+  const folder = await create('likes', (text) => text.replace(before, after))
+  const { code, error, out } = await runOrreryCli('board', 'test', folder, '--json')
+  expect([code, JSON.parse(out).passed]).toEqual([1, false])
+  expect(error).toContain(message)
+})
