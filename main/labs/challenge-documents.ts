@@ -6,7 +6,7 @@ import type { SearchDocument } from '../../app/content/search/search-index.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import { formatRequirements, splitRequirements } from '../../app/design/challenge/format-brief.ts'
-import type { SystemModel } from '../../app/design/model/model-types.ts'
+import type { SystemModel } from '../../app/design/vocabulary/model-types.ts'
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
 import { getChallengeLabId } from './challenge-labs.ts'
 

@@ -14,7 +14,7 @@ import {
   assembleStartingLab,
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
-import type { SystemModel } from '../../app/design/model/model-types.ts'
+import type { SystemModel } from '../../app/design/vocabulary/model-types.ts'
 import {
   findReplayChallenge,
   readArchivedChallenges,

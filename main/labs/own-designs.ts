@@ -10,12 +10,12 @@ import {
 } from '../../app/design/challenge/challenge-library.ts'
 import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import { changeModel, createBlankBoard } from '../../app/design/model/edit-model.ts'
-import type { SystemModel } from '../../app/design/model/model-types.ts'
 import {
   createOwnChallenge,
   type OwnChallenge,
   parseReplayModel,
 } from '../../app/design/model/own-challenge.ts'
+import type { SystemModel } from '../../app/design/vocabulary/model-types.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import type { BoardStore } from '../storage/board-store.ts'

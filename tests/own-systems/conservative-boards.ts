@@ -2,9 +2,9 @@
 import { planTest } from '../../app/design/model/compile-model.ts'
 import { changeModel, createBlankBoard } from '../../app/design/model/edit-model.ts'
 import { findFirstChange, type ModelPromise } from '../../app/design/model/model-promises.ts'
-import type { ModelStep, SystemModel } from '../../app/design/model/model-types.ts'
 import { planModel } from '../../app/design/model/plan-model.ts'
-import { hasEffect } from '../../app/design/model/step-options.ts'
+import type { ModelStep, SystemModel } from '../../app/design/vocabulary/model-types.ts'
+import { hasEffect } from '../../app/design/vocabulary/step-options.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { changeBoard } from '../challenges/board-changes.ts'
 

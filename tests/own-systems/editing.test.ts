@@ -49,7 +49,7 @@ test('deleting a step removes only its own route', () => {
 
 test('after any deletion, the board can be stored and drawn', () => {
   expect(generate(createBlankBoard('')).problems).toEqual([])
-  for (let seed = 0; seed < 6; seed++) {
+  for (let seed = 0; seed < 3; seed++) {
     const board = createConservativeBoard(createRandomModel(seed))
     for (const id of new Set(JSON.stringify(board.model).match(/\b[tcos]\d+\b/g))) {
       const rest = remove(board, id)

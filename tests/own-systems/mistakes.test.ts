@@ -17,7 +17,7 @@ const shared = { part: 'cache', store: 'cache', key: 'post', ttlMs: 1500, onOuta
 const local = { part: 'cache', store: '(memory)', key: 'post', ttlMs: 1500, maxEntries: 50 }
 const long = { ...shared, ttlMs: 60_000 }
 
-/** The mistake, its example and changes, and the trial, promise, place, and finding that show it. */
+/** The mistake, its example and changes, and the trial, promise, place, and finding of it. */
 const cases: [string, string, Record<string, unknown>, string][] = [
   [
     'a dual write',

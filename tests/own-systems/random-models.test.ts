@@ -1,8 +1,8 @@
 /** On random models, a careful board keeps every promise, and each mistake breaks its own. */
 import { afterAll, describe, expect, test } from 'vitest'
 import { listModelPromises } from '../../app/design/model/model-promises.ts'
-import { type SystemModel, verbGroups } from '../../app/design/model/model-types.ts'
-import { listSteps } from '../../app/design/model/step-options.ts'
+import { type SystemModel, verbGroups } from '../../app/design/vocabulary/model-types.ts'
+import { listSteps } from '../../app/design/vocabulary/step-options.ts'
 import { createBoardTester } from './board-tester.ts'
 import { canKeepAllPromises, createConservativeBoard, plantMistake } from './conservative-boards.ts'
 import { createRandomModel } from './random-models.ts'

@@ -5,13 +5,13 @@ import {
   type SystemModel,
   type Verb,
   verbGroups,
-} from '../../app/design/model/model-types.ts'
+} from '../../app/design/vocabulary/model-types.ts'
 import {
   blanksByVerb,
   listColumnOptions,
   listSources,
   listTableColumns,
-} from '../../app/design/model/step-options.ts'
+} from '../../app/design/vocabulary/step-options.ts'
 
 /** Reserved words, other alphabets, punctuation, and names that the generated code uses. */
 export const awkwardNames = [

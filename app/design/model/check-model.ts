@@ -1,5 +1,5 @@
 /** Finds what is unfinished or has no meaning in a model. An unwise model has no problem. */
-import type { ModelStep, SystemModel } from './model-types.ts'
+import type { ModelStep, SystemModel } from '../vocabulary/model-types.ts'
 import {
   blanksByVerb,
   changesTable,
@@ -9,7 +9,7 @@ import {
   listByColumns,
   listColumnOptions,
   listSteps,
-} from './step-options.ts'
+} from '../vocabulary/step-options.ts'
 
 const messages = {
   noOperations: 'The design has no operation. Add one.',

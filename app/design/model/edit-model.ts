@@ -1,10 +1,11 @@
 /** Changes the model of a board, and keeps everything that the change does not concern. */
+
+import { assignCodeNames, filesTable } from '../vocabulary/code-names.ts'
+import { type ModelStep, ownChallengeId, type SystemModel } from '../vocabulary/model-types.ts'
+import { listIds, listSteps } from '../vocabulary/step-options.ts'
 import type { Board } from '../whiteboard/board-types.ts'
 import { addMachine, findFreeName, placeTable } from '../whiteboard/edit-machines.ts'
-import { assignCodeNames, filesTable } from './code-names.ts'
-import { type ModelStep, ownChallengeId, type SystemModel } from './model-types.ts'
-import { listSteps } from './step-options.ts'
-import { listIds, toCodeKeys, toStoredKeys } from './stored-keys.ts'
+import { toCodeKeys, toStoredKeys } from '../whiteboard/stored-keys.ts'
 
 export const createBlankBoard = (name: string): Board => ({
   version: 1,

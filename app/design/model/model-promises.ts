@@ -1,11 +1,12 @@
 /** Lists the promises that the steps of a model offer. */
+
+import { findStepTarget } from '../vocabulary/code-names.ts'
+import type { SystemModel, Verb } from '../vocabulary/model-types.ts'
+import { changesTable, listSteps } from '../vocabulary/step-options.ts'
 import { fillTemplate } from './check-model.ts'
-import { findStepTarget } from './code-names.ts'
-import type { SystemModel, Verb } from './model-types.ts'
 import { planModel } from './plan-model.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep, StepAspect } from './plan-types.ts'
 import { type PromiseKind, promiseTexts } from './promise-texts.ts'
-import { changesTable, listSteps } from './step-options.ts'
 
 export interface ModelPromise {
   /** The ID of the step and the aspect, as in `s2-once`, or the kind if there is no step. */

@@ -2,11 +2,11 @@
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import type { Challenge } from '../challenge/challenge-library.ts'
 import { DesignError } from '../challenge/design-error.ts'
+import { ownChallengeId, type SystemModel } from '../vocabulary/model-types.ts'
 import type { Board } from '../whiteboard/board-types.ts'
 import { boardFile, parseBoard } from '../whiteboard/parse-board.ts'
 import { compileModel } from './compile-model.ts'
 import { createBlankBoard } from './edit-model.ts'
-import { ownChallengeId, type SystemModel } from './model-types.ts'
 
 export interface OwnChallenge extends Challenge {
   readonly own: { readonly id: string; readonly model: SystemModel }

@@ -1,10 +1,17 @@
 /** Resolves a model and scales it to the simulated machines. Unfinished steps are left out. */
+
+import { assignCodeNames } from '../vocabulary/code-names.ts'
+import { defaultPopulation, type ModelTable, type SystemModel } from '../vocabulary/model-types.ts'
+import {
+  hasAddedRows,
+  isCounter,
+  isUpdate,
+  listByColumns,
+  listSteps,
+} from '../vocabulary/step-options.ts'
 import { checkModel } from './check-model.ts'
-import { assignCodeNames } from './code-names.ts'
-import { defaultPopulation, type ModelTable, type SystemModel } from './model-types.ts'
 import { planOperation } from './plan-operation.ts'
 import type { ModelPlan, PlannedOperation, PlannedTable, TestScale } from './plan-types.ts'
-import { hasAddedRows, isCounter, isUpdate, listByColumns, listSteps } from './step-options.ts'
 
 /** All tables must fit into one simulated database, with room for the traffic. */
 const maxRows = { table: 400, total: 1000 }

@@ -1,5 +1,5 @@
 /** Decides where each value of an operation comes from, and which step calls which. */
-import { findStepTarget, takeName, toServiceName } from './code-names.ts'
+import { findStepTarget, takeName, toServiceName } from '../vocabulary/code-names.ts'
 import {
   fromRequest,
   type ModelColumn,
@@ -7,8 +7,7 @@ import {
   type ModelStep,
   type SystemModel,
   type Verb,
-} from './model-types.ts'
-import type { PlannedOperation, PlannedStep, PlannedTable, Variable } from './plan-types.ts'
+} from '../vocabulary/model-types.ts'
 import {
   blanksByVerb,
   changesTable,
@@ -20,7 +19,8 @@ import {
   listByColumns,
   listSetColumns,
   listTableColumns,
-} from './step-options.ts'
+} from '../vocabulary/step-options.ts'
+import type { PlannedOperation, PlannedStep, PlannedTable, Variable } from './plan-types.ts'
 
 const labels: Readonly<Record<Verb, string>> = {
   add: 'Add to',

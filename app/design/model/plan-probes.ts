@@ -1,4 +1,6 @@
 /** Chooses the probes for each promise, or gives the reason why no probe could be trusted. */
+
+import { changesTable, hasEffect, isClaim, isLookup } from '../vocabulary/step-options.ts'
 import { findFirstChange, type ModelPromise } from './model-promises.ts'
 import type {
   ModelPlan,
@@ -7,7 +9,6 @@ import type {
   PlannedStep,
   PlannedSubject,
 } from './plan-types.ts'
-import { changesTable, hasEffect, isClaim, isLookup } from './step-options.ts'
 
 export interface ProbePlan {
   readonly subjects: readonly PlannedSubject[]

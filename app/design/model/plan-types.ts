@@ -1,5 +1,5 @@
 /** A model with its names and values resolved. The kit and the workload both follow this data. */
-import type { ColumnType, ModelColumn, ModelStep } from './model-types.ts'
+import type { ColumnType, ModelColumn, ModelStep } from '../vocabulary/model-types.ts'
 
 /** `name` is safe in code and in SQL. `label` is the learner's text, which only messages use. */
 interface Planned {

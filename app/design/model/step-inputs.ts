@@ -1,7 +1,8 @@
 /** The input of each step, and the code with which a caller builds it. */
+
+import { takeName } from '../vocabulary/code-names.ts'
+import type { ColumnType } from '../vocabulary/model-types.ts'
 import { formatList } from '../whiteboard/code-snippets.ts'
-import { takeName } from './code-names.ts'
-import type { ColumnType } from './model-types.ts'
 import { listUsedVariables } from './plan-operation.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep } from './plan-types.ts'
 import { toSqlType } from './write-sql.ts'

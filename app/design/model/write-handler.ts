@@ -1,4 +1,6 @@
 /** Writes the handler of an operation. Its response has the result of each read by its number. */
+
+import { hasEffect, isClaim } from '../vocabulary/step-options.ts'
 import { capitalize, indent, joinLines } from '../whiteboard/code-snippets.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep } from './plan-types.ts'
 import {
@@ -9,7 +11,6 @@ import {
   writeInput,
   writeInterface,
 } from './step-inputs.ts'
-import { hasEffect, isClaim } from './step-options.ts'
 import { writeDeclaration } from './write-step.ts'
 
 export function writeHandler(plan: ModelPlan, operation: PlannedOperation): string[] {

@@ -1,9 +1,10 @@
 /** Writes the `kit.ts` of a model. It contains code names, but no text of the learner. */
+
+import { filesTable, listFixtureNames } from '../vocabulary/code-names.ts'
+import { isKey, isUpdate } from '../vocabulary/step-options.ts'
 import type { KitTable } from '../whiteboard/kit-types.ts'
-import { filesTable, listFixtureNames } from './code-names.ts'
 import type { ModelPlan, PlannedColumn, PlannedTable } from './plan-types.ts'
 import { writeInterface } from './step-inputs.ts'
-import { isKey, isUpdate } from './step-options.ts'
 import { writeHandler } from './write-handler.ts'
 import { toSqlType, writeInsert, writeQuery } from './write-sql.ts'
 import { getRowType, hasVerb, StepWriter, writeDeclaration } from './write-step.ts'

@@ -1,6 +1,7 @@
 /** The statements of each verb. Values are always parameters. */
+
+import type { ColumnType } from '../vocabulary/model-types.ts'
 import { indent, joinLines } from '../whiteboard/code-snippets.ts'
-import type { ColumnType } from './model-types.ts'
 import type { PlannedStep, PlannedTable } from './plan-types.ts'
 
 export const toSqlType = (type: ColumnType): string =>

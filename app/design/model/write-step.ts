@@ -1,7 +1,9 @@
 /** Writes the function of one step, including its calls of later steps. */
+
+import { filesTable, takeName, toPascalCase } from '../vocabulary/code-names.ts'
+import type { Verb } from '../vocabulary/model-types.ts'
+import { isClaim, isKey } from '../vocabulary/step-options.ts'
 import { capitalize, formatList, indent, joinLines } from '../whiteboard/code-snippets.ts'
-import { filesTable, takeName, toPascalCase } from './code-names.ts'
-import type { Verb } from './model-types.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep, PlannedTable } from './plan-types.ts'
 import {
   type Field,
@@ -13,7 +15,6 @@ import {
   writeInput,
   writeInterface,
 } from './step-inputs.ts'
-import { isClaim, isKey } from './step-options.ts'
 import {
   getMarker,
   writeCondition,

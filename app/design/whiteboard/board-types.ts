@@ -1,7 +1,7 @@
 /** A design as the learner draws it. `board.json` stores this data. */
 import type { SystemDeclaration } from '../challenge/challenge-types.ts'
 import type { SystemPart } from '../challenge/edit-system.ts'
-import type { SystemModel } from '../model/model-types.ts'
+import type { SystemModel } from '../vocabulary/model-types.ts'
 
 export interface Board {
   readonly version: 1

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react'
 import type { JudgingProgress } from '../../../app/design/challenge/verdict-types.ts'
 import { checkModel } from '../../../app/design/model/check-model.ts'
-import type { SystemModel } from '../../../app/design/model/model-types.ts'
+import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalogue.ts'
 import { labStore } from '../../base/store/lab.ts'

@@ -1,7 +1,7 @@
 /** Formats the result of `board test`. */
 import { listModelPromises } from '../../../app/design/model/model-promises.ts'
-import type { SystemModel } from '../../../app/design/model/model-types.ts'
 import type { ModelTestResult } from '../../../app/design/model/test-types.ts'
+import type { SystemModel } from '../../../app/design/vocabulary/model-types.ts'
 import type { CliCommandContext } from '../resolve-run-arguments.ts'
 
 /** Returns the output of `--json`. */

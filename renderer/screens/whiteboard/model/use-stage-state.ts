@@ -5,7 +5,7 @@ import {
   type DesignFiles,
   ownDesignPrefix,
 } from '../../../../app/design/challenge/challenge-library.ts'
-import type { SystemModel } from '../../../../app/design/model/model-types.ts'
+import type { SystemModel } from '../../../../app/design/vocabulary/model-types.ts'
 import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { getDesignFiles } from '../../../base/store/design-files.ts'
 import { labStore } from '../../../base/store/lab.ts'

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { replayedDesignPrefix } from '../../../../app/design/challenge/challenge-library.ts'
-import { modelLimits, type SystemModel } from '../../../../app/design/model/model-types.ts'
+import { modelLimits, type SystemModel } from '../../../../app/design/vocabulary/model-types.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import type { StageState } from '../model/use-stage-state.ts'

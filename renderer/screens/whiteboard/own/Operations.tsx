@@ -4,7 +4,7 @@ import {
   type ModelOperation,
   modelLimits,
   type Verb,
-} from '../../../../app/design/model/model-types.ts'
+} from '../../../../app/design/vocabulary/model-types.ts'
 import { Button, IconButton } from '../../../base/controls/Button.tsx'
 import { Menu, MenuItem } from '../../../base/controls/Menu.tsx'
 import { NumberField } from '../../../base/controls/NumberField.tsx'

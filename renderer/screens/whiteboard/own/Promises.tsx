@@ -3,8 +3,8 @@ import {
   listModelPromises,
   type ModelPromise,
 } from '../../../../app/design/model/model-promises.ts'
-import { modelLimits } from '../../../../app/design/model/model-types.ts'
 import type { Breach } from '../../../../app/design/model/test-types.ts'
+import { modelLimits } from '../../../../app/design/vocabulary/model-types.ts'
 import { runCommand } from '../../../base/commands/command-registry.ts'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { Icon } from '../../../base/controls/Icon.tsx'

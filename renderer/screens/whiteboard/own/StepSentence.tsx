@@ -5,12 +5,12 @@ import {
   type ModelOperation,
   type ModelStep,
   type SystemModel,
-} from '../../../../app/design/model/model-types.ts'
+} from '../../../../app/design/vocabulary/model-types.ts'
 import {
   listColumnOptions,
   listSetColumns,
   listSources,
-} from '../../../../app/design/model/step-options.ts'
+} from '../../../../app/design/vocabulary/step-options.ts'
 import { IconButton } from '../../../base/controls/Button.tsx'
 import { Menu, MenuCheckboxItem, MenuItem } from '../../../base/controls/Menu.tsx'
 import { t } from '../../../base/i18n/translate.ts'

@@ -8,7 +8,7 @@ import {
   type ModelColumn,
   type ModelTable,
   modelLimits,
-} from '../../../../app/design/model/model-types.ts'
+} from '../../../../app/design/vocabulary/model-types.ts'
 import { Button, IconButton } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { NumberField } from '../../../base/controls/NumberField.tsx'

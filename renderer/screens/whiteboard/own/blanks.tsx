@@ -1,7 +1,7 @@
 /** The words of a sentence that the user can change. */
 
 import { type ComponentProps, type ReactNode, useState } from 'react'
-import { type ModelColumn, modelLimits } from '../../../../app/design/model/model-types.ts'
+import { type ModelColumn, modelLimits } from '../../../../app/design/vocabulary/model-types.ts'
 import {
   Menu,
   MenuCheckboxItem,

@@ -1,5 +1,5 @@
-import type { ModelStep, SystemModel } from '../../../../app/design/model/model-types.ts'
-import { blanksByVerb, listColumnOptions } from '../../../../app/design/model/step-options.ts'
+import type { ModelStep, SystemModel } from '../../../../app/design/vocabulary/model-types.ts'
+import { blanksByVerb, listColumnOptions } from '../../../../app/design/vocabulary/step-options.ts'
 import { applyChanges } from './model-edits.ts'
 
 /**

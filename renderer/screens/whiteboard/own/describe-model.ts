@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react'
 import type { ModelProblem } from '../../../../app/design/model/check-model.ts'
 import type { ModelPromise } from '../../../../app/design/model/model-promises.ts'
-import { type Verb, verbGroups } from '../../../../app/design/model/model-types.ts'
 import type { ModelTestResult } from '../../../../app/design/model/test-types.ts'
+import { type Verb, verbGroups } from '../../../../app/design/vocabulary/model-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 
 export const listVerbOptions = (): { value: Verb; label: string; about: string }[] =>

@@ -1,4 +1,4 @@
-import type { ColumnType, ModelColumn } from '../../../../app/design/model/model-types.ts'
+import type { ColumnType, ModelColumn } from '../../../../app/design/vocabulary/model-types.ts'
 
 /** Each pattern applies to the last word of a name. */
 const patterns: readonly (readonly [ColumnType, RegExp])[] = [

@@ -6,7 +6,7 @@ import type {
   ModelStep,
   PromiseSetting,
   SystemModel,
-} from '../../../../app/design/model/model-types.ts'
+} from '../../../../app/design/vocabulary/model-types.ts'
 import { boardStore, editBoard } from '../model/board-store.ts'
 import { viewStore } from '../model/view-store.ts'
 

@@ -1,8 +1,8 @@
 /** What the sections of the model's panel share. */
 import { checkModel } from '../../../../app/design/model/check-model.ts'
-import { assignCodeNames } from '../../../../app/design/model/code-names.ts'
-import type { SystemModel } from '../../../../app/design/model/model-types.ts'
 import { planModel } from '../../../../app/design/model/plan-model.ts'
+import { assignCodeNames } from '../../../../app/design/vocabulary/code-names.ts'
+import type { SystemModel } from '../../../../app/design/vocabulary/model-types.ts'
 import { createStore } from '../../../create-store.ts'
 import { select } from '../editing/board-actions.ts'
 import type { BoardDesign } from '../model/design.ts'

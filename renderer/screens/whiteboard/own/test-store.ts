@@ -2,10 +2,10 @@
 import type { DesignFiles } from '../../../../app/design/challenge/challenge-library.ts'
 import { hashDesign } from '../../../../app/design/challenge/design-workspace.ts'
 import { checkModel } from '../../../../app/design/model/check-model.ts'
-import { assignCodeNames } from '../../../../app/design/model/code-names.ts'
 import { listModelPromises } from '../../../../app/design/model/model-promises.ts'
-import type { SystemModel } from '../../../../app/design/model/model-types.ts'
 import type { ModelTestResult, TestedPromise } from '../../../../app/design/model/test-types.ts'
+import { assignCodeNames } from '../../../../app/design/vocabulary/code-names.ts'
+import type { SystemModel } from '../../../../app/design/vocabulary/model-types.ts'
 import { omitDrawing } from '../../../../app/design/whiteboard/board-drawing.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import {

@@ -40,6 +40,12 @@ export const haveSameType = (a: ModelColumn, b: ModelColumn): boolean =>
 export const listSteps = ({ operations }: SystemModel): ModelStep[] =>
   operations.flatMap(({ steps }) => steps)
 
+export const listIds = (model: SystemModel): string[] =>
+  [
+    ...model.tables.flatMap((table) => [table, ...table.columns]),
+    ...model.operations.flatMap((operation) => [operation, ...operation.steps]),
+  ].map(({ id }) => id)
+
 export const findColumn = ({ tables }: SystemModel, id?: string): ModelColumn | undefined =>
   tables.flatMap(({ columns }) => columns).find((column) => column.id === id)
 

@@ -8,7 +8,7 @@ import {
   type SystemModel,
   verbGroups,
 } from './model-types.ts'
-import { listIds } from './stored-keys.ts'
+import { listIds } from './step-options.ts'
 
 const id = z.string().regex(/^[a-z]\d{1,6}$/, 'An ID is one letter and a number, such as t1')
 const ids = z.array(id).max(modelLimits.columns)

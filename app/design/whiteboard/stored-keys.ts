@@ -1,18 +1,13 @@
 /** A board refers to its model by code names. Its file uses IDs, which survive any renaming. */
-import type { Board, Hop, TablePlacement } from '../whiteboard/board-types.ts'
-import { assignCodeNames } from './code-names.ts'
-import type { SystemModel } from './model-types.ts'
-import { listSteps } from './step-options.ts'
+
+import { assignCodeNames } from '../vocabulary/code-names.ts'
+import type { SystemModel } from '../vocabulary/model-types.ts'
+import { listSteps } from '../vocabulary/step-options.ts'
+import type { Board, Hop, TablePlacement } from './board-types.ts'
 
 type Item = { readonly id: string }
 /** Returns the other form of a key, or undefined if its item was deleted. */
 type Translate = (key: string, items: readonly Item[]) => string | undefined
-
-export const listIds = (model: SystemModel): string[] =>
-  [
-    ...model.tables.flatMap((table) => [table, ...table.columns]),
-    ...model.operations.flatMap((operation) => [operation, ...operation.steps]),
-  ].map(({ id }) => id)
 
 export function toStoredKeys(board: Board, model: SystemModel): Board {
   const names = assignCodeNames(model)

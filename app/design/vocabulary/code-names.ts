@@ -1,5 +1,4 @@
 /** Derives identifiers from a learner's names. No other part of a name reaches code or SQL. */
-import { capitalize } from '../whiteboard/code-snippets.ts'
 import type { ModelColumn, ModelStep, SystemModel, Verb } from './model-types.ts'
 import { findColumn, isKey, listSteps } from './step-options.ts'
 
@@ -37,9 +36,9 @@ function toSnakeCase(name: string, fallback: string): string {
   return words.join('_').slice(0, maxLength).replace(/_$/, '')
 }
 
-export const toCamelCase = (name: string): string =>
+const toCamelCase = (name: string): string =>
   name.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
-export const toPascalCase = (name: string): string => capitalize(toCamelCase(name))
+export const toPascalCase = (name: string): string => name && toCamelCase(`_${name}`)
 
 /** Adds a number if the name is taken, and then takes it. */
 export function takeName(taken: Set<string>, start: string, end = ''): string {
