@@ -95,6 +95,11 @@ export const suites: readonly Suite[] = [
         id: 'submit-shop',
         title: 'Submitting the last stage of the online shop on the command line',
       },
+      {
+        id: 'test-example',
+        title: 'Testing the slowest example of an own system on the command line',
+        baseline: { id: 'submit-shop', name: 'that submission' },
+      },
     ],
   },
   {

@@ -47,6 +47,13 @@ test('deleting a step removes only its own route', () => {
   expect(remove(example, 's1').routes).toEqual(others)
 })
 
+test('the object store leaves with the last step that uses a file', () => {
+  const board = remove(readExample(library, 'file-sync'), 's1')
+  expect(board.system.objectStore).toBeDefined()
+  const { system, tables } = remove(board, 's6')
+  expect([system.objectStore, Object.keys(tables)]).toEqual([undefined, ['entries']])
+})
+
 test('after any deletion, the board can be stored and drawn', () => {
   expect(generate(createBlankBoard('')).problems).toEqual([])
   for (let seed = 0; seed < 3; seed++) {

@@ -4,7 +4,7 @@ import { assignCodeNames, filesTable } from '../vocabulary/code-names.ts'
 import { type ModelStep, ownChallengeId, type SystemModel } from '../vocabulary/model-types.ts'
 import { listIds, listSteps } from '../vocabulary/step-options.ts'
 import type { Board } from '../whiteboard/board-types.ts'
-import { addMachine, findFreeName, placeTable } from '../whiteboard/edit-machines.ts'
+import { addMachine, findFreeName, placeTable, removeMachine } from '../whiteboard/edit-machines.ts'
 import { toCodeKeys, toStoredKeys } from '../whiteboard/stored-keys.ts'
 
 export const createBlankBoard = (name: string): Board => ({
@@ -39,8 +39,8 @@ export function changeModel(board: Board, changed: SystemModel): Board {
     result = placeTable(addMachine(result, database), names.get(id)!, database)
   }
   if (usesFiles(model) === usesFiles(before)) return result
-  if (!usesFiles(model)) return placeTable(result, filesTable, null)
   const store = { kind: 'objectStore', name: 'objectStore' } as const
+  if (!usesFiles(model)) return removeMachine(result, store)
   return placeTable(addMachine(result, store), filesTable, store)
 }
 

@@ -25,7 +25,7 @@ export function ArrowLabel(props: {
   if (arrow.kind === 'replication') return t('overview.asyncCopy')
   if (arrow.kind === 'standby') {
     if (arrow.from.startsWith('database/')) return t('overview.everyCommit')
-    return <span title={t('board.cacheStandbyHelp')}>{t('overview.allKeys')}</span>
+    return <span title={t('board.cacheStandbyHelp')}>{t('overview.failover')}</span>
   }
   if (design.mode === 'code') {
     const toKey = (name: string) => {
