@@ -285,6 +285,7 @@ async function findVideo({ video }: VideoId, tx: Queryable = db): Promise<Progre
 
 /**
  * @read Signs a URL to which the user sends the file directly
+ * @label Sign a URL locally, without a call
  * @tables files
  */
 async function signUpload({ video }: VideoId): Promise<string[]> {

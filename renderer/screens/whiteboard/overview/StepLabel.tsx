@@ -1,4 +1,5 @@
 import { Fragment } from 'react'
+import { noPartitionKey } from '../../../../app/design/whiteboard/part-catalog.ts'
 import type { HopStop } from '../../../../app/design/whiteboard/route-types.ts'
 import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
@@ -70,6 +71,12 @@ function Part(props: { route: string; stop: HopStop; isLit: boolean }) {
       <span className="hidden-text">{t('board.onStep', { step: route })}</span>
       {['cache', 'batch', 'timer'].includes(hop.part) && summarizeHop(hop)}
       {hop.part === 'outbox' && stop.isInTransaction && t('overview.sameCommit')}
+      {hop.partitionKey &&
+        t('overview.partitionKey', {
+          key: hop.partitionKey,
+          hasKey: String(hop.partitionKey !== noPartitionKey),
+        })}
+      {hop.onDuplicate === 'skip' && ` ${t('overview.skipsDuplicates')}`}
       {hits && ` · ${hits}`}
     </Handle>
   )
