@@ -247,7 +247,7 @@ function writeTypes(types: readonly KitDeclaration[], names: readonly string[]):
 }
 
 function writeTable(definition: KitTable, { unique = [], indexes = [] }: TablePlacement): Snippet {
-  const { name: table, primaryKey } = definition
+  const { name: table, primaryKey, jsonIndex } = definition
   const lines = Object.entries(definition.columns).map((column) => column.join(' '))
   if (primaryKey) lines.push(`primary key (${primaryKey.join(', ')})`)
   function writeIndex(kind: string, columns: readonly string[]): string {
@@ -256,6 +256,7 @@ function writeTable(definition: KitTable, { unique = [], indexes = [] }: TablePl
   }
   const text = joinLines(
     `create table ${table} (\n${indent(lines.join(',\n'))});`,
+    jsonIndex !== undefined && `create index on ${table} using gin (${jsonIndex} jsonb_path_ops);`,
     ...unique.map((columns) => writeIndex('unique index', columns)),
     ...indexes.map((columns) => writeIndex('index', columns)),
   )

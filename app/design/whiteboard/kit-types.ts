@@ -71,6 +71,8 @@ export interface KitTable extends KitItem {
   readonly columns: Readonly<Record<string, string>>
   /** Present if the steps depend on it. The learner adds all other indexes. */
   readonly primaryKey?: readonly string[]
+  /** A `jsonb` column that the steps search with `@>`. A board cannot declare such an index. */
+  readonly jsonIndex?: string
   /** If its service has another shard key, every shard has a copy of the table. */
   readonly shardKeys: readonly string[]
   readonly duplicates?: readonly KitDuplicate[]

@@ -158,11 +158,11 @@ export default {
       budget: 300,
       hints: [
         'Which requests are the most frequent, and which of them write? How old may a price be?',
-        'Browsing can come from a cache. Carts cause most of the writes, and checkout only needs to read them.',
+        'Browsing can come from a cache. Carts cause most of the writes, and they need not change in the transaction of an order.',
         'Keep the pages in a shared cache for slightly less than the permitted staleness. Move the carts to a service with its own database.',
       ],
       explanation:
-        'A shared cache with a TTL of 4 s takes most browsing off the database. Carts cause most of the writes, so they move to a service with its own database. Checkout only reads the cart, and the orders record which items they contain, so no transaction spans the two databases.',
+        'A shared cache with a TTL of 4 s takes most browsing off the database. Carts cause most of the writes, so they move to a service with its own database. The orders record which items they contain, so no item is sold twice even if it stays in the cart, and no transaction spans the two databases.',
       debrief: {
         arithmetic:
           "A sale brings 20,000 requests per second. Of these, 75% browse, so 15,000 per second can come from a cache. With 10,000 popular pages and a TTL of 4 s, the database sees about 10,000 / 4, or 2,500 misses per second. Another 15% add an item, which is 3,000 writes per second, and 4% check out, which is 800 transactions per second. Moving the carts away leaves the main database's write capacity to the checkouts.",

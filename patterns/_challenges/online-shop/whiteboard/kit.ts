@@ -18,6 +18,7 @@ export const tables: KitTable[] = [
     stores: ['database'],
     columns: { customer: 'int', key: 'text', status: 'text not null', items: 'jsonb not null' },
     primaryKey: ['customer', 'key'],
+    jsonIndex: 'items',
     shardKeys: ['customer'],
   },
   {
@@ -25,7 +26,12 @@ export const tables: KitTable[] = [
     summary: 'Every item that was added to a cart, with the idempotency key of its request',
     stage: 1,
     stores: ['database'],
-    columns: { customer: 'int not null', key: 'text not null', product: 'int not null' },
+    columns: {
+      customer: 'int not null',
+      key: 'text not null',
+      product: 'int not null',
+      ordered: 'boolean not null default false',
+    },
     shardKeys: ['customer', 'product'],
     duplicates: [
       {
@@ -130,6 +136,8 @@ handle('orders', ({ customer }: Customer) => listOrders({ customer }))
 handle('checkout', async ({ customer, key }: Checkout) => {
   const cart = await readCart({ customer })
   const [order] = await placeOrder({ customer, key, cart })
+  const items = order!.items.map((item) => ({ customer, key: item.key, product: item.product }))
+  if (items.length > 0) await clearCart(items)
   return order
 })
 
@@ -193,7 +201,7 @@ async function listOrders({ customer }: Customer, tx: Queryable = db): Promise<O
  */
 async function addItems(items: CartItem[], tx: Queryable = db): Promise<void> {
   await tx.query(
-    `insert into cart_items
+    `insert into cart_items (customer, key, product)
      select * from unnest($1::int[], $2::text[], $3::int[])
      order by 1, 2 on conflict do nothing`,
     [
@@ -205,14 +213,26 @@ async function addItems(items: CartItem[], tx: Queryable = db): Promise<void> {
 }
 
 /**
- * Carts are append-only, so the result includes items that are already ordered. A production system
- * would delete those once their keys can no longer be repeated.
  * @read Reads the items of a customer
  * @tables cart_items
  */
 async function readCart({ customer }: Customer, tx: Queryable = db): Promise<Item[]> {
-  const sql = 'select key, product from cart_items where customer = $1'
+  const sql = 'select key, product from cart_items where customer = $1 and not ordered'
   return (await tx.query<Item>(sql, [customer])).rows
+}
+
+/**
+ * The rows remain so that a repeated key adds nothing. If a crash prevents this step, the next
+ * checkout finds the items in their order and skips them.
+ * @effect Marks the items of an order in the cart
+ * @tables cart_items
+ */
+async function clearCart(items: CartItem[], tx: Queryable = db): Promise<void> {
+  await tx.query(
+    `update cart_items set ordered = true
+     where customer = any($1) and key = any($2) and not ordered`,
+    [items.map(({ customer }) => customer), items.map(({ key }) => key)],
+  )
 }
 
 /**
@@ -220,15 +240,15 @@ async function readCart({ customer }: Customer, tx: Queryable = db): Promise<Ite
  * @tables products orders
  */
 async function placeOrder({ customer, key, cart }: NewOrder, tx: Queryable = db): Promise<Order[]> {
-  // The items of an order never change, so they need no lock.
-  const sql = `select key, status, items from orders
-    where customer = $1 and key <> all($2)`
-  const earlier = (await tx.query<Order>(sql, [customer, []])).rows
   // Other checkouts of this customer wait until the next commit.
-  // Under the lock, only the orders that they have added are read.
   await tx.query('select pg_advisory_xact_lock($1)', [customer])
-  const known = earlier.map((order) => order.key)
-  earlier.push(...(await tx.query<Order>(sql, [customer, known])).rows)
+  // Only an order with this key or with one of these items matters.
+  const { rows: earlier } = await tx.query<Order>(
+    `select key, status, items from orders
+     where customer = $1
+     and (key = $2 or items @> any($3::text[]::jsonb[]))`,
+    [customer, key, cart.map((item) => JSON.stringify([{ key: item.key }]))],
+  )
   const repeated = earlier.find((order) => order.key === key)
   if (repeated !== undefined) return [repeated]
 
