@@ -1,4 +1,5 @@
 /** The code of the parts that store work durably and deliver it at least once. */
+import { selectPartitionForKey } from '../../simulation/engine/broker/partitioner.ts'
 import { capitalize, formatList, indent, separateWords } from './code-snippets.ts'
 import { noPartitionKey } from './part-catalog.ts'
 import type { RouteStop } from './route-types.ts'
@@ -88,6 +89,31 @@ export function writeQueue(writer: StopWriter): void {
   writeConsumer(writer, handler)
 }
 
+/** A record for each key would undo a batch, because a consumer commits each record separately. */
+function writeGroups(writer: StopWriter): string[] {
+  const { stop, context } = writer
+  const [value, mark] = [`String(item.${stop.hop.partitionKey})`, writer.mark('partitionKey')]
+  const isBatched = context.route.stops
+    .slice(0, stop.index)
+    .some((earlier) => earlier.type === 'hop' && earlier.hop.part === 'batch')
+  if (!isBatched) return [`const groups = Map.groupBy(items, (item) => ${value})${mark}`]
+  const { partitions } = context.board.system.logs![stop.hop.log!]!
+  const keys = Array.from({ length: partitions }, (_, partition) => {
+    let key = 0
+    while (selectPartitionForKey(String(key), partitions) !== partition) key++
+    return `'${key}'`
+  })
+  return [
+    '// A batch becomes one record for each partition, because',
+    '// the broker assigns these keys to different partitions.',
+    '// A Kafka client groups records by partition by itself.',
+    `const keys = [${keys.join(', ')}]`,
+    'const groups = Map.groupBy(items, (item) => {',
+    `  return keys[Number.parseInt(hash(${value}), 36) % keys.length]!${mark}`,
+    '})',
+  ]
+}
+
 export function writeLog(writer: StopWriter): void {
   const { hop, to } = writer.stop
   const handler = `apply${capitalize(writer.prefix)}`
@@ -103,7 +129,7 @@ export function writeLog(writer: StopWriter): void {
       writer,
       `${stored} The records of one key share a partition, which is ordered.`,
       [
-        `const groups = Map.groupBy(items, (item) => String(item.${hop.partitionKey}))${keyMark}`,
+        ...writeGroups(writer),
         'const records = [...groups].map(([key, group]) => {',
         `  return publish('${hop.log}', group, { ...timeout, key${id} })${logMark}`,
         '})',

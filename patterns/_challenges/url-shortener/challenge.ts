@@ -164,6 +164,7 @@ export default {
           'Suppose that a peak has 100,000 redirects per second, and that the cache answers 80%. The other 20,000 reach the database. If one server handles 10,000 reads per second and should run at 50%, you need four read replicas. The 10 million most popular links take 5 GB at 500 bytes each, so they fit in one cache server. If the cache fails, the load on the replicas is five times as high, so replicate the cache or shed load.',
         alternatives: [
           '**A long TTL with only a delete on takedown.** The delete can fail, or a slow reader can store the old URL after it. The link then resolves until the TTL ends.',
+          '**Four read replicas without a cache.** They also pass, but they cost eight times as much as the cache, and each doubling of the traffic doubles their number. An interviewer will ask why you do not cache such popular links.',
           '**Sharding the links.** Sharding adds capacity for writes and storage, but only reads are scarce here, and replicas need no routing by key.',
           '**A cache in each instance.** It also passes and saves a round trip. However, each instance loads every link separately, so the database load grows with the number of instances.',
         ],

@@ -137,6 +137,15 @@ export const boards: BoardCase[] = [
     },
   },
   {
+    name: 'replicas-without-cache',
+    stage: 3,
+    changes: {
+      'system.caches': null,
+      'system.databases.main.readReplicas': ['a', 'b', 'c', 'a'],
+      'routes.findLink.0': null,
+    },
+  },
+  {
     name: 'no-cache',
     stage: 3,
     changes: { 'routes.findLink.0': null },

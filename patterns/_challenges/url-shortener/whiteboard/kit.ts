@@ -53,7 +53,7 @@ export const outlines = [
   'Derive the code from a hash of the key, and make `code` unique. A random code also works if `key` has its own unique index.',
   'Give `api` two instances in different zones, and give the database a standby in another zone.',
   'Put a cache on `findLink`, and skip it if it is down. Two read replicas behind it keep redirects fast during a failover, if the primary confirms a miss. Keep the TTL plus the lag below 3 s. Give `api` four cores in total.',
-  'Put `counts` in its own database, with its own service. Send `countClicks` through a batch of 100 ms and then a log, whose consumer skips duplicates. The broker needs a cluster to survive the loss of a zone. Give every database a standby in another zone.',
+  'Put `counts` in its own database, with its own service. Send `countClicks` through a batch of 100 ms and then a log, whose consumer skips duplicates. Use no partition key, because a key divides each batch among the partitions, and each part costs a transaction. The broker needs a cluster to survive the loss of a zone. Give every database a standby in another zone.',
 ]
 
 interface Code {
