@@ -5,6 +5,7 @@ export default {
   summary: 'Page through a changing feed, precompute it, and handle a very popular author.',
   order: 7,
   confirmingMethods: ['post', 'remove'],
+  userField: 'reader',
   previewsFullTrial: true,
   promises: [
     { id: 'delivered-posts', write: 'follow', read: 'feed', withinMs: 0 },

@@ -33,6 +33,7 @@ export function PartSettings(props: PartProps) {
   const machines: SystemPart[] = stop?.type === 'hop' && stop.machine ? [stop.machine] : []
   if (hop.part === 'log') machines.push({ kind: 'broker', name: 'broker' })
   const forked = findStep(design.kit, slot.route)?.classes.find(({ name }) => name === hop.class)
+  const isPersonal = hop.key?.split(', ').some((field) => field === design.spec.userField)
   return (
     <>
       <p>{explainHop(hop)}</p>
@@ -63,6 +64,7 @@ export function PartSettings(props: PartProps) {
           )}
         </fieldset>
       ))}
+      {isPersonal && <p>{t('board.personalCacheHelp')}</p>}
       {machines.length > 0 && (
         <div className="board-form-actions">
           {machines.map((machine) => (
