@@ -13,6 +13,8 @@ export interface BoardCase {
   readonly changes?: BoardChanges
   /** The trial and the requirement that reject the board. Otherwise, the board must pass. */
   readonly fails?: readonly [trial: string, requirement: string]
+  /** A pattern for the reason of that failure. */
+  readonly reason?: RegExp
 }
 
 export function changeBoard(board: Board, changes: BoardChanges): Board {

@@ -12,12 +12,22 @@ import {
   splitRequirements,
 } from '../../app/design/challenge/format-brief.ts'
 import { judgeDesign } from '../../app/design/challenge/judge-design.ts'
+import { getKit, getReferenceBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { flattenRoutes, resolveBoard } from '../../app/design/whiteboard/resolve-board.ts'
 import type { RunDoneReport } from '../../app/model/protocol/run-types.ts'
 import { readArchivedChallenges, readChallenges } from '../../workers/read-challenges.ts'
 import { listLabIds } from '../../workers/read-labs.ts'
 import { listArrowChanges } from './one-arrow.ts'
 
 const folder = path.join(import.meta.dirname, '../../patterns')
+
+/** The reason why an operation that writes has no promise. */
+const writesWithoutPromise: Record<string, Record<string, string>> = {
+  'ticket-sale': {
+    join: 'A place in the waiting room may be lost, and the buyer then joins again.',
+    hold: 'A crash may lose a hold, and only confirm shows it. Each probe of confirm starts with one.',
+  },
+}
 
 describe.each(readChallenges(folder))('$id', (challenge) => {
   const { spec } = challenge
@@ -47,6 +57,17 @@ describe.each(readChallenges(folder))('$id', (challenge) => {
     expect(spec.stages[3]!.trials.flatMap((id) => spec.trials[id]!.faults)).toContain(
       'database-loss',
     )
+  })
+
+  test('has a promise for each operation that writes, or a reason for having none', () => {
+    const { operations } = resolveBoard(getKit(challenge), getReferenceBoard(challenge, 4), 4)
+    const others = operations
+      .filter(({ calls }) =>
+        flattenRoutes(calls).some(({ step }) => ['write', 'effect'].includes(step.kind)),
+      )
+      .map(({ name }) => name)
+      .filter((name) => spec.promises!.every(({ write }) => write !== name))
+    expect(others).toEqual(Object.keys(writesWithoutPromise[challenge.id] ?? {}))
   })
 
   test('records a verdict for each change to one arrow', async () => {

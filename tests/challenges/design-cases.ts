@@ -34,6 +34,8 @@ export interface DesignCase {
   readonly stage: number
   /** A requirement that must fail in the stage's own trials. Otherwise, the design must pass. */
   readonly fails?: string
+  /** A pattern for the reason of that failure. */
+  readonly reason?: RegExp
   /** Restricts an invalid design to this trial. */
   readonly trial?: string
   /** A variable of the design. Copies in which it has other names must get the same verdict. */
@@ -62,14 +64,17 @@ export function listDesignCases(
       fails,
     })),
     ...designs,
-    ...[...references, ...boards].map(({ name, stage, base = stage, changes = {}, fails }) => ({
-      name: `board-${name}`,
-      base,
-      board: changes,
-      stage,
-      trial: fails?.[0],
-      fails: fails?.[1],
-    })),
+    ...[...references, ...boards].map(
+      ({ name, stage, base = stage, changes = {}, fails, reason }) => ({
+        name: `board-${name}`,
+        base,
+        board: changes,
+        stage,
+        trial: fails?.[0],
+        fails: fails?.[1],
+        reason,
+      }),
+    ),
   ]
 }
 

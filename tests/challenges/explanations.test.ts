@@ -15,7 +15,7 @@ import { markFailure } from '../../renderer/screens/whiteboard/overview/mark-fai
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'
-import { type BoardCase, changeBoard, queue } from './board-changes.ts'
+import { type BoardCase, changeBoard, queue, sharedCache } from './board-changes.ts'
 import { listOutcomes } from './design-cases.ts'
 
 const challenges = readChallenges(path.join(repositoryRoot, 'patterns'))
@@ -67,6 +67,7 @@ test.each([
   ['online-shop', 'charge-after-commit', 'unsent skips'],
   ['online-shop', 'long-ttl', 'fills cachedFor'],
   ['ride-sharing', 'charge-in-background', 'changesNothing neverStarts'],
+  ['ride-sharing', 'no-unique-driver', 'readsEarly secondRow'],
   ['ride-sharing', 'one-ride-ever', 'insertsNothing'],
   ['ticket-sale', 'no-unique-key', 'secondRow'],
   ['ticket-sale', 'shards-by-order', 'otherShard'],
@@ -190,6 +191,42 @@ test('names the evictions that precede a violation', { timeout }, async () => {
   expect(verdict.bottleneck).toMatch(/The memory of cache was full/)
   expect(verdict.requirements.find(({ status }) => status === 'failed')!.lab).toBe('caching')
   expect(measurements.exhausted).toMatchObject({ machine: 'cache', resource: 'cache-memory' })
+})
+
+test('a partition key keeps the items of one partition in one record', { timeout }, async () => {
+  const changes = {
+    'routes.countClicks.0.waitMs': 150,
+    'routes.countClicks.1.partitionKey': 'code',
+  }
+  const { verdict } = await judge('url-shortener', { stage: 4, changes }, 'clicks')
+  expect(listOutcomes(verdict)).toEqual(['passed'])
+})
+
+test('names the consumer lag that makes a count late', { timeout }, async () => {
+  const changes = {
+    'system.logs.clicks.partitions': 8,
+    'routes.countClicks.1.partitionKey': 'code',
+  }
+  const { verdict, failure } = await judge('url-shortener', { stage: 4, changes }, 'clicks')
+  expect(verdict.cause).toMatch(/consumers of clicks were [\d.]+ s behind/)
+  expect(failure.findings[0]).toMatchObject({ kind: 'deliveredAfter' })
+  expect(failure.places[0]).toEqual({ type: 'hop', route: 'countClicks', index: 1 })
+})
+
+test('blames a repeated credit, not the summary that shows it', { timeout }, async () => {
+  const changes = { 'tables.entries.unique': null, 'tables.entries.indexes': [['account']] }
+  const { failure } = await judge('bank', { stage: 4, changes }, 'merchant')
+  expect(failure).toMatchObject({ requirement: 'posted-once', findings: [{ kind: 'sameRow' }] })
+})
+
+test('blames the cache whose result makes a handler throw', { timeout }, async () => {
+  const changes = {
+    'system.caches': { cache: { zone: 'a' } },
+    'routes.findMatches': [sharedCache('drivers, key', 60_000)],
+  }
+  const { verdict, failure } = await judge('ride-sharing', { stage: 2, changes }, 'interruptions')
+  expect(listViolations({ ...verdict, failure })).toMatchObject([{ lab: 'caching' }])
+  expect(failure.places[0]).toEqual({ type: 'hop', route: 'findMatches', index: 0 })
 })
 
 test('the number of processes does not change a verdict', { timeout }, async () => {

@@ -91,3 +91,15 @@ test('names the lost database on which a migration fails', async () => {
   })
   expect(failure!.findings).toMatchObject([{ kind: 'cannotStart', name: 'main' }])
 })
+
+test('a busy database does not hide the error of a handler', async () => {
+  const { usage, bottleneck, failure } = await explain('online-shop', 3, 'peak', {}, (code) =>
+    code.replace(
+      /handle\('orders', .*?=> (.*)\)/,
+      "handle('orders', async ({ customer }) => (await $1).missing.length)",
+    ),
+  )
+  expect(usage[0]!.machines[0]!.utilization).toBeGreaterThan(0.6)
+  expect(bottleneck).toBeNull()
+  expect(failure).toMatchObject({ requirement: 'availability', operation: 'orders' })
+})

@@ -86,6 +86,7 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
         if (status !== 'failed' || id === 'budget') continue
         expect(reason).toMatch(/^["\w].{20,}$/s)
         expect(reason).not.toMatch(/NaN|\[object Object\]/)
+        if (id === fails && item.reason) expect(reason).toMatch(item.reason)
         expect(moment!.event).toBeGreaterThan(0)
         if (verdict.bottleneck !== null || !objectives.includes(id)) expect(lab).toBeDefined()
       }

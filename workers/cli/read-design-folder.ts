@@ -3,7 +3,7 @@ import type { Challenge, DesignFiles } from '../../app/design/challenge/challeng
 import { DesignError } from '../../app/design/challenge/design-error.ts'
 import type { JudgingRequest } from '../../app/design/challenge/judge-design.ts'
 import { parseSystem, systemFile } from '../../app/design/challenge/parse-system.ts'
-import { buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
+import { type BoardDesign, buildBoardDesign } from '../../app/design/diagnosis/board-design.ts'
 import { getKit } from '../../app/design/whiteboard/kit-library.ts'
 import { boardFile, maxBoardLength, parseBoard } from '../../app/design/whiteboard/parse-board.ts'
 import { describeMiscasedFile } from '../../app/model/lab/lab-files.ts'
@@ -27,15 +27,16 @@ export function readBoardOrDesign(
   { challenge, stage }: Pick<JudgingRequest, 'challenge' | 'stage'>,
   folder: string,
   warn: (line: string) => void,
-): DesignFiles {
+): { files: DesignFiles; drawn?: BoardDesign } {
   const text = readBoardText(folder, warn)
-  if (text === null) return readDesignFolder(folder, warn)
+  if (text === null) return { files: readDesignFolder(folder, warn) }
   if (challenge.archivedPlatform && challenge.archivedPlatform.version < firstBoardRevision)
     throw new UsageError(
       `A board needs revision ${firstBoardRevision} or later. Specify --revision current.`,
     )
   const kit = getKit(challenge)
-  return buildBoardDesign(kit, parseBoard(text, kit), stage).files
+  const drawn = buildBoardDesign(kit, parseBoard(text, kit), stage)
+  return { files: drawn.files, drawn }
 }
 
 /** Returns the text of `board.json`, or null if the folder has none or has a design in code. */

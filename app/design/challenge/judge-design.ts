@@ -15,7 +15,13 @@ import { DesignError } from './design-error.ts'
 import { type DesignRun, type DesignRunner, readTrace } from './design-run.ts'
 import { findEstimatedTrial } from './design-workspace.ts'
 import { executeInOrder, type StartedTask } from './execute-in-order.ts'
-import { describeSurvivingReplica, findFullCache } from './explain-failure.ts'
+import {
+  describeConsumerLag,
+  describeSurvivingReplica,
+  findFullCache,
+  findPromisedMs,
+  hasHandlerError,
+} from './explain-failure.ts'
 import { listPromiseResults } from './list-promises.ts'
 import {
   createBudgetRequirement,
@@ -233,7 +239,7 @@ function diagnose(run: JudgedRun): {
   const fullCache = findFullCache(report.series, system, trace.time(event) / 1000)
   // A busy machine does not explain a wrong response, so only missed limits name one.
   const busy = failures.some(({ measurement }) => measurement)
-    ? findBottleneck(usage, system, trial)
+    ? findBottleneck(usage, system, trial, hasHandlerError(trace, report.result, trial))
     : null
   const bottleneck = fullCache && !(busy && isSaturated(usage)) ? fullCache : busy
   const { machine } = bottleneck ?? {}
@@ -246,10 +252,12 @@ function diagnose(run: JudgedRun): {
   const startup = [describeBlockedStart(trace), isUnready && toDesignProblem(error, design).message]
     .filter(Boolean)
     .join(' ')
+  const promisedMs = findPromisedMs(design.challenge.spec, failures[events.indexOf(event)]?.id)
+  const lag = describeConsumerLag(trace, event, promisedMs)
   return {
     bottleneck: bottleneck && isScan ? { ...bottleneck, lab: 'indexing' } : bottleneck,
     overload,
-    cause: describeSurvivingReplica(trace, system, event) ?? (startup || evictions),
+    cause: describeSurvivingReplica(trace, system, event) ?? (startup || evictions || lag),
   }
 }
 

@@ -7,7 +7,7 @@ import type { ResourceUsage } from './verdict-types.ts'
 
 /** Above this utilization, queueing dominates the latency. */
 const saturation = 0.85
-/** Without faults, nothing but queueing explains a missed limit, even at a lower utilization. */
+/** Without faults or errors, only queueing explains a missed limit, even at a lower utilization. */
 const saturationWithoutFaults = 0.6
 /** Shards are evenly loaded if the least busy one has this share of the busiest one's load. */
 const evenShare = 0.7
@@ -96,12 +96,13 @@ export function findBottleneck(
   { machines: loads, outOfMemory: [service] }: ResourceUsage,
   { machines }: ResolvedSystem,
   { faults, stall, remedy }: ChallengeTrial,
+  hasHandlerError = false,
 ): Bottleneck | null {
   const [busiest] = loads
   const killed =
     service &&
     `An instance of ${service} ran out of memory and was killed. Waiting requests use memory too.`
-  const limit = faults || stall || killed ? saturation : saturationWithoutFaults
+  const limit = faults || stall || killed || hasHandlerError ? saturation : saturationWithoutFaults
   if (busiest === undefined || busiest.utilization < limit)
     return killed ? { text: killed, lab: 'caching' } : null
   const { name, utilization } = busiest

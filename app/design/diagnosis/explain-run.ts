@@ -23,6 +23,7 @@ import {
   observeEviction,
   observeLateMessage,
   observeMissedPush,
+  observeStaleDecision,
   observeWait,
 } from './observe-requests.ts'
 import {
@@ -40,7 +41,7 @@ export interface RunExplanation {
 }
 
 /** Each rule looks for one pattern of events, and the first one that finds it applies. */
-const objectiveRules = [observeBlockedStart, observeError, observeWait]
+const objectiveRules = [observeBlockedStart, observeError, observeWait, observeStaleDecision]
 const invariantRules = [
   observeMissedPush,
   observeEviction,

@@ -7,6 +7,7 @@ import type { CheckResult } from '../../model/protocol/run-types.ts'
 import { HandlerByRowIndex } from '../../model/trace/indexes/handler-by-row.ts'
 import { OutageIndex } from '../../model/trace/indexes/outages.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
+import { findPromisedMs } from '../challenge/explain-failure.ts'
 import type { BoardPlace } from '../whiteboard/board-types.ts'
 import type { ResolvedRoute } from '../whiteboard/route-types.ts'
 import {
@@ -29,6 +30,8 @@ export interface Evidence extends Focus {
   readonly routes: readonly ResolvedRoute[]
   /** The limit of the failed requirement, if that is a duration. */
   readonly deadlineMs: number | undefined
+  /** The time that its promises allow for a write to show. */
+  readonly promisedMs: number | undefined
   /** The keys that the failure names, the rarest first. */
   readonly named: readonly Term[]
   /** The steps of the request that revealed the failure. */
@@ -58,7 +61,7 @@ export type Rule = (evidence: Evidence) => Observation | undefined
 
 export function collectEvidence(
   run: DesignRun,
-  { measurement }: CheckResult,
+  { id, measurement }: CheckResult,
   focus: Focus,
   drawn?: BoardDesign,
 ): Evidence {
@@ -81,6 +84,7 @@ export function collectEvidence(
   return {
     ...{ ...focus, run, drawn, visits, outages },
     deadlineMs: measurement?.unit === 'ms' ? measurement.limit : undefined,
+    promisedMs: findPromisedMs(run.design.challenge.spec, id),
     routes: drawn?.resolved.routes ?? [],
     named: terms.keys
       .filter(({ label }) => !words.has(label))

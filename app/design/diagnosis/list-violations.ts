@@ -3,13 +3,20 @@ import type { RequirementResult } from '../challenge/verdict-types.ts'
 import type { DesignFailure } from './failure-types.ts'
 
 /** These mistakes can break almost any requirement, so they have their own lab and reason. */
-function findCause({ findings }: DesignFailure): { lab: string; reason: string } | undefined {
+function findCause({
+  requirement,
+  findings,
+}: DesignFailure): { lab: string; reason: string } | undefined {
   const repeated = findings.find(({ kind }) => kind === 'sameRow' || kind === 'sameMessage')
   if (repeated) {
     const reason = `The same write was applied to the table ${repeated.name} twice.`
     return { lab: 'idempotency', reason }
   }
   const [first] = findings
+  if (first?.kind === 'fills' && objectiveIds.includes(requirement)) {
+    const reason = `A request failed because the database rejected a write that relied on a cached result of ${first.name}.`
+    return { lab: 'caching', reason }
+  }
   if (first?.kind !== 'insertsNothing') return undefined
   const reason = `An insert added no row to the table ${first.name}, because another row had the same unique key.`
   return { lab: 'idempotency', reason }

@@ -6,6 +6,7 @@ import type { TraceReader } from '../../model/trace/reader.ts'
 import { groupBy } from '../../simulation/sweep/sampling.ts'
 import type { ChallengeTrial } from '../challenge/challenge-types.ts'
 import type { DesignRun } from '../challenge/design-run.ts'
+import { hasHandlerError } from '../challenge/explain-failure.ts'
 import { listConsumers, listMachineJobs } from '../challenge/overload.ts'
 import {
   findBottleneck,
@@ -41,7 +42,7 @@ export function measureDesign(
   const failures = checks.flatMap(({ held, witness }) => (held ? [] : witness!.event))
   const measured = meter.measure(period, failures.length > 0 ? Math.min(...failures) : 0)
   const judged = checks.find((check) => check.id === 'latency')?.measurement
-  const exhausted = findExhausted(run, trial, measured)
+  const exhausted = findExhausted(run, trace, trial, measured)
   const widthMs = Math.ceil(frameMs / stepMs) * stepMs
   return {
     ...measured,
@@ -76,6 +77,7 @@ const divide = ({ fromMs, untilMs }: Period, widthMs: number): Period[] =>
 /** A saturated machine comes first, because its waiting requests also fill memory and queues. */
 function findExhausted(
   { report, design: { system } }: DesignRun,
+  trace: TraceReader,
   trial: ChallengeTrial,
   { machines, p99Ms }: MeasuredPeriod,
 ): Exhausted | null {
@@ -86,7 +88,8 @@ function findExhausted(
   const missesLimit = trial.preview
     ? isSlow || isSaturated(usage)
     : failures.some(({ measurement }) => measurement)
-  const busy = missesLimit ? findBottleneck(usage, system, trial)?.machine : undefined
+  const hasError = hasHandlerError(trace, report.result, trial)
+  const busy = missesLimit ? findBottleneck(usage, system, trial, hasError)?.machine : undefined
   const full = machines.find(({ cache }) => cache?.evictions)
   if (full && !(busy && isSaturated(usage))) return { machine: full.name, resource: 'cache-memory' }
   if (busy !== undefined) {

@@ -49,6 +49,8 @@ const toMachinePlace = ({ kind, declaredAs }: Machine): BoardPlace => ({
 
 const isTransfer = ({ kind }: Step): boolean => /call|publish|delivery|statement/.test(kind)
 const hasFailed = (step: Step): boolean => isTransfer(step) && (step.isError || step.endEvent === 0)
+const isEmptyWrite = (step: Step): boolean =>
+  /\b0 rows/.test(step.output) && summarizeStatement(step).verb !== 'select'
 
 /** The answer came from a cache or a replica, and its table had changed. */
 export const observeCopy: Rule = (evidence) => {
@@ -64,6 +66,13 @@ export const observeCopy: Rule = (evidence) => {
   return copies.find(({ isConclusive }) => isConclusive) ?? copies[0]
 }
 
+/** A handler can throw because a cache disagrees with the table that it then writes. */
+export const observeStaleDecision: Rule = (evidence) => {
+  const isRejected = evidence.anchor.isError && evidence.own.some(isEmptyWrite)
+  const copy = isRejected ? observeCopy(evidence) : undefined
+  return copy && { ...copy, steps: [...copy.steps, evidence.own.findLast(isEmptyWrite)!] }
+}
+
 function describeCopy(
   evidence: Evidence,
   visits: readonly Visit[],
@@ -75,6 +84,7 @@ function describeCopy(
   if (position === undefined) return undefined
   // The answer of a request that runs another write is the result of that write.
   if (
+    !anchor.isError &&
     visits.some(
       (visit) => visit.step !== position.step && findRoute(evidence, visit)?.step.kind === 'write',
     )
@@ -285,11 +295,20 @@ export const observeWait: Rule = (evidence) => {
 
 /** A message of the subject was still queued or being handled at its deadline. */
 export const observeLateMessage: Rule = (evidence) => {
-  const { run, trace, index, named, harmEvent, deadlineMs, locate } = evidence
+  const {
+    run,
+    trace,
+    index,
+    named,
+    harmEvent,
+    deadlineMs,
+    promisedMs = Infinity,
+    locate,
+  } = evidence
   const delivery = index.steps.find(
     (step) => step.kind === 'delivery' && named[0]?.steps.has(step) && step.endEvent > harmEvent,
   )
-  if (deadlineMs === undefined || delivery === undefined) return undefined
+  if (delivery === undefined) return undefined
   const publish = listSiblings(evidence, delivery).find(
     ({ kind, input }) => kind === 'publish' && input === delivery.input,
   )
@@ -298,6 +317,8 @@ export const observeLateMessage: Rule = (evidence) => {
     ({ name }) => name === trace.lane(delivery.to).name,
   )
   if (!publish || !consumer || publish.event > harmEvent) return undefined
+  const ageUs = trace.time(harmEvent) - trace.time(publish.event)
+  if (deadlineMs === undefined && ageUs < promisedMs * 1000) return undefined
   const describe = (kind: Finding['kind'], event: number, until: number): Finding => ({
     kind,
     event,
@@ -391,8 +412,6 @@ export function followSubject(evidence: Evidence): Observation {
   const attempt = listSiblings(evidence, findFirstAttempt(evidence))
   // If the request was repeated, its own attempts say more than the earlier history of its keys.
   if (attempt !== own && attempt.some(({ commits }) => commits.length > 0)) found.length = 0
-  const isEmptyWrite = (step: Step) =>
-    /\b0 rows/.test(step.output) && summarizeStatement(step).verb !== 'select'
   found.push(
     ...[...attempt, ...own].filter(
       (step) => step.commits.length > 0 || hasFailed(step) || isEmptyWrite(step),

@@ -128,7 +128,8 @@ export const invariants: Invariant[] = [
             entry?.cents === getAmount(transfer, account)
           if (!isMatch) return report(`${formatValue(entry)}, which matches no transfer`)
           if (isDeclined(transfer)) return report(`the declined transfer ${transfer.key}`)
-          if (seen.has(transfer.key)) return report(`transfer ${transfer.key} twice`)
+          if (seen.has(transfer.key))
+            return { ...report(`transfer ${transfer.key} twice`), subject: transfer.key }
           seen.add(transfer.key)
           return []
         })

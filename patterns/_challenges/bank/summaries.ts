@@ -65,7 +65,12 @@ function findBalanceAge(record: AccountRecord, balance: unknown, at: Operation):
 
 /** Returns the age of each account in each summary. */
 export function findSummaryAges(history: History): SummaryAge[] {
-  const accounts = [...readLedger(history).accounts.values()]
+  const ledger = readLedger(history)
+  const accounts = [...ledger.accounts.values()]
+  // A repeated entry breaks its own requirement, so the summary is not blamed for the balance.
+  const corrupted = ledger.statements
+    .filter(({ entries = [], keys }) => keys.size < entries.length)
+    .map(({ account }) => account)
   return readSummaries(history).flatMap(({ at, rows }): SummaryAge[] => {
     const { customer } = at.args
     const report = (ageMs: number, text: string): SummaryAge => ({
@@ -77,11 +82,12 @@ export function findSummaryAges(history: History): SummaryAge[] {
       ({ account, sentMs }) => Math.floor(account / 10) === customer && sentMs <= at.endMs,
     )
     const unmatched = new Set(rows.keys())
-    const ages = owned.map((record) => {
+    const ages = owned.flatMap((record) => {
       const { account, kind, confirmedMs } = record
       const index = rows.findIndex((row) => row?.account === account && row.kind === kind)
       if (index < 0) return report(at.startMs - confirmedMs, `omits ${kind} account ${account}`)
       unmatched.delete(index)
+      if (corrupted.includes(account)) return []
       const { balance } = rows[index]!
       const ageMs = findBalanceAge(record, balance, at)
       const shown = `shows the balance ${formatValue(balance)} for account ${account}`

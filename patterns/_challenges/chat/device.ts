@@ -21,6 +21,8 @@ interface Thread {
   readonly received: Map<number, string>
   shownCount: number
   isReading: boolean
+  /** Set while a read is running that a gap caused, instead of a sync frame. */
+  isFillingGap?: boolean
   needsRead: boolean
 }
 
@@ -99,12 +101,13 @@ export class Device {
   }
 
   #describeObstacle({ conversation, sequence, key }: ChatMessage): string | undefined {
-    const { received, shownCount, isReading } = this.#threads.get(conversation)!
+    const { received, shownCount, isReading, isFillingGap } = this.#threads.get(conversation)!
     if (this.#hasInvalidFrame)
       return "The device had ignored a frame that was not JSON with the type 'message' or 'sync'"
     if (received.get(sequence) === key)
       return `The device had received it, but was waiting for number ${shownCount + 1}`
     if (received.has(sequence)) return 'The device had another message with the same number'
+    if (isFillingGap) return 'The device got no push, and only a later message revealed the gap'
     if (isReading) return 'The device was waiting for a response from history'
     if (this.#socket?.readyState !== WebSocket.OPEN) return 'The device had no connection'
     if (!this.#hasSynced) return 'The device had connected, but had not received a sync frame'
@@ -139,7 +142,9 @@ export class Device {
     const thread = this.#threads.get(conversation)
     if (thread === undefined || thread.shownCount >= sequence) return
     await sleep(gapWaitMs)
-    if (thread.shownCount < sequence) await this.#catchUp(thread)
+    if (thread.shownCount >= sequence) return
+    if (!thread.isReading) thread.isFillingGap = true
+    await this.#catchUp(thread)
   }
 
   /** A read that has already started can miss a message, so another one follows it. */
@@ -161,6 +166,7 @@ export class Device {
       }
     }
     thread.isReading = false
+    thread.isFillingGap = false
   }
 }
 

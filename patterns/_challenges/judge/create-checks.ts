@@ -152,7 +152,21 @@ function collectEvidence(setup: ChallengeLabSetup, run: Run): Evidence {
     attempts.find(({ method, endMs = 0 }) => method === name && Math.abs(endMs - atMs) < 0.0005)
       ?.to ?? setup.system.entry
   const context = { trial, timeline, incidents, externalRecords, findInstance }
-  return { context, incidents, actions, history, brokenPromises, measured }
+  const relevant = incidents.filter(
+    ({ stalled = '' }) =>
+      !setup.challenge.externalServices?.includes(stalled) || isAwaited(run, stalled, attempts),
+  )
+  return { context, incidents: relevant, actions, history, brokenPromises, measured }
+}
+
+/** The stall of a service that is called only in the background explains no failed request. */
+function isAwaited(run: Run, service: string, attempts: readonly CallView[]): boolean {
+  const byAction = Map.groupBy(attempts, ({ request }) => request)
+  return run
+    .calls(service)
+    .some(({ request, event }) =>
+      byAction.get(request)?.some((attempt) => attempt.event < event && event < attempt.endEvent),
+    )
 }
 
 /** A run has many crashes, but only those of one probe explain what that probe observed. */

@@ -28,6 +28,8 @@ export interface Incident {
   readonly text: string
   /** Present if the fault is the crash of one machine. */
   readonly crashed?: Machine
+  /** Present if the fault stalls a service or pauses an instance. */
+  readonly stalled?: string
 }
 
 export interface Schedule {
@@ -136,7 +138,9 @@ class FaultPlanner {
   }
 
   stall(service: string, durationMs: number, state = 'stalled'): void {
-    const { fromMs, untilMs } = this.#reserve(durationMs, `${service} was ${state}`)
+    const { fromMs, untilMs } = this.#reserve(durationMs, `${service} was ${state}`, {
+      stalled: service,
+    })
     this.faults.push({ kind: 'pause', target: service, fromMs, untilMs })
   }
 
@@ -198,7 +202,9 @@ class FaultPlanner {
   #crashNext(machine: Machine, restartMs = this.#platform.restartMs): void {
     const { recoveryMs } = this.#platform
     const downMs = machine.kind === 'instance' ? restartMs : recoveryMs
-    const { fromMs } = this.#reserve(downMs + responseWaitMs, `${machine.name} was down`, machine)
+    const { fromMs } = this.#reserve(downMs + responseWaitMs, `${machine.name} was down`, {
+      crashed: machine,
+    })
     // A design that confirms a write before it is durable loses it in this crash.
     const afterResponse = {
       of: this.#isEntry(machine) ? machine.name : this.#entry,
@@ -221,9 +227,9 @@ class FaultPlanner {
     }
   }
 
-  #reserve(durationMs: number, text: string, crashed?: Machine): Incident {
+  #reserve(durationMs: number, text: string, target?: Partial<Incident>): Incident {
     const fromMs = this.nextMs + this.draw(300)
-    const incident = { fromMs, untilMs: fromMs + durationMs, text, ...(crashed && { crashed }) }
+    const incident = { fromMs, untilMs: fromMs + durationMs, text, ...target }
     this.incidents.push(incident)
     this.nextMs = incident.untilMs + this.#platform.faultGapMs
     return incident

@@ -86,14 +86,18 @@ async function addFreeAndBusyDriver(session: Session): Promise<Point> {
 const isUnlisted = (session: Session, pickup: Point, driver: number | undefined) =>
   session.read<{ drivers: unknown[] }>('nearby', pickup, ({ drivers }) => !drivers.includes(driver))
 
+/** The driver's last report must expire. */
+async function createLastReport(session: Session, send: (report: Point) => Promise<boolean>) {
+  const { driver, pickup } = await addDriver(session)
+  const report = { driver, ...pickup }
+  const nearby = () => isUnlisted(session, pickup, driver)
+  return { key: `driver ${driver}`, write: () => send(report), reads: { nearby } }
+}
+
 const subjects: Record<string, SubjectFactory> = {
-  /** The driver's last report must expire. */
-  async locate(session) {
-    const { driver, pickup } = await addDriver(session)
-    const write = () => session.write('locate', { driver, ...pickup })
-    const nearby = () => isUnlisted(session, pickup, driver)
-    return { key: `driver ${driver}`, write, reads: { nearby } }
-  },
+  locate: (session) => createLastReport(session, (report) => session.write('locate', report)),
+  locateMany: (session) =>
+    createLastReport(session, (report) => session.write('locateMany', { reports: [report] })),
   async request(session) {
     const pickup = session.trial.probedWrites
       ? await addFreeAndBusyDriver(session)

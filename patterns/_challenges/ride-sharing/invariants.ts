@@ -10,12 +10,16 @@ const oneRidePerDriver: Invariant = {
   name: 'A driver has one ride at a time',
   findViolations: (history) =>
     [...groupBy(readRides(history), ({ driver }) => driver).values()].flatMap((rides) =>
-      rides.flatMap(({ confirmation: at, driver, rider }, i) => {
+      rides.flatMap(({ confirmation: at, driver, ride }, i) => {
         const other = rides.slice(0, i).find(({ finishSentMs }) => finishSentMs > at.endMs)
         if (other === undefined) return []
-        const second = `Driver ${driver} was assigned to rider ${rider} at ${formatTime(at.endMs)}`
-        const first = `the ride that started at ${formatTime(other.confirmation.endMs)}`
-        return { at, reason: `${second}, but ${first} was not finished` }
+        const second = `Driver ${driver} was assigned to ride ${ride} at ${formatTime(at.endMs)}`
+        const first = `ride ${other.ride}, which started at ${formatTime(other.confirmation.endMs)},`
+        return {
+          at,
+          subject: `driver ${driver}`,
+          reason: `${second}, but ${first} was not finished`,
+        }
       }),
     ),
 }

@@ -30,7 +30,7 @@ function measureChargeDelays(history: History, context: JudgingContext) {
 
 export const chargedOnce: Invariant = {
   id: 'charged-once',
-  name: 'Only finished rides are charged, and only once',
+  name: 'Each finished ride is charged once, and no other ride is',
   findViolations(history, context) {
     const rides = groupBy(readRides(history), ({ rider }) => rider)
     const counts = new Map<string, number>()

@@ -72,6 +72,7 @@ export const boards: BoardCase[] = [
   },
   {
     name: 'trusts-pubsub',
+    reason: /got no push/,
     stage: 3,
     changes: { 'routes.deliver.0.onResubscribe': 'continue' },
     fails: ['crashes', 'delivery'],

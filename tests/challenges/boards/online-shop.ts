@@ -18,12 +18,14 @@ export const boards: BoardCase[] = [
   },
   {
     name: 'charge-in-checkout',
+    reason: /while payments was stalled/,
     stage: 4,
     changes: { 'routes.charge': [{ part: 'afterCommit' }] },
     fails: ['stall', 'latency'],
   },
   {
     name: 'no-index',
+    reason: /^(?!.*stalled)/,
     stage: 4,
     changes: { 'tables.offers.indexes': null },
     fails: ['stall', 'latency'],
@@ -67,6 +69,7 @@ export const arrows: ArrowVerdicts = {
   'cached-findOffers': ['imports', 'found-offers'],
   'background-saveProducts': ['interruptions', 'fresh-prices'],
   'background-addItems': ['interruptions', 'cart-items'],
+  'background-clearCart': 'A checkout skips the items that are already in an order.',
   'background-charge': ['interruptions', 'charged-once'],
   'background-markPaid': ['interruptions', 'payment-deadline'],
   'background-saveOffers': ['imports', 'found-offers'],

@@ -1,13 +1,8 @@
 /** Implements `challenge run` and `challenge submit`. */
 
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
-import type { Challenge, DesignFiles } from '../../../app/design/challenge/challenge-library.ts'
-import { usersService } from '../../../app/design/challenge/count-calls.ts'
-import {
-  type DesignRun,
-  DesignRunGroup,
-  readTrace,
-} from '../../../app/design/challenge/design-run.ts'
+import type { Challenge } from '../../../app/design/challenge/challenge-library.ts'
+import { type DesignRun, DesignRunGroup } from '../../../app/design/challenge/design-run.ts'
 import {
   type JudgingRequest,
   judgeDesign,
@@ -15,11 +10,13 @@ import {
 } from '../../../app/design/challenge/judge-design.ts'
 import { challengePlatform } from '../../../app/design/challenge/platform.ts'
 import type { DesignVerdict, JudgingProgress } from '../../../app/design/challenge/verdict-types.ts'
+import { explainRun } from '../../../app/design/diagnosis/explain-run.ts'
+import type { DesignFailure } from '../../../app/design/diagnosis/failure-types.ts'
 import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { countJudgingProcesses } from '../../count-judging-processes.ts'
 import type { ChallengeArgs } from '../args/challenge.ts'
+import { formatDesignStory } from '../output/design-story-report.ts'
 import { formatProblemLine, formatUncaughtErrorsSection } from '../output/run-report.ts'
-import { formatCheckStory } from '../output/story-report.ts'
 import { formatDesignVerdict } from '../output/verdict-report.ts'
 import { reportVerdict } from '../output/violation-exit-code.ts'
 import { readBoardOrDesign } from '../read-design-folder.ts'
@@ -34,11 +31,11 @@ export async function judgeDesignFolder(
 ): Promise<number> {
   const { terminal } = context
   let selection: Omit<JudgingRequest, 'files'> = { challenge: current, stage: args.stage ?? 1 }
-  let files: DesignFiles
+  let design: ReturnType<typeof readBoardOrDesign>
   try {
     const challenge = selectChallengeRevision(context, current, args)
     selection = { challenge, ...selectRuns(challenge, args) }
-    files = readBoardOrDesign(selection, args.folder, (line) => terminal.warnOnce(line))
+    design = readBoardOrDesign(selection, args.folder, (line) => terminal.warnOnce(line))
   } catch (error) {
     const refusal = refuseDesign(selection, error)
     if (args.json) await terminal.print(stringifyLosslessJson(refusal))
@@ -46,21 +43,17 @@ export async function judgeDesignFolder(
     return 1
   }
   const { challenge } = selection
+  const { files, drawn } = design
   const request = { ...selection, files }
   let progress: JudgingProgress | null = null
   let details: string[] = []
+  let failure: DesignFailure | undefined
   const onDecisiveRun = (run: DesignRun): void => {
-    const { spec, report: done } = run
-    const failed = done.result.checks.find(isCheckViolated)
-    const traced = {
-      done,
-      trace: readTrace(run),
-      client: usersService,
-      ownFiles: Object.keys(files),
-    }
+    if (drawn && run.report.result.checks.some(isCheckViolated))
+      failure = explainRun(run, drawn).failure
     details = [
-      ...formatCheckStory(terminal, spec, traced, failed),
-      ...formatUncaughtErrorsSection(terminal, done),
+      ...formatDesignStory(terminal, run, failure),
+      ...formatUncaughtErrorsSection(terminal, run.report),
     ]
   }
   const group = new DesignRunGroup(context.supervisor)
@@ -80,7 +73,7 @@ export async function judgeDesignFolder(
   else if (verdict.error === undefined) {
     await terminal.print(
       `${challenge.spec.title}, stage ${verdict.stage}`,
-      ...formatDesignVerdict(terminal, challenge, verdict, args.folder),
+      ...formatDesignVerdict(terminal, challenge, verdict, args.folder, failure),
       ...details,
       terminal.style(verdict.passed ? 'green' : 'red', formatConclusion(verdict, args)),
     )

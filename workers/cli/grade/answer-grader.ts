@@ -127,7 +127,7 @@ export class AnswerGrader {
     const subject = { challenge, stage }
     const judge = async (folder: string, group: DesignRunGroup) =>
       judgeDesign(
-        { ...subject, files: readBoardOrDesign(subject, folder, () => {}) },
+        { ...subject, files: readBoardOrDesign(subject, folder, () => {}).files },
         { run: group.run, processes: countJudgingProcesses() },
       )
     const assignment = `${id} stage ${stage}`

@@ -11,6 +11,8 @@ import type {
   Overload,
   RequirementResult,
 } from '../../../app/design/challenge/verdict-types.ts'
+import type { DesignFailure } from '../../../app/design/diagnosis/failure-types.ts'
+import { listViolations } from '../../../app/design/diagnosis/list-violations.ts'
 import { toStandardWording } from '../../../app/model/trace/text/standard-wording.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { quoteShellArg } from '../shell-quoting.ts'
@@ -38,6 +40,7 @@ export function formatDesignVerdict(
     warnings = [],
   }: DesignVerdict,
   folder: string,
+  failure?: DesignFailure,
 ): string[] {
   const indent = (text: string) => wrapText(text, terminal.width - 6).map((line) => `      ${line}`)
   const formatRequirement = (requirement: RequirementResult): string[] => {
@@ -58,7 +61,9 @@ export function formatDesignVerdict(
     const title = `${terminal.style('bold', spec.trials[trial]!.title)} (${trial})`
     return ['', title, ...rows, terminal.style('dim', `    Utilization: ${busiest.join(', ')}`), '']
   })
-  const { name: first, lab, moment } = findFirstViolation(requirements) ?? {}
+  const violations = listViolations({ requirements, failure })
+  const { name: first, lab, moment, reason } = findFirstViolation(violations) ?? {}
+  const isRestated = reason !== undefined && requirements.every((item) => item.reason !== reason)
   const slow = overload && requirements.find((item) => item.lab && objectiveIds.includes(item.id))
   const remedy = slow?.lab ?? lab
   const command = `${cliCommandPrefix} challenge run ${id} ${quoteShellArg(folder)}`
@@ -69,6 +74,7 @@ export function formatDesignVerdict(
       ...indent(message),
     ]),
     ...(first === undefined ? [] : [`First requirement that failed: ${first}`]),
+    ...(isRestated ? wrapText(reason, terminal.width) : []),
     ...(bottleneck === null ? [] : [`Bottleneck: ${bottleneck}`]),
     ...(overload === undefined ? [] : formatOverload(overload)),
     ...(cause === undefined ? [] : wrapText(cause, terminal.width)),

@@ -158,7 +158,7 @@ handle('request', async ({ key, rider, x, y }: RideRequest) => {
     const [started] = await startRide({ ride: key, rider, driver })
     if (started !== undefined) return started
   }
-  throw new Error('A unique index rejected every attempt to start the ride.')
+  throw new Error('findMatches showed a free driver, but a unique index rejected every insert.')
 })
 
 /** @operation Ends a ride */
