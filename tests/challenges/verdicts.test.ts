@@ -70,7 +70,9 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
         const outcomes = listOutcomes(verdict)
         expect(outcomes, outcomes.join()).toContain(fails ?? 'passed')
       }
-      if (name === `stage-${stage}` || item.board) expect(verdict.warnings).toBeUndefined()
+      // A wrong board can overfill a cache, but any other warning is a defect of the generator.
+      const warnings = verdict.warnings?.filter(({ message }) => !fails || !/evicted/.test(message))
+      if (name === `stage-${stage}` || item.board) expect(warnings ?? []).toEqual([])
       if (fails === undefined) expect(verdict.omittedProbes).toBeUndefined()
       if (name === 'board-stage-4')
         expect(new Set(verdict.promises!.map(({ status }) => status))).toEqual(new Set(['held']))
