@@ -55,7 +55,7 @@ test('has no serious axe violations and no tiny text', async ({ orrery }) => {
   ] as const) {
     await panes.clearFocus()
     await page.keyboard.press(key)
-    await expect(page.getByRole('region', { name: tool })).toBeVisible()
+    await expect(page.getByRole('region', { name: tool, exact: true })).toBeVisible()
     await expectAccessible(tool)
   }
   for (const [key, dialog] of [

@@ -1,6 +1,6 @@
 /** Tests the packaged app as a user without Node.js or PostgreSQL would use it. */
 import { execFileSync, spawn } from 'node:child_process'
-import { mkdirSync, readdirSync, readFileSync } from 'node:fs'
+import { cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import manifest from '../../package.json' with { type: 'json' }
@@ -143,6 +143,16 @@ function defineCommandTests(): void {
     // On Windows, runs in which statements wait for locks are not deterministic.
     if (process.platform !== 'win32')
       expect(report).toContain(readLabRecords()['acid-transactions']!.runs['last-seats naive 1'])
+  })
+
+  test('grades the hand-in files of an earlier release', async ({ orrery: { folder } }) => {
+    const handIns = path.join(e2eRepositoryRoot, 'tests/compatibility/3ea13a43/hand-ins')
+    cpSync(handIns, path.join(folder, 'class'), { recursive: true })
+    // The command looks for bubblewrap in PATH.
+    const command = startCommand(folder, 'grade class', { PATH: process.env.PATH })
+    expect(await command.ended, command.output).toBe(0)
+    const grades = readFileSync(path.join(folder, 'class-grades', 'grades.csv'), 'utf8')
+    expect(grades.match(/,passed,/g), grades).toHaveLength(2)
   })
 
   test('stops a command on Ctrl+C and leaves nothing behind', async ({ orrery: { folder } }) => {

@@ -49,6 +49,24 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
   }
 }
 
+async function expectProgress(client: ApiClient, stored: DataFiles): Promise<void> {
+  const parseLines = (file: string): Record<string, unknown>[] =>
+    (stored[file]?.trim().split('\n') ?? []).map((line) => JSON.parse(line))
+  const { guides = [], courses = [] } = await client.catalogue()
+  const answers = parseLines('guides.jsonl').filter(({ kind }) => kind === 'answer')
+  expect(guides.reduce((sum, { answered }) => sum + answered, 0)).toBe(answers.length)
+  const lastRead = parseLines('courses.jsonl').at(-1)
+  if (lastRead) expect(courses.map(({ position }) => position?.section)).toContain(lastRead.section)
+  for (const [name, text] of Object.entries(stored)) {
+    const challenge = /^boards\/(.+)\/board\.json$/.exec(name)?.[1]
+    if (challenge === undefined) continue
+    expect((await client.openBoard({ challenge })).board).toMatchObject(JSON.parse(text))
+    expect((await client.challengeProgress({ challenge })).passedStages).toBeGreaterThan(0)
+    const { records } = await client.openInterviews({ challenge })
+    expect(records).toMatchObject(parseLines('interviews.jsonl'))
+  }
+}
+
 async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<void> {
   const { page } = panes
   const visit = async (address: string) => {
@@ -67,8 +85,8 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
     } else if (folder === 'labs' && name.endsWith('/lab.ts')) {
       await visit(`${lab}?layout=read`)
       await expect(page.locator('figure[data-run]')).toBeVisible()
-    } else if (folder === 'workspace' && name.endsWith('/system.ts')) {
-      await visit(lab!)
+    } else if (/^(workspace.*system\.ts|boards.*board\.json)$/.test(name)) {
+      await visit(folder === 'boards' ? `challenge-${lab}` : lab!)
       await expect(page.getByRole('button', { name: /^Stage [24] of 4/ })).toBeVisible()
       await expect(page.getByRole('region', { name: 'Architecture' })).toContainText('main')
     }
@@ -93,6 +111,7 @@ export function defineReleasedDataTests(env: Readonly<Record<string, string>>): 
       }
       const panes = new AppPageObject(await orrery.open('', { env, reducedMotion: 'reduce' }))
       await expectRecordsAndCode(connect(panes.page), stored)
+      await expectProgress(connect(panes.page), stored)
       await expectPages(panes, stored)
 
       for (const file of readdirSync(samples).filter((file) => file.endsWith('.orrery')))
