@@ -22,7 +22,13 @@ export function isClientRequest(trace: TraceReader, row: number): boolean {
 export function findFirstRequest(trace: TraceReader, origin: number): number {
   const last =
     isDesign() && !isClientRequest(trace, origin) ? Math.min(trace.count, origin + maxLookahead) : 0
-  for (let row = origin; row <= last; row++)
-    if (trace.request(row) === origin && isClientRequest(trace, row)) return row
-  return origin
+  const writes = labStore.get().contents?.challenge?.spec.confirmingMethods
+  let first: number | undefined
+  for (let row = origin; row <= last; row++) {
+    if (trace.request(row) !== origin || !isClientRequest(trace, row)) continue
+    first ??= row
+    // A probe of the user's own design first loads its rows, but it is named after its write.
+    if (trace.name(first) !== 'loadRows' || writes?.includes(trace.name(row))) return row
+  }
+  return first ?? origin
 }

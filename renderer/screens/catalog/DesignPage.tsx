@@ -13,7 +13,7 @@ import './catalogue.css'
 export function DesignPage() {
   const { subjects } = useSubjects()
   return (
-    <Page name="design-page">
+    <Page name="design-catalog">
       <header className="page-heading">
         <h1>{t('pages.design')}</h1>
       </header>

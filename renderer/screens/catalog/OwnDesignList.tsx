@@ -51,6 +51,8 @@ export function OwnDesignList() {
         {designs?.map((design) => (
           <DesignCard key={design.id} design={design} />
         ))}
+      </ul>
+      <ul>
         {examples.map(({ id, title, summary }) => (
           <StartCard
             key={id}

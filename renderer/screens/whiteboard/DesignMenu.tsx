@@ -21,6 +21,7 @@ import { HandInItems } from './HandInItems.tsx'
 import { boardStore, replaceBoard, startOver, switchMode } from './model/board-store.ts'
 import { exploreDesign } from './model/challenge-store.ts'
 import type { BoardDesign } from './model/design.ts'
+import { stepThroughRequest } from './model/step-through-request.ts'
 import type { StageState } from './model/use-stage-state.ts'
 
 async function saveImage(
@@ -75,7 +76,7 @@ export function DesignMenu({ state }: { state: StageState }) {
         <MenuItem
           key={view}
           disabled={design.mode === 'board' && design.problems.length > 0}
-          onSelect={() => exploreDesign(stage, design, view)}
+          onSelect={() => (view === 'trace' ? stepThroughRequest : exploreDesign)(stage, design)}
         >
           {t(view === 'trace' ? 'trace.stepThrough' : 'board.explore')}
         </MenuItem>

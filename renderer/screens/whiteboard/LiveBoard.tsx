@@ -10,10 +10,10 @@ import { BillGauge, Heading, type HeadingProps, LatencyGauge } from './drawing/H
 import { BoardEditor } from './editing/BoardEditor.tsx'
 import { select } from './editing/board-actions.ts'
 import { boardStore } from './model/board-store.ts'
-import { exploreDesign } from './model/challenge-store.ts'
 import { describeProblem, formatMachineName } from './model/describe-parts.ts'
 import { describeReadings } from './model/describe-readings.ts'
 import { isSameData } from './model/design.ts'
+import { stepThroughRequest } from './model/step-through-request.ts'
 import type { Preview } from './model/use-preview.ts'
 import type { StageState } from './model/use-stage-state.ts'
 import { viewStore } from './model/view-store.ts'
@@ -71,7 +71,7 @@ export function LiveBoard(props: {
   const trial = spec.trials[findEstimatedTrial(spec, stage)]!
   const error = (design.mode === 'code' && design.problem) || preview.error
   const unfinished = design.mode === 'board' ? design.problems[0] : undefined
-  const problem = unfinished ? describeProblem(unfinished) : error?.message
+  const problem = unfinished ? describeProblem(unfinished, design) : error?.message
   const readings = frame ?? measurements
   const waiting = t(
     isJudging
@@ -97,7 +97,7 @@ export function LiveBoard(props: {
               ? t('board.crashOf', { name: formatMachineName(crash) })
               : t('board.previewContext', { title: trial.title })
         }
-        caption={problem ?? (readings ? describeReadings(readings) : waiting)}
+        caption={problem ?? (readings ? describeReadings(readings, design) : waiting)}
         isBusy={!problem && !readings}
         action={
           unfinished
@@ -164,7 +164,7 @@ export function LiveBoard(props: {
                 icon="trace"
                 data-picture="none"
                 disabled={unfinished !== undefined || isJudging || isEmpty}
-                onClick={() => exploreDesign(stage, design, 'trace')}
+                onClick={() => stepThroughRequest(stage, design)}
               >
                 {t('trace.stepThrough')}
               </Button>

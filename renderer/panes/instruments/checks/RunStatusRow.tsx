@@ -7,11 +7,13 @@ import { showRunView } from '../../../base/store/visible-panes.ts'
 import { locateFailedChecks } from '../../../workspace/current-run/locate-failed-checks.ts'
 import type { RunState } from '../../../workspace/current-run/run-state.ts'
 import { useRun, useRunStore } from '../../../workspace/current-run/use-run.ts'
+import { useChosenFailure } from '../../story/chosen-failure.ts'
 import './run-status-row.css'
 
 /**
- * States the result of the run: the latest failed check at the cursor, or else the first one. The
- * row has the same height in every state, so that the views below it never move.
+ * States the result of the run: the chosen check until it fails, the latest failed check at the
+ * cursor, or else the first one. The row has the same height in every state, so that the views
+ * below it never move.
  */
 export function RunStatusRow() {
   const store = useRunStore()
@@ -19,7 +21,10 @@ export function RunStatusRow() {
   const checks = useRun((run) => run.result?.checks)
   const rows = useRun((run) => run.reader.count)
   const failures = useMemo(() => locateFailedChecks(checks ?? [], rows), [checks, rows])
+  const chosen = useChosenFailure()
   const failure = useRun(({ cursorRow }) => {
+    const upcoming = failures.find(({ check, row }) => check === chosen && row >= cursorRow)
+    if (upcoming) return upcoming
     const latest = failures.findLast(({ row }) => row <= cursorRow) ?? failures[0]
     // If several checks fail at the same event, the lab lists the most important one first.
     return failures.find(({ row }) => row === latest?.row)

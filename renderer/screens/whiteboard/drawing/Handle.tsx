@@ -46,7 +46,7 @@ export function Handle(props: HTMLAttributes<HTMLElement> & { target: Target; is
       type="button"
       tabIndex={-1}
       {...attributes}
-      {...(problem && { title: describeProblem(problem) })}
+      {...(problem && { title: describeProblem(problem, scene.design) })}
     >
       {children}
     </button>

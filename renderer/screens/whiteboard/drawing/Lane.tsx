@@ -4,6 +4,7 @@ import { Icon } from '../../../base/controls/Icon.tsx'
 import { t } from '../../../base/i18n/translate.ts'
 import { formatRate } from '../model/describe-parts.ts'
 import type { Arrow } from '../model/design-graph.ts'
+import { labelStep, quoteStep } from '../model/label-step.ts'
 import { causesOverload, type Readings, readArrow, readMachine } from '../model/readings.ts'
 import { Handle } from './Handle.tsx'
 import { PartCard } from './PartCard.tsx'
@@ -53,11 +54,17 @@ export function Lane({ arrow }: { arrow: Arrow }) {
     (route?.step.kind === 'download' && t('board.directDownload')) ||
     (needsTimer && t('board.neverRuns')) ||
     (isNotable && t('board.toShards', { shards: call.shards })) ||
-    (caller && sharesTransaction && t('board.inTransactionOf', { step: caller.id })) ||
+    (caller &&
+      sharesTransaction &&
+      t('board.inTransactionOf', { step: quoteStep(design, caller.id) })) ||
     (caller && from.name === design.system.entry && to.kind !== 'service'
-      ? t('board.within', { step: caller.id })
+      ? t('board.within', { step: quoteStep(design, caller.id) })
       : '')
-  const name = route?.id ?? (rates[0] === undefined ? '' : formatRate(rates[0]))
+  const name = route
+    ? labelStep(design, route.id)
+    : rates[0] === undefined
+      ? ''
+      : formatRate(rates[0])
   const style = {
     '--label': `${name.length * 7.4 + note.length * 6.6 + 26}px`,
     // The lane has room for its band even while it is not lit, so that a selection moves nothing.

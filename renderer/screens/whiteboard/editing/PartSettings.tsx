@@ -16,6 +16,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { editBoard, endGesture } from '../model/board-store.ts'
 import { explainHop, formatBoxName, formatDecision } from '../model/describe-parts.ts'
 import type { BoardDesign } from '../model/design.ts'
+import { labelStep } from '../model/label-step.ts'
 import { viewStore } from '../model/view-store.ts'
 import { select } from './board-actions.ts'
 
@@ -83,16 +84,12 @@ export function PartSettings(props: PartProps) {
   )
 }
 
-function Word({
-  design: { board, system },
-  slot,
-  hop,
-  decision,
-}: PartProps & { decision: OptionDecision }) {
+function Word({ design, slot, hop, decision }: PartProps & { decision: OptionDecision }) {
+  const { board, system } = design
   const { name } = decision
   const options = decision.options.map((value) => ({
     value: `${value}`,
-    label: formatDecision(name, value),
+    label: formatDecision(name, name === 'read' ? labelStep(design, `${value}`) : value),
   }))
   if (name === 'store')
     options.push({ value: findFreeName(system, 'cache'), label: t('boardOption.newCache') })

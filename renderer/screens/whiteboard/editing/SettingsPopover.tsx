@@ -13,6 +13,7 @@ import { PartIcon } from '../drawing/PartIcon.tsx'
 import { editBoard, stepBoard } from '../model/board-store.ts'
 import { describeProblem, formatBoxName, formatHopTitle } from '../model/describe-parts.ts'
 import type { BoardDesign, Design } from '../model/design.ts'
+import { quoteStep } from '../model/label-step.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
 import { findRouteId, getTargetKey, type Target } from '../model/targets.ts'
 import { viewStore } from '../model/view-store.ts'
@@ -40,7 +41,7 @@ function createForm(design: Design, target: Target) {
       return {
         title: t('board.partOn', {
           part: formatHopTitle(hop),
-          step: formatRoute(design, target.route),
+          step: quoteStep(design, target.route),
         }),
         form: <PartSettings design={design} slot={target} hop={hop} />,
       }
@@ -85,17 +86,11 @@ function createForm(design: Design, target: Target) {
     default: {
       const slot = { route: findRouteId(target)!, index: target.type === 'slot' ? target.index : 0 }
       return {
-        title: t('board.addTo', { step: formatRoute(design, slot.route) }),
+        title: t('board.addTo', { step: quoteStep(design, slot.route) }),
         form: <PossibleParts design={design} slot={slot} />,
       }
     }
   }
-}
-
-/** The steps of the user's own design have generated names, so their labels appear instead. */
-function formatRoute({ board, kit }: BoardDesign, route: string): string {
-  const label = board.model && kit.steps.find(({ name }) => name === route)?.label
-  return label ? t('overview.quoted', { name: label }) : route
 }
 
 /** A preview shifts the parts by less than this, which must not move a slider that is in use. */
@@ -186,7 +181,7 @@ export function SettingsPopover({ design, target }: { design: Design; target: Ta
             <Popover.Arrow className="board-popover-arrow" />
             <Popover.Title>{content.title}</Popover.Title>
             <div key={selectionCount} className="board-form">
-              {problem && <p role="alert">{describeProblem(problem)}</p>}
+              {problem && <p role="alert">{describeProblem(problem, design)}</p>}
               {content.form}
             </div>
             <div className="board-popover-tools">
@@ -245,7 +240,7 @@ function PossibleParts({ design, slot }: { design: BoardDesign; slot: Slot }) {
   return (
     <>
       <p lang="en">{findStep(design.kit, slot.route)?.summary}</p>
-      {caller && <p>{t('board.calledBy', { caller: formatRoute(design, caller.id) })}</p>}
+      {caller && <p>{t('board.calledBy', { caller: quoteStep(design, caller.id) })}</p>}
       {call && <p>{t('board.callsOwner', { caller: call.service, owner: call.to })}</p>}
       {parts.length === 0 && <p>{t('board.noPossibleParts')}</p>}
       {parts.map((held) => (

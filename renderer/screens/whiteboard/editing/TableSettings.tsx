@@ -17,6 +17,7 @@ import { editBoard } from '../model/board-store.ts'
 import { formatBoxName } from '../model/describe-parts.ts'
 import type { BoardDesign } from '../model/design.ts'
 import { getBoxKey, listSystemParts } from '../model/design-graph.ts'
+import { quoteStep } from '../model/label-step.ts'
 
 export function TableSettings({ design, name }: { design: BoardDesign; name: string }) {
   const { kit, board, system } = design
@@ -35,7 +36,9 @@ export function TableSettings({ design, name }: { design: BoardDesign; name: str
       { machine: { kind, name: free }, label: t('boardOption.newStore', { kind }) },
     ]
   })
-  const steps = design.routes.flatMap(({ step }) => (step.tables.includes(name) ? step.name : []))
+  const steps = design.routes.flatMap(({ step }) =>
+    step.tables.includes(name) ? quoteStep(design, step.name) : [],
+  )
   const move = (key: string) => {
     const { machine } = places.find((place) => getBoxKey(place.machine) === key)!
     editBoard(placeTable(addMachine(board, machine), name, machine))

@@ -22,6 +22,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { formatMachineName } from './describe-parts.ts'
 import type { Design } from './design.ts'
 import { findBox } from './design-graph.ts'
+import { quoteStep } from './label-step.ts'
 import { findRouteId } from './targets.ts'
 
 export interface Remark {
@@ -99,7 +100,7 @@ export function condenseStory(design: Design, failure: DesignFailure): Condensed
         // The column of a service is not down when one of its instances is.
         ...(path[0] !== row.path[0] && { untilEvent: 0 }),
         isMarked: isMarked(row),
-        remarks: listRemarks(failure, row, other ? undefined : step),
+        remarks: listRemarks(design, failure, row, other ? undefined : step),
       }
     })
   const all = [...new Set([...story.machines.map(toColumn), ...rows.flatMap(({ path }) => path)])]
@@ -130,8 +131,16 @@ export function condenseStory(design: Design, failure: DesignFailure): Condensed
   }
 }
 
+/** The test of a model sends these requests to prepare or observe the data. */
+const isTestCall = (design: Design, { label, path }: StoryRow): boolean =>
+  design.mode === 'board' &&
+  design.board.model !== undefined &&
+  path[0] === usersService &&
+  ['loadRows', 'inspectRows', 'countCalls', 'HeadObject'].includes(label)
+
 /** A statement becomes an arrow to its database. A board omits SQL and the syntax of commands. */
 function simplifyRow(design: Design, row: StoryRow): StoryRow {
+  if (isTestCall(design, row)) return { ...row, label: t('model.testCallLabel') }
   const isBoard = design.mode === 'board'
   if (row.kind === 'statement') {
     const primary = row.path.length === 1 ? findDatabase(design, row.path[0]!) : undefined
@@ -171,16 +180,36 @@ function omitLongFields({ names, values, rows }: Story, row: StoryRow): StoryRow
   }
 }
 
-function listRemarks({ story, findings }: DesignFailure, row: StoryRow, step = 'none'): Remark[] {
+function listRemarks(
+  design: Design,
+  { story, findings }: DesignFailure,
+  row: StoryRow,
+  route = 'none',
+): Remark[] {
+  const isOwn = design.mode === 'board' && design.board.model !== undefined
+  const step = quoteStep(design, route)
   if (row.kind === 'harm')
-    return [{ text: t('board.brokenHere'), isHarm: true, rank: ranks.finding }]
+    return [
+      {
+        text: t(isOwn ? 'model.brokenHere' : 'board.brokenHere'),
+        isHarm: true,
+        rank: ranks.finding,
+      },
+    ]
+  if (isTestCall(design, row))
+    return [{ text: t('model.testCall', { method: row.label }), isHarm: false }]
   const earlier = story.rows.slice(0, story.rows.indexOf(row))
   const getLetter = (other?: StoryRow) => getActivityLetter(story, other?.activity ?? 0)
   const found = findings
     .filter(({ event }) => event === row.event)
     .map(({ kind, name, other }) => {
       const rival = getLetter(story.rows.find(({ event }) => event === other))
-      const text = t(`boardFinding.${kind}`, { name, rival, step, request: getLetter(row) })
+      const text = t(`boardFinding.${kind}`, {
+        name: quoteStep(design, name),
+        rival,
+        step,
+        request: getLetter(row),
+      })
       return { text, isHarm: false, rank: ranks.finding }
     })
   const notes = row.notes.flatMap(({ kind, value }): Remark | [] => {

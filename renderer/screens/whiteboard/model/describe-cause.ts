@@ -4,11 +4,14 @@ import type { TableRead } from '../../../../app/model/protocol/run-types.ts'
 import { t } from '../../../base/i18n/translate.ts'
 import { isOverload } from './classify-failure.ts'
 import { formatMachineName } from './describe-parts.ts'
+import type { Design } from './design.ts'
+import { labelStep } from './label-step.ts'
 
-export function describeCause(result: DesignResult): string | undefined {
+export function describeCause(result: DesignResult, design?: Design | null): string | undefined {
   const { machine = '', costliest } = result.measurements?.exhausted ?? {}
   if (!costliest || !isOverload(result)) return undefined
-  const { name: step, share, rows } = costliest
+  const { share, rows } = costliest
+  const step = labelStep(design, costliest.name)
   const load = t('board.costliest', { step, share, name: formatMachineName(machine) })
   return rows?.isScan ? `${load} ${describeRows(rows)}` : load
 }

@@ -15,6 +15,7 @@ import { t } from '../../../base/i18n/translate.ts'
 import { listIndexes } from './board-edits.ts'
 import type { BoardDesign, Design } from './design.ts'
 import { type Box, listMachines } from './design-graph.ts'
+import { labelStep, quoteStep } from './label-step.ts'
 
 export interface Description {
   readonly title: string
@@ -33,10 +34,11 @@ export const formatMachineName = (name: string): string => name.replace(/^(datab
 export const formatBoxName = ({ kind, name }: Box): string =>
   kind === 'objectStore' ? t('boardPart.objectStore') : name
 
-export function describeProblem({ code, values, place }: BoardProblem): string {
+export function describeProblem({ code, values, place }: BoardProblem, design: Design): string {
   const name = place.type === 'hop' ? place.decision : undefined
   return t(`boardProblem.${code}`, {
     ...values,
+    ...(values.step && { step: quoteStep(design, String(values.step)) }),
     ...(name && { decision: t(`boardSentence.${name}`).replace(/,$/, '') }),
   })
 }
@@ -145,7 +147,7 @@ export function describePlace(design: BoardDesign, place: BoardPlace): Descripti
     case 'call': {
       const title = place.type === 'step' ? place.step : place.route
       return {
-        title,
+        title: labelStep(design, title),
         text:
           board.routes[title]?.map(formatHopTitle).join(' → ') || describeBareStep(design, title),
       }

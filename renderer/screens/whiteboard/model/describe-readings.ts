@@ -1,9 +1,11 @@
 /** Words the caption of a drawing. Its numbers cover the same period as those of the boxes. */
 import { t } from '../../../base/i18n/translate.ts'
 import { formatMachineName } from './describe-parts.ts'
+import type { Design } from './design.ts'
+import { labelStep } from './label-step.ts'
 import { type MachineReading, type Readings, readMachine, readRoute, sum } from './readings.ts'
 
-export function describeReadings(readings: Readings): string {
+export function describeReadings(readings: Readings, design?: Design): string {
   const { machines, exhausted, failedShare = 0, retriedShare } = readings
   const down = machines.filter(({ isDown }) => isDown).map(({ name }) => formatMachineName(name))
   if (down.length > 0 && !exhausted) {
@@ -23,7 +25,11 @@ export function describeReadings(readings: Readings): string {
     const { resource, costliest } = exhausted
     if (costliest?.rows?.isScan) {
       const { table, examined } = costliest.rows
-      const scan = t('board.captionScan', { step: costliest.name, table, examined })
+      const scan = t('board.captionScan', {
+        step: labelStep(design, costliest.name),
+        table,
+        examined,
+      })
       return `${t('board.captionSaturated', { name, share: utilization })} ${scan}`
     }
     if (resource === 'cache-memory')

@@ -77,14 +77,11 @@ function planChange(
   return { refusal: t('board.needsArrow') }
 }
 
-function dropPart(
-  { kit, board, stage }: BoardDesign,
-  part: PartKind,
-  { route, index }: Slot,
-): Drop {
+function dropPart(design: BoardDesign, part: PartKind, { route, index }: Slot): Drop {
+  const { kit, board, stage } = design
   const slot = { route, index }
   const problem = findDropRefusal(kit, board, stage, slot, part)
-  if (problem !== null) return { refusal: describeProblem(problem) }
+  if (problem !== null) return { refusal: describeProblem(problem, design) }
   return { board: addHop(kit, board, slot, part), place: { type: 'hop', ...slot } }
 }
 

@@ -43,7 +43,20 @@ export function markFailure(design: BoardDesign, failure: DesignFailure): Failur
 
   if (findings[0]) {
     const row = story.rows.find(({ event }) => event === findings[0]!.event)
-    const leg = (isConclusive && findLeg(places, row)) || locate(row) || findLeg(places, row)
+    const skipped = findings.flatMap(({ kind, name }): BoardPlace[] =>
+      kind === 'skips'
+        ? [
+            { type: 'hop', route: name, index: 0 },
+            { type: 'call', route: name },
+            { type: 'step', step: name },
+          ]
+        : [],
+    )
+    const leg =
+      findLeg(skipped, undefined) ||
+      (isConclusive && findLeg(places, row)) ||
+      locate(row) ||
+      findLeg(places, row)
     const sentences = findings.map(({ kind, name }) => {
       const step = findStep(kit, name)
       return t(kind === 'readsEarly' ? 'overview.readsEarly' : `boardFinding.${kind}`, {

@@ -12,6 +12,7 @@ import { Operations } from './Operations.tsx'
 import { Promises } from './Promises.tsx'
 import { Tables } from './Tables.tsx'
 import { useDesignTest } from './test-store.ts'
+import { useTextDraft } from './use-text-draft.ts'
 import './model.css'
 
 /** The tables, operations, and promises of the user's own design. */
@@ -24,6 +25,9 @@ export function ModelPanel(props: {
   const { design } = state
   const board = design.mode === 'board' && !isBesideRun ? design : null
   const view = useMemo(() => createModelView(model, board), [model, board])
+  const about = useTextDraft(model.about ?? '', (text, gesture) =>
+    editModel(() => ({ about: text || undefined }), gesture),
+  )
   const test = useDesignTest(state)
   return (
     <fieldset className="model" disabled={isBesideRun}>
@@ -32,17 +36,14 @@ export function ModelPanel(props: {
         <NameBlank
           label={t('model.designName')}
           value={model.name}
-          onChange={(name) => editModel(() => ({ name }))}
+          onChange={(name, gesture) => editModel(() => ({ name }), gesture)}
         />
       </h2>
       <textarea
-        key={model.about}
+        {...about}
         aria-label={t('model.about')}
         placeholder={t('model.about')}
         maxLength={modelLimits.aboutLength}
-        spellCheck={false}
-        defaultValue={model.about}
-        onBlur={({ target }) => editModel(() => ({ about: target.value.trim() || undefined }))}
       />
       {design.mode === 'code' && <p className="caveat">{t('model.inCode')}</p>}
       {state.challenge.id.startsWith(replayedDesignPrefix) && (

@@ -129,7 +129,7 @@ function Operation({ view, operation }: { view: ModelView; operation: ModelOpera
           <NameBlank
             label={t('model.operationName')}
             value={name}
-            onChange={(text) => editOperation(id, { name: text })}
+            onChange={(text, gesture) => editOperation(id, { name: text }, gesture)}
           />
         </b>
         <span>

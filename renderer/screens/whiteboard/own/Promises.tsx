@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { usersService } from '../../../../app/design/challenge/count-calls.ts'
 import {
   listModelPromises,
   type ModelPromise,
@@ -18,14 +19,13 @@ import { InstallPostgres } from '../../../panes/instruments/checks/InstallPostgr
 import { openInTrace } from '../../../workspace/stepping/stepping-store.ts'
 import { endGesture } from '../model/board-store.ts'
 import { showFailingMoment } from '../model/challenge-store.ts'
-import { formatBoxName, formatDecision } from '../model/describe-parts.ts'
-import { getTargetKey } from '../model/targets.ts'
+import { formatDecision } from '../model/describe-parts.ts'
 import { viewStore } from '../model/view-store.ts'
 import { TextButton } from './blanks.tsx'
 import { describePromise, describeTestResult } from './describe-model.ts'
 import { editPromise } from './model-edits.ts'
-import { ArrowLinks, IndexLink } from './model-parts.tsx'
-import { type ModelView, openOnBoard, openOperationStore } from './model-view.ts'
+import { type ModelView, openOperationStore } from './model-view.ts'
+import { PlaceLinks } from './PlaceLinks.tsx'
 import { type DesignTest, showBreach } from './test-store.ts'
 
 interface PromisesProps {
@@ -158,17 +158,13 @@ function BreachLinks(props: {
 }) {
   const { view, test, promise, breach } = props
   const { moment, lab, failure } = breach
-  const { operations, tables } = view.model
   const [showsHint, setShowsHint] = useState(false)
-  const step = operations.flatMap(({ steps }) => steps).find(({ id }) => id === promise.step)
-  const table = tables.find(({ id }) => id === step?.table)
-  const { design } = view
-  const machines = failure?.places.filter((place) => place.type === 'machine') ?? []
   const stepThrough = () => {
     // The breach is detected by the test's own read, long after the code that caused it ran.
     const { event } =
-      failure?.findings[0] ?? failure?.story.rows.find(({ location }) => location) ?? moment
-    showFailingMoment(labStore.get().id!, test.files, { ...moment, event })
+      failure?.story.rows.find(({ location, path }) => location && path[0] !== usersService) ??
+      moment
+    showFailingMoment(labStore.get().id!, test.files, { ...moment, event }, failure?.requirement)
     openInTrace(event)
   }
   return (
@@ -187,23 +183,7 @@ function BreachLinks(props: {
           {lab && <a href={`#${lab}`}>{getLabTitle(catalogueStore.get().catalogue, lab)}</a>}
         </small>
       )}
-      <div className="model-links">
-        {step && <ArrowLinks view={view} step={step.id} />}
-        {design &&
-          !step &&
-          machines.map((place) => (
-            <TextButton key={getTargetKey(place)} onClick={() => openOnBoard(design, place)}>
-              {t('challenge.settingsOf', { name: formatBoxName(place.machine) })}
-            </TextButton>
-          ))}
-        {table && (
-          <IndexLink
-            view={view}
-            table={table.id}
-            label={t('model.indexesOf', { name: table.name })}
-          />
-        )}
-      </div>
+      <PlaceLinks view={view} promise={promise} failure={failure} />
     </>
   )
 }

@@ -148,7 +148,7 @@ function createBlanks(model: SystemModel, step: ModelStep, replace: (draft: Mode
       <ColumnsBlank
         label={t('model.written')}
         help={t(step.table ? 'model.writtenHelp' : 'model.chooseTable')}
-        noneText={t('model.noColumns')}
+        noneText={step.table && t('model.noColumns')}
         value={listSetColumns(model, step).map((item) => item.id)}
         options={listColumnOptions(model, step, 'set')}
         onChange={(set) => editStep(id, { set })}
@@ -180,7 +180,7 @@ function createBlanks(model: SystemModel, step: ModelStep, replace: (draft: Mode
       <NameBlank
         label={t('model.provider')}
         value={step.provider ?? ''}
-        onChange={(provider) => editStep(id, { provider })}
+        onChange={(provider, gesture) => editStep(id, { provider }, gesture)}
       />
     ),
     subtracts: renderFlag('subtracts'),

@@ -79,7 +79,7 @@ function TableRow({ view, table }: { view: ModelView; table: ModelTable }) {
                 <NameBlank
                   label={t('model.tableName')}
                   value={name}
-                  onChange={(text) => edit({ name: text })}
+                  onChange={(text, gesture) => edit({ name: text }, gesture)}
                 />
               </b>
               <Button weight="quiet" icon="trash" onClick={() => edit(null)}>
@@ -151,7 +151,7 @@ function Column(props: {
           <NameBlank
             label={t('model.columnName')}
             value={name}
-            onChange={(text) => edit({ name: text })}
+            onChange={(text, gesture) => edit({ name: text }, gesture)}
           />
         </code>
         <TypeBlank

@@ -9,6 +9,7 @@ import {
   MenuRadioGroup,
 } from '../../../base/controls/Menu.tsx'
 import { t } from '../../../base/i18n/translate.ts'
+import { type TextChange, useTextDraft } from './use-text-draft.ts'
 
 export const TextButton = (props: ComponentProps<'button'>) => (
   <button type="button" {...props} className="model-link" />
@@ -90,34 +91,20 @@ export function ColumnsBlank(props: {
   )
 }
 
-/** A name applies on Enter or when the field loses the focus. An empty one changes nothing. */
-export function NameBlank(props: {
-  label: string
-  value: string
-  onChange: (name: string) => void
-}) {
+/** An empty name changes nothing. */
+export function NameBlank(props: { label: string; value: string; onChange: TextChange }) {
   const { label, value } = props
-  const [draft, setDraft] = useState<string | null>(null)
-  const finish = () => {
-    if (draft?.trim() && draft.trim() !== value) props.onChange(draft.trim())
-    setDraft(null)
-  }
+  const field = useTextDraft(value, (name, gesture) => name && props.onChange(name, gesture))
   return (
     <input
+      {...field}
       className="model-blank"
       aria-label={label}
       placeholder={`${label}?`}
       data-blank={value === ''}
       maxLength={modelLimits.nameLength}
-      spellCheck={false}
-      value={draft ?? value}
       onFocus={({ target }) => target.select()}
-      onChange={({ target }) => setDraft(target.value)}
-      onBlur={finish}
-      onKeyDown={({ key }) => {
-        if (key === 'Enter') finish()
-        if (key === 'Escape') setDraft(null)
-      }}
+      onKeyDown={({ key }) => (key === 'Enter' || key === 'Escape') && field.onBlur()}
     />
   )
 }

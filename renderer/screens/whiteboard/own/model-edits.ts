@@ -63,10 +63,16 @@ export function editOperation(
   editModel(({ operations }) => ({ operations: changeItem(operations, id, changes) }), gesture)
 }
 
-export function editStep(id: string, changes: Changes<ModelStep> | null): void {
-  editModel(({ operations }) => ({
-    operations: operations.map((item) => ({ ...item, steps: changeItem(item.steps, id, changes) })),
-  }))
+export function editStep(id: string, changes: Changes<ModelStep> | null, gesture?: string): void {
+  editModel(
+    ({ operations }) => ({
+      operations: operations.map((item) => ({
+        ...item,
+        steps: changeItem(item.steps, id, changes),
+      })),
+    }),
+    gesture,
+  )
 }
 
 export function editPromise(id: string, changes: Changes<PromiseSetting>, gesture?: string): void {

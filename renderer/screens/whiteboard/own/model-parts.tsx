@@ -43,9 +43,11 @@ export function ArrowLinks(props: { view: ModelView; step: string }) {
   const { design, codeNames } = props.view
   const route = codeNames.get(props.step)!
   if (!design?.routes.some(({ id }) => id === route)) return null
+  const hops = design.board.routes[route] ?? []
+  const add = (index: number) => openOnBoard(design, { type: 'slot', route, index })
   return (
     <>
-      {design.board.routes[route]?.map((hop, index) => (
+      {hops.map((hop, index) => (
         <TextButton
           key={index}
           data-part
@@ -54,9 +56,12 @@ export function ArrowLinks(props: { view: ModelView; step: string }) {
           {formatHopTitle(hop)}
         </TextButton>
       ))}
-      <TextButton onClick={() => openOnBoard(design, { type: 'slot', route, index: 0 })}>
-        {t('model.addPart')}
+      <TextButton onClick={() => add(0)}>
+        {t(hops.length > 0 ? 'model.addBefore' : 'model.addPart')}
       </TextButton>
+      {hops.length > 0 && (
+        <TextButton onClick={() => add(hops.length)}>{t('model.addAfter')}</TextButton>
+      )}
     </>
   )
 }

@@ -75,7 +75,7 @@ export function GeneratedCode({
     <div className="col">
       {problems[0] && (
         <p className="design-code-wait">
-          {t('board.codeWaits')} {describeProblem(problems[0])}
+          {t('board.codeWaits')} {describeProblem(problems[0], design)}
         </p>
       )}
       {code ? (

@@ -43,7 +43,7 @@ export function Failure(props: {
     failed.find(({ id }) => id === failure?.requirement) ?? findFirstViolation(failed) ?? failed[0]
   // The further sentences of a reason repeat what the history shows.
   const reason = error?.message ?? first?.reason?.split(/(?<=\.) (?=[A-Z])/, 2).join(' ') ?? ''
-  const cause = showsHistory ? undefined : describeCause(result)
+  const cause = showsHistory ? undefined : describeCause(result, design)
   const context = [
     trials[first?.trial ?? '']?.title ?? stages[state.stage - 1]!.title,
     showsHistory &&

@@ -27,6 +27,7 @@ import {
 } from '../model/describe-parts.ts'
 import type { Design } from '../model/design.ts'
 import { findBox, isSameBox } from '../model/design-graph.ts'
+import { quoteStep } from '../model/label-step.ts'
 import { sum } from '../model/readings.ts'
 import { getJudgedFiles, type StageState, type Verdict } from '../model/use-stage-state.ts'
 import { leaveResult, viewStore } from '../model/view-store.ts'
@@ -189,7 +190,7 @@ export function FailureHistory(props: {
                       >
                         <span>
                           {item.type === 'hop'
-                            ? t('board.partOn', { part: title, step: item.route })
+                            ? t('board.partOn', { part: title, step: quoteStep(board, item.route) })
                             : title}
                         </span>{' '}
                         {text.replaceAll('\n', ' · ')}

@@ -1,0 +1,40 @@
+import { useEffect, useRef, useState } from 'react'
+import { registerSaveOnPageLeave } from '../../../base/store/save-on-page-leave.ts'
+import { endGesture } from '../model/board-store.ts'
+
+export type TextChange = (text: string, gesture: string) => void
+
+const gesture = 'text'
+/** Each change compiles the model, so it waits for a pause. */
+const pauseMs = 300
+
+let applyPending: (() => void) | null = null
+registerSaveOnPageLeave(async () => applyPending?.())
+
+/** Returns the properties of a text field. Everything typed in one visit is one step to undo. */
+export function useTextDraft(value: string, onChange: TextChange) {
+  const [draft, setDraft] = useState<string | null>(null)
+  const apply = useRef(() => {})
+  apply.current = () => {
+    if (draft !== null && draft.trim() !== value) onChange(draft.trim(), gesture)
+  }
+  useEffect(() => {
+    if (draft === null) return
+    applyPending = () => apply.current()
+    const timer = setTimeout(applyPending, pauseMs)
+    return () => {
+      clearTimeout(timer)
+      applyPending = null
+    }
+  }, [draft])
+  return {
+    value: draft ?? value,
+    spellCheck: false,
+    onChange: ({ target }: { target: { value: string } }) => setDraft(target.value),
+    onBlur(): void {
+      apply.current()
+      setDraft(null)
+      endGesture(gesture)
+    },
+  }
+}
