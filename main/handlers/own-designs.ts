@@ -94,6 +94,9 @@ export function createOwnDesignHandlers(
     },
     deleteOwnDesign: async ({ challenge }) => {
       requireDesign(challenge)
+      // The design of a replay has no file yet that could be backed up.
+      if (!boards.listOwn().includes(challenge))
+        await boards.save({ challenge }, ownDesigns.createStartingBoard(challenge))
       await boards.remove({ challenge })
       return {}
     },

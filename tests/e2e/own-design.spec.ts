@@ -34,6 +34,12 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
     await expect(board).toContainText('The busiest machine is', slowly)
   })
 
+  await test.step('the stepper opens in the operation, and not in a call of the test', async () => {
+    await button('Step through a request').click()
+    await expect(page.getByText(/^handle buy/).first()).toBeVisible(slowly)
+    await button('Back to my design').click()
+  })
+
   await test.step('a broken promise leads to its table', async () => {
     await button('Test').click()
     await expect(retry).toHaveAttribute('data-status', 'broken', slowly)

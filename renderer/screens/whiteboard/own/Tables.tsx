@@ -9,6 +9,7 @@ import {
   type ModelTable,
   modelLimits,
 } from '../../../../app/design/vocabulary/model-types.ts'
+import { hasAddedRows } from '../../../../app/design/vocabulary/step-options.ts'
 import { Button, IconButton } from '../../../base/controls/Button.tsx'
 import { CodeText } from '../../../base/controls/CodeText.tsx'
 import { NumberField } from '../../../base/controls/NumberField.tsx'
@@ -53,7 +54,7 @@ export function Tables({ view }: { view: ModelView }) {
           <TableRow key={table.id} view={view} table={table} />
         ))}
       </ul>
-      {isAdding && <ColumnForm onAdd={add} onCancel={close} />}
+      {isAdding && <ColumnForm view={view} onAdd={add} onCancel={close} />}
       {!isAdding && tables.length === 0 && <small>{t('model.noTables')}</small>}
     </section>
   )
@@ -64,6 +65,11 @@ function TableRow({ view, table }: { view: ModelView; table: ModelTable }) {
   const edit = (changes: Changes<ModelTable> | null, gesture?: string) =>
     editModel(({ tables }) => ({ tables: changeItem(tables, id, changes) }), gesture)
   const { unique = [] } = view.design?.board.tables[view.codeNames.get(id)!] ?? {}
+  const repeating = columns.find(
+    (column) =>
+      column.type === 'reference' &&
+      unique.some((names) => names.join() === view.codeNames.get(column.id)),
+  )
   const trigger = (
     <button type="button" className="model-table">
       <b>{name}</b> {columns.map((column) => column.name).join(', ')}
@@ -100,6 +106,7 @@ function TableRow({ view, table }: { view: ModelView; table: ModelTable }) {
               ))}
             </ul>
             <ColumnForm
+              view={view}
               table={table}
               onAdd={(added) => editModel((model) => addColumns(model, id, added))}
             />
@@ -111,6 +118,9 @@ function TableRow({ view, table }: { view: ModelView; table: ModelTable }) {
         <small>
           {t('model.unique', { columns: unique.map((names) => names.join(' + ')).join(', ') })}
         </small>
+      )}
+      {repeating && hasAddedRows(view.model, id) && (
+        <small>{t('model.uniqueReference', { name: repeating.name })}</small>
       )}
       <Problem view={view} items={[table, ...columns]} />
     </li>
@@ -203,15 +213,19 @@ function Column(props: {
 
 /** Adds columns to `table`, or else asks for the name of a new table too. */
 function ColumnForm(props: {
+  view: ModelView
   table?: ModelTable
   onAdd: (columns: readonly NewColumn[], name: string) => void
   onCancel?: () => void
 }) {
-  const { table, onAdd, onCancel } = props
+  const { view, table, onAdd, onCancel } = props
   const [name, setName] = useState('')
   const [text, setText] = useState('')
   const [types, setTypes] = useState<ReadonlyMap<string, ColumnType>>(new Map())
-  const columns = guessColumns(text, table?.name ?? name).map((column) => ({
+  const ids = view.model.tables
+    .flatMap((item) => item.columns)
+    .flatMap((column) => (column.type === 'id' ? column.name : []))
+  const columns = guessColumns(text, table?.name ?? name, ids).map((column) => ({
     ...column,
     type: types.get(column.name) ?? column.type,
   }))

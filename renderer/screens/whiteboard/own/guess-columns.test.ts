@@ -12,3 +12,9 @@ test('guesses the type of each column, and skips empty and repeated names', () =
     'image: file',
   ])
 })
+
+test('a code is an ID only in the first table that has it', () => {
+  expect(guessColumns('code', 'links')[0]!.type).toBe('id')
+  const clicks = guessColumns('id, code', 'clicks', ['id', 'code'])
+  expect(clicks.map(({ type }) => type)).toEqual(['id', 'reference'])
+})

@@ -2,6 +2,7 @@ import type { ColumnType, ModelColumn } from '../../../../app/design/vocabulary/
 
 /** Each pattern applies to the last word of a name. */
 const patterns: readonly (readonly [ColumnType, RegExp])[] = [
+  ['id', /^(code|slug|uuid)$/],
   ['file', /^(file|blob|image|picture|thumbnail|attachment|media|bytes|datei|bild)$/],
   ['number', /^(count|counter|total|amount|price|balance|stock|quantity|score|points|tokens)$/],
   ['number', /^(likes|views|votes|clicks|hits|size|version|at|time|timestamp|anzahl|größe)$/],
@@ -19,8 +20,16 @@ function guessType(name: string, table: string): ColumnType {
   return patterns.find(([, pattern]) => pattern.test(words.at(-1)!))?.[0] ?? 'reference'
 }
 
-/** Reads a list such as `id, topic, text`. */
-export function guessColumns(text: string, table: string): Pick<ModelColumn, 'name' | 'type'>[] {
+/** Reads a list such as `id, topic, text`. A name among the `known` IDs refers to that ID. */
+export function guessColumns(
+  text: string,
+  table: string,
+  known: readonly string[] = [],
+): Pick<ModelColumn, 'name' | 'type'>[] {
   const names = text.split(/[,;]/).map((name) => name.trim())
-  return [...new Set(names.filter(Boolean))].map((name) => ({ name, type: guessType(name, table) }))
+  return [...new Set(names.filter(Boolean))].map((name) => {
+    const type = guessType(name, table)
+    const isForeign = type === 'id' && name.toLowerCase() !== 'id' && known.includes(name)
+    return { name, type: isForeign ? 'reference' : type }
+  })
 }
