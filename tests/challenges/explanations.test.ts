@@ -229,6 +229,29 @@ test('blames the cache whose result makes a handler throw', { timeout }, async (
   expect(failure.places[0]).toEqual({ type: 'hop', route: 'findMatches', index: 0 })
 })
 
+test('reports a broken promise instead of a narrowly missed latency', { timeout }, async () => {
+  const challenge = challenges.find(({ id }) => id === 'ride-sharing')!
+  const board = changeBoard(getReferenceBoard(challenge, 2), { 'routes.charge': [] })
+  const { files } = buildBoardDesign(getKit(challenge), board, 2)
+  const group = new DesignRunGroup(supervisor)
+  const run: typeof group.run = async (...args) => {
+    const report = await group.run(...args)
+    const latency = report.result.checks.find(({ id }) => id === 'latency')
+    Object.assign(latency ?? {}, {
+      held: false,
+      witness: { event: 1, because: 'A request was slow.' },
+      measurement: { value: 510, limit: 500, unit: 'ms' },
+    })
+    return report
+  }
+  const judgeTrials = async (...trials: string[]) =>
+    listOutcomes(
+      await judgeDesign({ challenge, files, stage: 2, practice: { trials, seed: 1 } }, { run }),
+    )
+  expect(await judgeTrials('basic', 'read-back')).toEqual(['latency'])
+  expect(await judgeTrials('basic', 'interruptions')).toEqual(['charged-once'])
+})
+
 test('the number of processes does not change a verdict', { timeout }, async () => {
   const challenge = challenges[0]!
   const { files } = buildBoardDesign(getKit(challenge), getReferenceBoard(challenge, 1), 2)

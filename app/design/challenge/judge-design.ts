@@ -22,6 +22,7 @@ import {
   findPromisedMs,
   hasHandlerError,
 } from './explain-failure.ts'
+import { isMarginal } from './format-requirement.ts'
 import { listPromiseResults } from './list-promises.ts'
 import {
   createBudgetRequirement,
@@ -84,7 +85,7 @@ export async function judgeDesign(
   } catch (error) {
     return refuseDesign(request, error)
   }
-  const runs = await executeRuns(design, planRuns(design, request), host, 0)
+  const runs = await executePlan(design, planRuns(design, request), host)
   if (!request.omitsRaceRuns && runs.every(({ status }) => status === 'passed')) {
     const passed = runs.map((run) => ({ ...run, overlaps: run.report.overlaps ?? [] }))
     const races = planRaceRuns(challenge.spec, passed)
@@ -101,6 +102,35 @@ export function refuseDesign(subject: VerdictSubject, error: unknown): DesignVer
   if (!(error instanceof DesignError)) throw error
   const findings = { bill: null, requirements: [], bottleneck: null, usage: [], runs: 0 }
   return createVerdict(subject, { ...findings, error: error.problem })
+}
+
+const isNarrowFailure = ({ status, report }: JudgedRun): boolean =>
+  status === 'failed' &&
+  report.result.checks.every(
+    ({ id = '', held, measurement }) =>
+      held ||
+      (measurement && isMarginal({ id, measured: measurement.value, limit: measurement.limit })),
+  )
+
+/** A broken promise says more than a latency just above its limit, so it is reported instead. */
+async function executePlan(
+  design: PreparedDesign,
+  plan: readonly PlannedRun[],
+  host: JudgingHost,
+): Promise<JudgedRun[]> {
+  const runs = await executeRuns(design, plan, host, 0)
+  const last = runs.at(-1)
+  if (last === undefined || !isNarrowFailure(last)) return runs
+  const { trials } = design.challenge.spec
+  const remaining = plan
+    .slice(runs.length)
+    .filter(({ scenario }) => trials[scenario.trial]!.probedWrites)
+  const probes = await executeRuns(design, remaining, host, runs.length)
+  const isReplaced = probes.some(endsJudging)
+  return [
+    ...runs.filter((run) => !isReplaced || run.scenario.trial !== last.scenario.trial),
+    ...probes,
+  ]
 }
 
 function executeRuns(

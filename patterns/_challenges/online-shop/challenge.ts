@@ -304,7 +304,7 @@ export default {
       ending: 'power-cut',
       settleSeconds: 6,
       auditSeconds: 10,
-      p99Ms: 300,
+      p99Ms: 400,
       success: 0.995,
       remedy: 'async-api',
       workload: { customers: 30, offers: 1000 },
