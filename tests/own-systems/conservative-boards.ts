@@ -4,7 +4,7 @@ import { changeModel, createBlankBoard } from '../../app/design/model/edit-model
 import { findFirstChange, type ModelPromise } from '../../app/design/model/model-promises.ts'
 import { planModel } from '../../app/design/model/plan-model.ts'
 import type { ModelStep, SystemModel } from '../../app/design/vocabulary/model-types.ts'
-import { hasEffect } from '../../app/design/vocabulary/step-options.ts'
+import { changesTable, hasEffect } from '../../app/design/vocabulary/step-options.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import { changeBoard } from '../challenges/board-changes.ts'
 
@@ -17,6 +17,8 @@ export function canKeepAllPromises(model: SystemModel): boolean {
   const isSound = plan.operations.every((operation) => {
     const first = findFirstChange(operation)
     return operation.steps.every(({ verb, caller, table }, index, steps) => {
+      // A relay can repeat a call, and with it the steps that wait for the call.
+      if (verb === 'increment' && steps.slice(0, index).some((s) => s.verb === 'call')) return false
       if (verb === 'increment') return first !== undefined && first.verb !== 'increment'
       if (verb === 'store') return caller === null
       if (verb === 'call' || verb === 'push') return caller !== null || first === undefined
@@ -43,9 +45,10 @@ export function createConservativeBoard(model: SystemModel): Board {
   }
   for (const operation of operations) {
     const first = findFirstChange(operation)
-    const hasFollowers = operation.steps.some((step) => step.caller !== null && hasEffect(step))
-    if (first && hasFollowers) changes[`routes.${first.name}`] = [{ part: 'transaction' }]
-    for (const { name, verb } of operation.steps) {
+    for (const [index, { name, verb }] of operation.steps.entries()) {
+      const hasFollowers = operation.steps.some((step) => step.caller === index && hasEffect(step))
+      if (changesTable({ verb }) && hasFollowers)
+        changes[`routes.${name}`] = [{ part: 'transaction' }]
       const start = first ? [outbox] : []
       if (verb === 'call') changes[`routes.${name}`] = start
       if (verb !== 'push') continue
@@ -80,7 +83,10 @@ export function plantMistake(board: Board, promise: ModelPromise): [Board, strin
     case 'stored':
       return [route({ part: 'background' }), crashes]
     case 'followed':
-      return [route({ part: 'afterCommit' }), crashes]
+      return [
+        route({ part: operation.steps[step.caller!]!.table ? 'afterCommit' : 'background' }),
+        crashes,
+      ]
     case 'calledAfter':
     case 'pushed':
       return [route(), crashes]

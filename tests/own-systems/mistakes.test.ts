@@ -3,9 +3,10 @@ import { afterAll, expect, test } from 'vitest'
 import { designFailureSchema } from '../../app/design/diagnosis/failure-types.ts'
 import { changeModel } from '../../app/design/model/edit-model.ts'
 import { readExample } from '../../app/design/model/examples.ts'
+import { prepareModelTest } from '../../app/design/model/prepare-test.ts'
 import { changeBoard } from '../challenges/board-changes.ts'
 import { createBoardTester, library } from './board-tester.ts'
-import { changeStep } from './conservative-boards.ts'
+import { changeStep, createConservativeBoard } from './conservative-boards.ts'
 
 const { testBoard, close } = createBoardTester()
 afterAll(close)
@@ -131,4 +132,52 @@ test('the probes also find their rows in shards', { timeout }, async () => {
   })
   const { promises, passed } = await testBoard(board, ['crashes-o1'])
   expect([passed, promises.filter(({ status }) => status === 'held').length]).toEqual([true, 5])
+})
+
+test.for([[[queue]], [[outbox, queue]]])(
+  'a consumer in one zone breaks only the promise about zones',
+  { timeout },
+  async ([hops]) => {
+    const board = changeBoard(readExample(library, 'notifications'), {
+      'routes.forEachSubscriptionsRow': hops,
+      'system.services.sender.zones': ['a'],
+    })
+    const broken = (await testBoard(board, ['zone'])).promises.filter(({ breach }) => breach)
+    expect(broken.map(({ id }) => id)).toEqual(['zone'])
+    expect(broken[0]!.breach!.failure!.places[0]).toMatchObject({ machine: { name: 'sender' } })
+  },
+)
+
+test('an eviction behind an outbox is repeated until it succeeds', { timeout }, async () => {
+  const board = changeBoard(readExample(library, 'notifications'), {
+    'routes.listNoticesRows': [{ ...long, key: 'topic' }],
+    'routes.addNoticesRow': [outbox, { part: 'evict', read: 'listNoticesRows' }],
+    'routes.forEachSubscriptionsRow': [],
+    'model.promises': { 's4-fresh': { withinMs: 5000 } },
+  })
+  const { promises } = await testBoard(board, ['crashes-o1'])
+  expect(promises.find(({ id }) => id === 's4-fresh')!.status).toBe('held')
+})
+
+test('a status is written after its call, also behind an outbox', { timeout }, async () => {
+  const { tables } = readExample(library, 'notifications').model!
+  const steps = [
+    { id: 's1', verb: 'add', table: 't1' },
+    { id: 's2', verb: 'call', provider: 'payments' },
+    { id: 's3', verb: 'replace', table: 't1', by: ['c1'] },
+  ] as const
+  const operations = [{ id: 'o1', name: 'pay', rate: 1, steps }]
+  const board = createConservativeBoard({ name: 'Payments', tables, operations })
+  const { routes } = prepareModelTest(library, board).drawn!.resolved
+  expect(routes.find(({ step }) => step.external)!.calls[0]!.id).toBe('replaceNoticesRow')
+  const { promises } = await testBoard(board, ['crashes-o1'])
+  expect(promises.filter(({ status }) => status === 'held')).toHaveLength(5)
+})
+
+test('a latency limit does not hold on a machine that is fully busy', { timeout }, async () => {
+  const changes = { 'routes.getTotalsRow': [], 'model.promises': { peak: { withinMs: 3000 } } }
+  const { promises } = await testBoard(changeBoard(readExample(library, 'likes'), changes), [
+    'peak',
+  ])
+  expect(promises.find(({ id }) => id === 'peak')!.reason).toContain('was fully busy')
 })

@@ -42,7 +42,7 @@ const partKinds = {
   cdn: 'objectStore',
 } as const
 
-const toMachinePlace = ({ kind, declaredAs }: Machine): BoardPlace => ({
+export const toMachinePlace = ({ kind, declaredAs }: Machine): BoardPlace => ({
   type: 'machine',
   machine: { kind: partKinds[kind], name: declaredAs },
 })

@@ -81,9 +81,17 @@ export function listModelPromises(
   const getTarget = (step: PlannedStep | undefined) => (step ? targets.get(step.id)! : '')
   const own = plan.operations.flatMap((operation) => {
     const first = findFirstChange(operation)
+    const { steps } = model.operations.find(({ id }) => id === operation.id)!
+    const getNumber = (step?: PlannedStep) => `${steps.findIndex(({ id }) => id === step?.id) + 1}`
     const loop = getTarget(operation.steps.find(({ verb }) => verb === 'forEach'))
     return operation.steps.flatMap((step) => {
-      const values = { target: getTarget(step), first: getTarget(first), loop }
+      const values = {
+        target: getTarget(step),
+        first: getTarget(first),
+        loop,
+        step: getNumber(step),
+        firstStep: getNumber(first),
+      }
       return Object.entries(listOffers(step, first)).map(([aspect, kind]) => ({
         ...create(`${step.id}-${aspect}`, kind, values),
         ...{ operation: operation.id, step: step.id, aspect: aspect as StepAspect },

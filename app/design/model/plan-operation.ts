@@ -85,9 +85,21 @@ export function planOperation(
     // The handler does the reads after the last change, so that it can return their results.
     const isReturned = index > lastEffect && !sources.some(isNested)
     steps.push(isReturned ? { ...planned, caller: null } : planned)
-    if (verb === 'forEach' ? !planned.isRead : caller === null && changesTable(step)) caller = index
+    if (callsLaterSteps(planned, steps[caller ?? -1], operation.steps.slice(index + 1)))
+      caller = index
   }
   return { id, name: names.get(id)!, label, rate, variables: binder.variables, steps }
+}
+
+/** A change that follows a provider's call waits for that call, wherever a part has moved it. */
+function callsLaterSteps(
+  step: PlannedStep,
+  caller: PlannedStep | undefined,
+  later: readonly ModelStep[],
+): boolean {
+  if (step.verb === 'forEach') return !step.isRead
+  if (step.verb === 'call') return caller !== undefined && later.some(changesTable)
+  return changesTable(step) && (caller === undefined || caller.verb === 'call')
 }
 
 function planProvider(label: string, earlier: readonly PlannedStep[]) {

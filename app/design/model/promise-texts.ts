@@ -1,6 +1,6 @@
 /** The English text of each kind of promise. The advice is general and never reads the board. */
 const waitAdvice =
-  'A background task lets the response leave before the work is stored. A unique index on the wrong columns discards rows.'
+  'A background task lets the response leave before the work is stored. A unique index on one reference discards rows, because many rows share its value. If each row has its own value, make the column an ID. If users compete for it, use a claim.'
 const outboxAdvice =
   'Put a transaction on the first step that changes a table, and an outbox on the step that leaves its database. A queue alone is a second write, which a crash can skip.'
 
@@ -26,7 +26,7 @@ export const promiseTexts = {
     lab: 'write-conflicts',
   },
   followed: {
-    name: '{target} changes within {limit}, and only together with {first}.',
+    name: 'Step {step} changes {target} within {limit}, and never without step {firstStep}.',
     hint: outboxAdvice,
     lab: 'transactional-outbox',
   },
@@ -67,17 +67,17 @@ export const promiseTexts = {
   },
   calledOnce: {
     name: '{target} acts only once on each call.',
-    hint: 'After a crash, nobody knows whether a call arrived. Only a provider with idempotency keys can ignore the repeated call.',
+    hint: 'A retry repeats the call, and so does a relay after a crash. Send an idempotency key, so that the provider can ignore the repetition.',
     lab: 'delivery-semantics',
   },
   winner: {
     name: 'Only one rival wins a row of {target}.',
-    hint: 'Rivals can all pass a separate read before any of them writes, even in a transaction. Check in the write itself, and do not cache its result.',
+    hint: 'Rivals can all pass a separate read before any of them writes, even in a transaction at the default isolation level. Check in the write itself, and do not cache its result. In code, `select … for update` on an existing row or serializable isolation also works.',
     lab: 'write-conflicts',
   },
   fresh: {
     name: 'A read of {target} is at most {limit} old.',
-    hint: 'A copy can be as old as the TTLs of its caches plus the lag of a replica. A crash can skip an eviction. A cache key needs every column that selects the rows.',
+    hint: 'Keep the sum of the TTLs and a replica’s lag below the limit. An eviction alone is not enough, because a crash or an outage of the cache can skip or delay it. A cache key needs every column that selects the rows.',
     lab: 'caching',
   },
   served: {
@@ -96,7 +96,7 @@ export const promiseTexts = {
     lab: 'scale-up-and-out',
   },
   machine: {
-    name: 'Requests succeed while any one machine restarts.',
+    name: 'With retries, requests succeed while any one machine restarts.',
     hint: 'Each service needs two instances, and a request must be able to continue without its cache.',
     lab: 'redundancy',
   },

@@ -2,7 +2,7 @@
 
 import { filesTable, takeName, toPascalCase } from '../vocabulary/code-names.ts'
 import type { Verb } from '../vocabulary/model-types.ts'
-import { isClaim, isKey } from '../vocabulary/step-options.ts'
+import { isClaim, isKey, isUpdate } from '../vocabulary/step-options.ts'
 import { capitalize, formatList, indent, joinLines } from '../whiteboard/code-snippets.ts'
 import type { ModelPlan, PlannedOperation, PlannedStep, PlannedTable } from './plan-types.ts'
 import {
@@ -30,7 +30,7 @@ const summaries: Readonly<Record<Verb, string>> = {
   add: 'Inserts a row, unless a unique index rejects it',
   get: 'Finds the newest matching row',
   list: 'Lists the newest matching rows',
-  replace: 'Replaces the values of a row. The last write wins, even if it is a late retry',
+  replace: 'Replaces the values of a row',
   delete: 'Deletes the matching rows',
   increment: 'Changes a counter',
   claim: 'Takes a row that nobody has claimed',
@@ -40,6 +40,12 @@ const summaries: Readonly<Record<Verb, string>> = {
   push: 'Pushes to the devices that are connected to this instance',
   store: 'Stores a file in the object store',
   serve: 'Returns the links from which users download files',
+}
+
+const cautions: Partial<Record<Verb, string>> = {
+  add: 'Every conflict counts as a retry here. In production, report a conflict with another request as an error.',
+  replace: 'The last write wins, even if it is a late retry.',
+  delete: 'A late retry also deletes a newer row with this key, so include the owner in the key.',
 }
 
 export const getRowType = (table: string): string => `${toPascalCase(table)}Row`
@@ -83,8 +89,12 @@ export class StepWriter {
     const result = kind === 'effect' ? 'void' : `${table ? getRowType(table) : 'string'}[]`
     const input = kind === 'effect' ? `items: ${type}[]` : `input: ${type}`
     const key = this.#findForkKey()
-    const comment = [
+    const comment: Lines = [
       `${summaries[verb]}.`,
+      cautions[verb] ?? false,
+      isUpdate(this.#step) &&
+        this.#table.primaryKey !== undefined &&
+        'No step adds rows to this table, so any key creates its row.',
       `@${kind} ${summaries[verb]}`,
       verb !== 'call' && verb !== 'push' && `@tables ${table ?? filesTable}`,
       kind === 'read' && `@merge created_ms descending ${this.#getLimit()}`,
@@ -92,7 +102,7 @@ export class StepWriter {
       verb === 'push' && '@push',
       key !== undefined && `@class hot ${name}HasHotKey Requests for the most popular key`,
     ]
-    const tx = table ? ', tx: Queryable = db' : ''
+    const tx = table || this.#called.length > 0 ? ', tx: Queryable = db' : ''
     const head = `async function ${name}(${input}${tx}): Promise<${result}>`
     const test = `function ${name}HasHotKey(input: ${type}): boolean {\n  return isHotKey(input.${key})\n}`
     return [
@@ -143,7 +153,9 @@ export class StepWriter {
           !step.ignoresKeys && '  const body = { ...item, idempotency_key: item.request_id }',
           `  return call('${step.provider!.service}', '${step.provider!.method}', ${step.ignoresKeys ? 'item' : 'body'}, timeout)`,
           '})',
+          '// In production, also handle a refusal, such as a declined card.',
           'await Promise.all(calls)',
+          ...this.#writeCalls('items'),
         ]
       case 'push':
         return [

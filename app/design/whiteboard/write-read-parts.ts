@@ -1,7 +1,7 @@
 /** The code of the parts that serve reads from a copy, and of the eviction of such a copy. */
 import { findKeyExpression } from './board-lookup.ts'
 import type { Hop } from './board-types.ts'
-import { listEvictedCaches } from './check-route.ts'
+import { listEvictedCaches, listHopStops } from './check-route.ts'
 import { indent } from './code-snippets.ts'
 import type { KitStep } from './kit-types.ts'
 import { inMemory } from './part-catalog.ts'
@@ -96,12 +96,16 @@ export function writeEvict(writer: StopWriter): void {
   const { step, stop, context } = writer
   const read = stop.hop.read!
   const isEffect = step.kind === 'effect'
+  // Behind these parts, an error makes the work run again, so the eviction must not hide it.
+  const isRepeated = listHopStops(context.route).some(
+    ({ hop, index }) => index < stop.index && ['outbox', 'queue', 'log'].includes(hop.part),
+  )
   const deletions = listEvictedCaches(context, stop).map(({ hop }) => {
     const key = formatKey(read, hop, step)
     const deletion =
       hop.store === inMemory
         ? `${read}Memory.delete(${key})`
-        : `await ${formatCacheClient(context.board, hop.store!, key)}.del(${key}).catch(logError)`
+        : `await ${formatCacheClient(context.board, hop.store!, key)}.del(${key})${isRepeated ? '' : '.catch(logError)'}`
     return `${isEffect ? '  ' : ''}${deletion}${writer.mark('read')}`
   })
   writer.define(`Deletes the cached result of ${read} afterward.`, [

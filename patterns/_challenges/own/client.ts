@@ -33,7 +33,15 @@ runWorkload({
   setup: loadRows,
   traffic: sendTraffic,
   subjects,
-  probe: (session, atMs) => Promise.all(writes.map(({ name }) => probeWrite(session, name, atMs))),
+  probe(session, atMs) {
+    // Other trials interrupt writes. A lost zone must keep earlier writes and allow later ones.
+    const times = session.trial.faults?.includes('each-zone') ? [atMs - 400, atMs + 1500] : [atMs]
+    const probes = times.map(async (time) => {
+      await sleepUntil(time - 700)
+      await Promise.all(writes.map(({ name }) => probeWrite(session, name, time)))
+    })
+    return Promise.all(probes)
+  },
   fault: sendTraffic,
   // Each probe audits its own write. This shows that every table is still there.
   audit(session) {

@@ -68,13 +68,14 @@ export function Promises({ view, test }: PromisesProps) {
         const all = promises.filter(({ operation }) => operation === id)
         const items = all.filter((promise) => !broken.includes(promise))
         const held = all.filter((promise) => findResult(test, promise)?.status === 'held').length
+        const count = all.filter(({ isOff }) => !isOff).length
         return (
           items.length > 0 && (
             <details key={id ?? ''} open={id === open && broken.length === 0}>
               <summary>
                 {name}{' '}
                 <small className="model-count">
-                  {t(test ? 'model.heldCount' : 'model.promiseCount', { held, count: all.length })}
+                  {t(test ? 'model.heldCount' : 'model.promiseCount', { held, count })}
                 </small>
               </summary>
               {renderList(items)}

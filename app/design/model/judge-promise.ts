@@ -1,0 +1,145 @@
+/** Decides from the outcomes of the trials whether a promise is broken or was not fully tested. */
+import type { Challenge } from '../challenge/challenge-library.ts'
+import type { Machine } from '../challenge/challenge-types.ts'
+import type { DesignRun } from '../challenge/design-run.ts'
+import { objectiveIds } from '../challenge/list-requirements.ts'
+import type { DesignVerdict, RequirementResult } from '../challenge/verdict-types.ts'
+import type { BoardDesign } from '../diagnosis/board-design.ts'
+import { explainRun, type RunExplanation } from '../diagnosis/explain-run.ts'
+import type { ProbedStep } from '../diagnosis/observe-probe.ts'
+import { toMachinePlace } from '../diagnosis/observe-requests.ts'
+import { findFirstChange, type ModelPromise } from './model-promises.ts'
+import type { ModelTrial } from './plan-trials.ts'
+import type { ModelPlan } from './plan-types.ts'
+import { promiseTexts } from './promise-texts.ts'
+import type { TestedPromise } from './test-types.ts'
+
+export interface Outcome extends ModelTrial {
+  readonly verdict: DesignVerdict
+  /** The run that failed, or the run of the normal traffic. */
+  readonly run: DesignRun | undefined
+  /** The number of user actions in the measured traffic. */
+  readonly requests: number
+}
+
+/** Explains the failure of one requirement. */
+type Explain = (run: DesignRun, id: string) => RunExplanation
+
+/** A machine that is this busy has a queue that can still be growing. */
+const fullUtilization = 0.98
+
+export function createExplainer(
+  plan: ModelPlan,
+  promises: readonly ModelPromise[],
+  drawn: BoardDesign | undefined,
+): Explain {
+  return (run, id) => {
+    const promise = promises.find((item) => item.id === id)
+    return explainRun(keepCheck(run, id), drawn, findProbedStep(plan, promise))
+  }
+}
+
+function findProbedStep(plan: ModelPlan, promise?: ModelPromise): ProbedStep | undefined {
+  const aspect = promise?.aspect
+  if (aspect === undefined || aspect === 'fresh' || aspect === 'served') return undefined
+  const operation = plan.operations.find(({ id }) => id === promise!.operation)!
+  const { name, table, caller, verb } = operation.steps.find(({ id }) => id === promise!.step)!
+  const first = verb === 'store' ? undefined : findFirstChange(operation)
+  const others = new Set([operation.steps[caller ?? -1]?.name, first?.name])
+  const callers = [...others].flatMap((other) => (other && other !== name ? other : []))
+  return { operation: operation.name, routes: [name, ...callers], table, aspect }
+}
+
+function keepCheck(run: DesignRun, id: string): DesignRun {
+  const { report } = run
+  const checks = report.result.checks.filter((check) => check.held || check.id === id)
+  return { ...run, report: { ...report, result: { ...report.result, checks } } }
+}
+
+/** Returns one machine of each part that ran only in the lost zone. */
+function listLostParts({ design, spec }: DesignRun): Machine[] {
+  const { lostZone } = design.scenarios.find(({ id }) => id === spec.scenario)!
+  const machines = design.system.machines.filter(({ kind }) => !/log|replica/.test(kind))
+  return machines.filter((machine) => {
+    const copies = machines.filter(
+      ({ kind, declaredAs }) => kind === machine.kind && declaredAs === machine.declaredAs,
+    )
+    const zones = new Set(copies.flatMap((copy) => copy.zones))
+    return machine === copies[0] && zones.size === 1 && zones.has(lostZone!)
+  })
+}
+
+const listFailures = ({ verdict }: Outcome): RequirementResult[] =>
+  verdict.requirements.filter(({ status }) => status === 'failed')
+const isObjective = ({ id }: RequirementResult): boolean => objectiveIds.includes(id)
+
+export function findBreach(
+  { id, kind }: ModelPromise,
+  outcomes: readonly Outcome[],
+  explain: Explain,
+): Pick<TestedPromise, 'reason' | 'breach'> | undefined {
+  // A promise's own trial explains it best. The others have the fewest faults first.
+  const rank = (item: Outcome) => Number(item.id !== id)
+  const usual = outcomes.filter((item) => item.id === 'normal').flatMap(listFailures)
+  for (const outcome of outcomes.toSorted((a, b) => rank(a) - rank(b))) {
+    const { verdict, run, objective } = outcome
+    if (run === undefined) continue
+    const [failed, lost] = [listFailures(outcome), listLostParts(run)]
+    // No part on a route can repair a lost machine, so the zone's promise takes that failure.
+    const isLostWithZone = (item: RequirementResult) =>
+      lost.length > 0 && usual.every((other) => other.id !== item.id)
+    const own =
+      objective === id
+        ? (failed.find(isObjective) ?? failed.find(isLostWithZone))
+        : failed.find((item) => item.id === id && !isLostWithZone(item))
+    if (own === undefined) continue
+    const requirements = verdict.requirements.filter((r) => r === own || !failed.includes(r))
+    const moment = own.moment!
+    const breach = {
+      ...explain(run, own.id),
+      ...{ trial: outcome.id, moment, verdict: { ...verdict, requirements } },
+      title: run.design.scenarios.find((scenario) => scenario.id === moment.scenario)!.title,
+      lab: verdict.bottleneck && isObjective(own) ? own.lab : promiseTexts[kind].lab,
+    }
+    if (id !== 'zone' || isObjective(own)) return { reason: own.reason!, breach }
+    const names = lost.map(({ declaredAs }) => declaredAs).join(' and ')
+    const failure = breach.failure && {
+      ...breach.failure,
+      findings: [],
+      places: lost.map(toMachinePlace),
+    }
+    return {
+      reason: `${own.reason} Only the lost zone had ${names}.`,
+      breach: { ...breach, failure },
+    }
+  }
+  return undefined
+}
+
+/** A promise has held only if all of its probes ran. */
+export function findGap(
+  { spec }: Challenge,
+  { id }: ModelPromise,
+  outcomes: readonly Outcome[],
+  probes: number,
+): Pick<TestedPromise, 'reason' | 'remedy'> | undefined {
+  const writes = spec.promises!.filter((item) => item.id === id).map(({ write }) => write)
+  for (const { trial, verdict } of outcomes) {
+    if (!trial.probedWrites?.some((write) => writes.includes(write))) continue
+    const skipped = verdict.requirements.find(({ remedy }) => remedy)
+    if (skipped) return { reason: skipped.reason!, remedy: skipped.remedy }
+    if (verdict.omittedProbes)
+      return { reason: 'The operation has more effects than one trial can crash. Use fewer parts.' }
+  }
+  const own = outcomes.find((outcome) => outcome.id === id)?.verdict
+  const [busiest] = own?.usage[0]?.machines ?? []
+  if (busiest && busiest.utilization >= fullUtilization)
+    return {
+      reason: `The limit held in this short run, but ${busiest.name} was fully busy, so its queue can keep growing. Reduce its load.`,
+    }
+  // The trial ends with the first zone in which any promise breaks.
+  if (id === 'zone' && own?.passed === false)
+    return { reason: 'Another promise broke during this trial. Repair that one first.' }
+  if (probes > 0) return undefined
+  return { reason: 'No probe got far enough to check it. Repair the broken promises first.' }
+}
