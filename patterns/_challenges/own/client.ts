@@ -10,12 +10,17 @@ import { loadRows, sendTraffic } from './traffic.ts'
 
 let audits = 0
 
+const losesZone = ({ trial }: Session): boolean => trial.faults?.includes('each-zone') ?? false
+
 /** Sends a write just before `atMs`, and reads it at its deadlines and after the final restart. */
 async function probeWrite(session: Session, write: string, atMs: number): Promise<void> {
   const subject = await subjects[write]!(session)
   if (subject === undefined) return
   const { endingMs, auditMs } = session.timeline
-  const promises = getSettings().promises.filter((promise) => promise.write === write)
+  // A stale cache would end this trial before the other zones are lost.
+  const promises = getSettings().promises.filter(
+    (promise) => promise.write === write && !(losesZone(session) && promise.id.endsWith('-fresh')),
+  )
   const probe = new Probe(session, subject)
   await Promise.all(promises.map((promise) => probe.read(promise)))
   await sleepUntil(atMs - aimedWriteLeadMs)
@@ -35,7 +40,7 @@ runWorkload({
   subjects,
   probe(session, atMs) {
     // Other trials interrupt writes. A lost zone must keep earlier writes and allow later ones.
-    const times = session.trial.faults?.includes('each-zone') ? [atMs - 400, atMs + 1500] : [atMs]
+    const times = losesZone(session) ? [atMs - 400, atMs + 1500] : [atMs]
     const probes = times.map(async (time) => {
       await sleepUntil(time - 700)
       await Promise.all(writes.map(({ name }) => probeWrite(session, name, time)))
