@@ -137,7 +137,9 @@ class RequestSubject implements Subject {
     }
     const most = Math.max(...counts)
     const isCopied = this.#planned.mode === 'repeated'
-    const start = isCopied ? `arrived ${copies} times at once, and` : 'must take effect once, but'
+    const start = isCopied
+      ? `arrived ${copies} times simultaneously, and`
+      : 'must take effect once, but'
     return most < 1 ? [undefined] : [most, `${start} ${observer.describeRepetition(most)}`]
   }
 
