@@ -135,7 +135,7 @@ export function findGap(
   const [busiest] = own?.usage[0]?.machines ?? []
   if (busiest && busiest.utilization >= fullUtilization)
     return {
-      reason: `The limit held in this short run, but ${busiest.name} was fully busy, so its queue can keep growing. Reduce its load.`,
+      reason: `The limit held in this short run, but ${busiest.name} was fully busy, so its queue can keep growing. Reduce its load, for example with an index or a cache.`,
     }
   // The trial ends with the first zone in which any promise breaks.
   if (id === 'zone' && own?.passed === false)

@@ -102,7 +102,7 @@ export const promiseTexts = {
   },
   zone: {
     name: 'The service and its data survive the loss of a zone.',
-    hint: 'Run each service in two zones, give each database a standby in another zone, and give the broker three nodes.',
+    hint: 'Run each service in two zones, give each database a standby in another zone, and give any broker three nodes.',
     lab: 'replication',
   },
 }

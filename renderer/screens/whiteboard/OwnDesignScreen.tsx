@@ -75,7 +75,15 @@ export function OwnDesignScreen({ state, model }: { state: StageState; model: Sy
       return { kind: t('model.yourDesign'), context: t('model.unfinished'), caption }
     }
     if (!test?.isCurrent || crash !== null || load !== 1) return undefined
-    const { error, runs } = test.result
+    const { error, runs, promises } = test.result
+    // A fully busy machine leaves the peak untested, and the preview says what keeps it busy.
+    if (
+      !error &&
+      promises.some(
+        ({ id, status, probes }) => id === 'peak' && status === 'untested' && probes > 0,
+      )
+    )
+      return undefined
     return {
       kind: t('model.test'),
       context: error ? t('challenge.couldNotRun') : t('model.testedIn', { runs }),

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom'
 import { t } from '../../../base/i18n/translate.ts'
 import { PartIcon } from '../drawing/PartIcon.tsx'
 import { analyzeBoard, type BoardDesign } from '../model/design.ts'
+import { labelStep } from '../model/label-step.ts'
 import { type Held, planDrop } from '../model/plan-drop.ts'
 import { findRouteId, type Target } from '../model/targets.ts'
 import { viewStore } from '../model/view-store.ts'
@@ -16,7 +17,10 @@ function describeDrop(design: BoardDesign, held: Held, target: Target | null): s
   if ('refusal' in plan) return plan.refusal
   const { bill } = analyzeBoard(design.kit, plan.board, design.stage)
   const amount = Math.max(0, (bill ?? 0) - (design.bill ?? 0))
-  return [findRouteId(target), amount > 0 ? t('board.addedCost', { amount }) : t('board.dropHere')]
+  return [
+    labelStep(design, findRouteId(target) ?? ''),
+    amount > 0 ? t('board.addedCost', { amount }) : t('board.dropHere'),
+  ]
     .filter(Boolean)
     .join(' · ')
 }

@@ -70,7 +70,8 @@ function Part(props: { route: string; stop: HopStop; isLit: boolean }) {
       {formatHopTitle(hop)}{' '}
       <span className="hidden-text">{t('board.onStep', { step: route })}</span>
       {['cache', 'batch', 'timer'].includes(hop.part) && summarizeHop(hop)}
-      {hop.part === 'outbox' && stop.isInTransaction && t('overview.sameCommit')}
+      {hop.part === 'outbox' &&
+        t(stop.isInTransaction ? 'overview.sameCommit' : 'overview.ownCommit')}
       {hop.partitionKey &&
         t('overview.partitionKey', {
           key: hop.partitionKey,

@@ -64,6 +64,8 @@ export function markFailure(design: BoardDesign, failure: DesignFailure): Failur
         step: 'none',
       })
     })
+    const isSeparate = leg?.hops.some((stop) => stop.hop.part === 'outbox' && !stop.isInTransaction)
+    if (skipped.length > 0 && isSeparate) sentences.push(t('overview.separateOutbox'))
     if (row && crashes.includes(row))
       sentences.unshift(t('storyNote.crash', { value: getMachine(row) }))
     return leg && { leg: leg.key, text: [...new Set(sentences)].slice(0, 2).join(' ') }

@@ -38,12 +38,14 @@ const statusIcons = { held: 'check', broken: 'cross', untested: 'minus' } as con
 const findResult = (test: DesignTest | null, { id, isOff }: ModelPromise) =>
   isOff ? undefined : test?.result.promises.find((item) => item.id === id)
 
-/** The broken promises come first, and the others are grouped by their operation. */
+/** Broken and untested promises come first, and the others are grouped by their operation. */
 export function Promises({ view, test }: PromisesProps) {
   const { model } = view
   const promises = useMemo(() => listModelPromises(model), [model])
   const open = useStore(openOperationStore, ({ id }) => id) ?? model.operations[0]?.id
-  const broken = promises.filter((promise) => findResult(test, promise)?.status === 'broken')
+  const unmet = ['broken', 'untested'].flatMap((status) =>
+    promises.filter((promise) => findResult(test, promise)?.status === status),
+  )
   const renderList = (items: readonly ModelPromise[]) => (
     <ul>
       {items.map((promise) => (
@@ -63,15 +65,15 @@ export function Promises({ view, test }: PromisesProps) {
       {!hasSteps && <small>{t('model.noPromises')}</small>}
       {test?.isCurrent === false && <p className="caveat">{t('model.outdated')}</p>}
       {test?.isCurrent && <p className="dim">{describeTestResult(test.result)}</p>}
-      {renderList(broken)}
+      {renderList(unmet)}
       {groups.map(({ id, name }) => {
         const all = promises.filter(({ operation }) => operation === id)
-        const items = all.filter((promise) => !broken.includes(promise))
+        const items = all.filter((promise) => !unmet.includes(promise))
         const held = all.filter((promise) => findResult(test, promise)?.status === 'held').length
         const count = all.filter(({ isOff }) => !isOff).length
         return (
           items.length > 0 && (
-            <details key={id ?? ''} open={id === open && broken.length === 0}>
+            <details key={id ?? ''} open={id === open && unmet.length === 0}>
               <summary>
                 {name}{' '}
                 <small className="model-count">

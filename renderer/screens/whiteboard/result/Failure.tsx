@@ -69,6 +69,7 @@ export function Failure(props: {
           budget={state.model ? null : stages[state.stage - 1]!.budget}
         />
       </Heading>
+      {!isCurrent && <p className="board-first-steps caveat">{t('board.earlierVersion')}</p>}
       {!showsHistory && (failure || cause) && measurements?.exhausted && (
         <p className="board-first-steps">
           <CodeText text={describeOverload(measurements)} />
