@@ -113,7 +113,7 @@ test('builds a system from a blank lab', async ({ orrery }) => {
     await panes.code.getByRole('tab', { name: 'lab.ts' }).click()
     await panes.lines.getByText('shortener:').click()
     for (const key of ['End', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key)
-    await page.keyboard.insertText('database: true')
+    await page.keyboard.insertText(', database: true')
     await page.keyboard.press('ControlOrMeta+Enter')
     await panes.show('Tables')
     await expect(panes.table('links')).toBeVisible({ timeout: 60_000 })
