@@ -34,6 +34,16 @@ test('the user models a system, tests it, and keeps it', async ({ orrery }) => {
     await expect(board).toContainText('The busiest machine is', slowly)
   })
 
+  await test.step('a new step takes the focus, and a stray word changes nothing', async () => {
+    await button('Add a step').click()
+    await choose('Call a provider')
+    await expect(page.getByRole('menu')).toHaveCount(0)
+    await expect(field('name')).toBeFocused()
+    await button('Undo').click()
+    await page.keyboard.type('email')
+    await expect(board).toContainText('The busiest machine is', slowly)
+  })
+
   await test.step('the stepper opens in the operation, and not in a call of the test', async () => {
     await button('Step through a request').click()
     await expect(page.getByText(/^handle buy/).first()).toBeVisible(slowly)

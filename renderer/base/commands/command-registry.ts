@@ -95,6 +95,9 @@ export function listenForShortcuts(): () => void {
     // A field can reserve chords in `data-chords`, which overrides even global shortcuts.
     const reservedChords = target.closest('[data-chords]')?.getAttribute('data-chords')?.split(' ')
     if (reservedChords?.includes(chord)) return
+    // On a whiteboard, a word that misses its field must not open the instruments of a lab.
+    const isLetter = /^(Shift\+)?[a-z]$/i.test(chord)
+    if (isLetter && document.querySelector('[data-letter-shortcuts=off]')) return
     const action = findCommandForChord(commandTable, chord, {
       typing: target.closest(textInputSelector) !== null,
       taken: event.defaultPrevented || isHandledByControl(target, chord),

@@ -37,7 +37,12 @@ export function BoardSection(props: {
     'redo-faults': () => state.design.mode === 'board' && stepBoard('redo'),
   })
   return (
-    <section className="board" aria-label={t('challenge.architecture')} data-pane="run">
+    <section
+      data-letter-shortcuts="off"
+      className="board"
+      aria-label={t('challenge.architecture')}
+      data-pane="run"
+    >
       <div className="board-view" inert={showsSdk}>
         {children}
       </div>

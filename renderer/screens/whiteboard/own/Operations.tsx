@@ -17,7 +17,7 @@ import { completeStep } from './complete-step.ts'
 import { listVerbOptions } from './describe-model.ts'
 import { editModel, editOperation } from './model-edits.ts'
 import { Problem, SectionHeading } from './model-parts.tsx'
-import { type ModelView, openOperationStore } from './model-view.ts'
+import { type ModelView, openOperationStore, revealProblem } from './model-view.ts'
 import { StepSentence } from './StepSentence.tsx'
 
 const defaultRate = 10
@@ -118,10 +118,11 @@ export function Operations({ view }: { view: ModelView }) {
 
 function Operation({ view, operation }: { view: ModelView; operation: ModelOperation }) {
   const { id, name, rate, steps } = operation
-  const addStep = (verb: Verb) =>
-    editOperation(id, {
-      steps: [...steps, completeStep(view.model, { id: createId(view.model, 's'), verb })],
-    })
+  const addStep = (verb: Verb) => {
+    const step = completeStep(view.model, { id: createId(view.model, 's'), verb })
+    editOperation(id, { steps: [...steps, step] })
+    revealProblem(view.model, step.id)
+  }
   return (
     <li className="model-operation">
       <div className="model-row">
