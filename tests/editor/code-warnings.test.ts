@@ -31,6 +31,10 @@ const mistakes = [
   ['for (const id in ids) {}', 'of items'],
   ['return 1 in counts', '.has(value)'],
   ['counts[1] = 2', '.set(key, value)'],
+  ['if (ids.length = 0) return', 'overwrites `ids.length`'],
+  ['if (counts.size > 0 && !(ids[0] = 1)) return', '`===`'],
+  ['while (ids[0] = counts.size) {}', '`===`'],
+  ['return (ids[0] = 1) ? 1 : 2', '`===`'],
   ['return ids[-1]', '.at(-1)'],
   ['start = performance.now()', 'const start = …'],
   ['return len(ids)', 'array.length'],
@@ -66,6 +70,8 @@ const foreignSyntax = [
 
 const correctCode = [
   'return load()',
+  'let id; while ((id = ids.pop())) if (id === 1) id = 2',
+  'let id; for (id = 0; (id = ids[id]) !== undefined; id = id + 1) {}',
   'const start = performance.now(); return [performance.now() - start, Date.now() - performance.now()]',
   "await db.query(`select from a where tags ? $1 and name = '=?' and n %size = 0`, ids)",
   'return ({ a: b }: { a: 1; ids: 2 }) => ({ a: b, ids })',

@@ -2,6 +2,7 @@
 import { CheckedFile } from './checked-file.ts'
 import { findMixedClocks } from './clock-warnings.ts'
 import { findTextualSort, findWrongCollectionAccess } from './collection-warnings.ts'
+import { findAssignmentInCondition } from './condition-warnings.ts'
 import { findForeignName } from './foreign-names.ts'
 import { findForeignSyntax } from './foreign-syntax.ts'
 import { findOmittedField } from './omitted-fields.ts'
@@ -21,6 +22,7 @@ export interface CodeWarning {
 const rules = [
   findMissingAwait,
   findAsyncCallback,
+  findAssignmentInCondition,
   findTextualSort,
   findWrongCollectionAccess,
   findForeignQueryParameters,
