@@ -1,6 +1,5 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { LabContents } from '../../../app/contract/api.ts'
-import { runCommand, useCommandHandlers } from '../../base/commands/command-registry.ts'
+import { runCommand } from '../../base/commands/command-registry.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuItem, MenuRadioGroup, MenuSeparator } from '../../base/controls/Menu.tsx'
@@ -18,6 +17,7 @@ import {
   userVariant,
 } from '../../base/store/variant-files.ts'
 import { getServiceColorByName } from '../../base/theme/colours.ts'
+import { useFileTabList } from './use-file-tab-list.ts'
 
 interface FileTab {
   readonly file: string
@@ -67,37 +67,11 @@ function describeMarks({ change, isReadOnly, differs }: FileTab): string {
 export function FileTabs({ state, contents }: { state: LabState; contents: LabContents }) {
   const tabs = listFileTabs(state, contents)
   const selected = tabs.findIndex(({ file }) => file === state.file)
-  const select = (index: number) => showLabFile(tabs.at(index % tabs.length)!.file)
-  useCommandHandlers({
-    'next-file': () => select(selected + 1),
-    'previous-file': () => select(selected - 1),
-  })
-  const list = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const element = list.current!
-    const tab = element.children[selected] as HTMLElement
-    if (element.contains(document.activeElement)) tab.focus()
-    // The observer also reports the initial size, and the moment when a hidden pane appears.
-    const observer = new ResizeObserver(() => scrollTabIntoView(element, tab))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [selected])
-  const handleKeyDown = (event: KeyboardEvent) => {
-    const index = { ArrowRight: selected + 1, ArrowLeft: selected - 1, Home: 0, End: -1 }[event.key]
-    if (index === undefined || event.altKey || event.ctrlKey || event.metaKey) return
-    event.preventDefault()
-    select(index)
-  }
+  const files = tabs.map(({ file }) => file)
+  const listProps = useFileTabList(files, selected)
   return (
     <div className="file-tabs">
-      <div
-        ref={list}
-        className="tabs"
-        role="tablist"
-        aria-label={t('editor.files')}
-        onKeyDown={handleKeyDown}
-        onWheel={({ currentTarget, deltaY }) => currentTarget.scrollBy({ left: deltaY })}
-      >
+      <div className="tabs" role="tablist" aria-label={t('editor.files')} {...listProps}>
         {tabs.map((tab, index) => (
           <Tab key={tab.file} tab={tab} isSelected={index === selected} />
         ))}
@@ -105,13 +79,6 @@ export function FileTabs({ state, contents }: { state: LabState; contents: LabCo
       <FileMenu tabs={tabs} state={state} />
     </div>
   )
-}
-
-/** Leaves part of the adjacent tabs visible, which shows that the list continues. */
-function scrollTabIntoView(list: HTMLElement, tab: HTMLElement): void {
-  const marginPx = 40
-  const min = tab.offsetLeft + tab.offsetWidth + marginPx - list.clientWidth
-  list.scrollLeft = Math.min(Math.max(list.scrollLeft, min), tab.offsetLeft - marginPx)
 }
 
 function Tab({ tab, isSelected }: { tab: FileTab; isSelected: boolean }) {

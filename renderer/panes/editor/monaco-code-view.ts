@@ -254,7 +254,11 @@ export function toMonacoDecorations({
     return toDecorations({ glyphMarginClassName: 'mark-footnote', glyphMarginHoverMessage })
   }
   if (kind === 'changed')
-    return toDecorations({ isWholeLine: true, marginClassName: 'mark-changed' })
+    return toDecorations({
+      isWholeLine: true,
+      className: 'mark-changed-text',
+      marginClassName: 'mark-changed',
+    })
   if (kind === 'count') return []
   if (kind === 'subject')
     return toDecorations({

@@ -7,6 +7,7 @@ import type { SteppedRun } from '../../../app/analysis/stepping/stepped-run.ts'
 import { resultOperand } from '../../../app/model/protocol/step-recording.ts'
 import { t } from '../../base/i18n/translate.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
+import { listChangedLines as listEditedLines } from '../../panes/editor/changed-lines.ts'
 import type { EditorLineMark } from '../../panes/editor/decorations.ts'
 import { markExecutionCounts } from '../../panes/editor/recorded-values.ts'
 import { useStepping } from '../../workspace/stepping/stepping-store.ts'
@@ -53,17 +54,21 @@ export function useEditRecording(
     const own = changed.filter((other) => other.file === file)
     return [
       ...markExecutionCounts(run.steps, file),
-      ...own.map(({ line }) => ({ line, kind: 'changed' as const })),
       ...own.flatMap((line) => markCondition(run, line)),
     ]
   }, [run, changed, file])
   const getMarks = useCallback<EditRecording['getMarks']>(
-    // The counts concern the whole run, so they replace the marks of the playhead.
-    (name, text, usual) =>
-      run?.steps.source(name) === text
+    (name, text, usual) => [
+      // The recording knows only the first line of each statement, so the texts are compared.
+      ...listEditedLines(original?.[name] ?? text, text).map(
+        (line): EditorLineMark => ({ line, kind: 'changed' }),
+      ),
+      // The counts concern the whole run, so they replace the marks of the playhead.
+      ...(run?.steps.source(name) === text
         ? [...usual.filter(({ kind }) => kind === 'footnote'), ...marks]
-        : usual,
-    [run, marks],
+        : usual),
+    ],
+    [run, marks, original],
   )
   return { steps, changed, getMarks }
 }

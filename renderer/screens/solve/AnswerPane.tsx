@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { Button } from '../../base/controls/Button.tsx'
 import { createLazyComponent } from '../../base/controls/lazy-component.tsx'
 import { type SplitPaneConfig, SplitPanes } from '../../base/controls/SplitPanes.tsx'
@@ -8,12 +9,13 @@ import { editorPositionStore } from '../../base/store/editor-position.ts'
 import { isLabOpen, labStore } from '../../base/store/lab.ts'
 import { getVariantFileText, startingCodeVariant } from '../../base/store/variant-files.ts'
 import { panesStore, showFigure, showRunView } from '../../base/store/visible-panes.ts'
+import { getWorkspace } from '../../base/store/workspace-kinds.ts'
 import { useStore } from '../../create-store.ts'
 import { AnswerCode } from '../../panes/editor/CodePane.tsx'
+import { listChangedLines } from '../../panes/editor/changed-lines.ts'
 import type { EditorLineMark } from '../../panes/editor/decorations.ts'
 import { selectEvent, selectStep, steppingStore } from '../../workspace/stepping/stepping-store.ts'
 import { AnswerToolbar } from './AnswerToolbar.tsx'
-import { listChangedLines } from './changed-lines.ts'
 import { FailurePanel } from './FailurePanel.tsx'
 import { type GradingAttempt, isBeingGraded, startFailedRun } from './grading-store.ts'
 import { findLineToChange } from './line-to-change.ts'
@@ -61,22 +63,32 @@ export function AnswerPane(props: {
   useLayoutEffect(() => {
     if (showsSolved && editorPositionStore.get().focused) momentButton.current?.focus()
   }, [showsSolved])
-  /** The figure moves the playhead, so closing it returns to this step. */
-  const stepBefore = useRef(steppingStore.get())
+  /** The figure and the trace move the playhead, so closing them can return to this place. */
+  const placeBefore = useRef({ ...steppingStore.get(), file: lab.file })
   if (!isLabOpen(lab)) return null
   const showsFigure = attempt !== null && attempt === attemptInFigure && !showsTrace
+  const workspace = getWorkspace(lab)
+  const rememberPlace = () => {
+    placeBefore.current = { ...steppingStore.get(), file: lab.file }
+  }
   const openFigure = () => {
-    stepBefore.current = steppingStore.get()
+    rememberPlace()
     setAttemptInFigure(attempt)
   }
   const returnToCode = () => {
-    const { recording, step, route } = stepBefore.current
-    if (showsFigure && recording === values.recording) selectStep(step, route?.origin)
+    const { recording, step, route, file } = placeBefore.current
+    // The step of the trace stays selected if the user can edit its line.
+    if (showsFigure || workspace.isEnvironmentFile(lab.file)) {
+      // The editor follows the step, which must happen before the file is chosen.
+      if (recording === values.recording) flushSync(() => selectStep(step, route?.origin))
+      showLabFile(workspace.isEnvironmentFile(file) ? workspace.getDefaultFile() : file)
+    }
     setAttemptInFigure(null)
     showFigure()
     requestAnimationFrame(() => (showsTrace ? traceButton : momentButton).current?.focus())
   }
   const openTrace = () => {
+    rememberPlace()
     if (!values.isDisplayed) startFailedRun(attempt!)
     showRunView('trace')
   }

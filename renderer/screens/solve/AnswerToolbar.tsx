@@ -1,10 +1,5 @@
-import { type KeyboardEvent, useEffect, useRef } from 'react'
 import type { ExerciseDescription } from '../../../app/model/protocol/exercise-types.ts'
-import {
-  formatShortcut,
-  runCommand,
-  useCommandHandlers,
-} from '../../base/commands/command-registry.ts'
+import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
@@ -18,6 +13,7 @@ import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { isUserAddedModule, listCodeFiles } from '../../base/store/variant-files.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
 import { EditorStatus } from '../../panes/editor/CodeToolbar.tsx'
+import { useFileTabList } from '../../panes/editor/use-file-tab-list.ts'
 import { toggleCodeComparison } from '../../panes/editor/variant-comparison.ts'
 import { saveHandIn } from '../../panes/export/save-hand-in.ts'
 import { showCodeBackups } from '../../workspace/backups/code-backups.ts'
@@ -81,31 +77,9 @@ export function AnswerToolbar(props: {
 function FileTabs(props: { files: readonly string[]; editable: readonly string[]; file: string }) {
   const { files, editable } = props
   const selected = files.indexOf(props.file)
-  const select = (index: number) => showLabFile(files.at(index % files.length)!)
-  useCommandHandlers({
-    'next-file': () => select(selected + 1),
-    'previous-file': () => select(selected - 1),
-  })
-  const list = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const tab = list.current!.children[selected] as HTMLElement
-    if (list.current!.contains(document.activeElement)) tab.focus()
-    list.current!.scrollLeft = tab.offsetLeft
-  }, [selected])
-  const handleKeyDown = (event: KeyboardEvent) => {
-    const index = { ArrowRight: selected + 1, ArrowLeft: selected - 1, Home: 0, End: -1 }[event.key]
-    if (index === undefined || event.altKey || event.ctrlKey || event.metaKey) return
-    event.preventDefault()
-    select(index)
-  }
+  const listProps = useFileTabList(files, selected)
   return (
-    <div
-      ref={list}
-      className="tabs"
-      role="tablist"
-      aria-label={t('editor.files')}
-      onKeyDown={handleKeyDown}
-    >
+    <div className="tabs" role="tablist" aria-label={t('editor.files')} {...listProps}>
       {files.map((file, index) => (
         <button
           key={file}
