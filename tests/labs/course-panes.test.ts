@@ -60,3 +60,35 @@ test('accepts a correct note and names each mistake', { timeout: 120_000 }, asyn
     expect((await verify(unused)).problems[0]).toContain('never executes')
   })
 })
+
+test('rejects an edit that replaces a parameter of the checks', { timeout: 120_000 }, async () => {
+  const lab = readLabFiles(labsFolder, 'degradation-point')
+  await withLabSession(lab, async ({ supervisor, description }) => {
+    const verifyNote = createNoteVerifier(supervisor, lab, description, undefined)
+    const verify = async (change: string) => {
+      const note = `## Capacity
+
+The shop is [saturated](@evening/pattern/end).
+
+~~~panes
+file: shop.ts
+from: async function render
+mark: await work
+request: execution 1
+try: Use less CPU time.
+${change}
+result: Pages wait less.
+expect: visitors.page p99 falls
+~~~
+
+[Read this in the lesson](#degradation-point)
+`.replaceAll('~', '`')
+      return (await verifyNote(parseChapter('', note).notes[0]!)).problems.join()
+    }
+    const edit = "- knob('pageMs')\n+ 16"
+    expect(await verify(edit)).toContain('capacity-named-within-5 fails')
+    expect(await verify(`slider: pageMs=30\n${edit}`)).toContain('that the code ignores')
+    expect(await verify('slider: pageMs=30')).toContain('does not cause')
+    expect(await verify('slider: pageMs=16')).toBe('')
+  })
+})

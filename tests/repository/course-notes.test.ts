@@ -60,6 +60,12 @@ function* findProblems(note: CourseNote): Generator<string> {
   const files = resolveVariantFiles(labs.get(lab), variant) ?? {}
   const located = locatePanes(note.panes, files, readLabCharts(folder, lab))
   if (typeof located === 'string') yield located
+  else if (
+    /\b(one|two|three|\d+) checks? (now )?fail/i.test(
+      (located.panes.edit ?? located.panes.sliderSuggestion)?.result ?? '',
+    )
+  )
+    yield 'The result counts failed checks, which no run verifies. Say what fails instead.'
 }
 
 test.each(courses)('has a note for every section of $id, in order', ({ id, outline }) => {

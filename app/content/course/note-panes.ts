@@ -3,16 +3,19 @@ import type { ChartDefinition } from '../../analysis/charts/chart-definition.ts'
 import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import type { CodeExcerptSettings } from '../lesson/code-excerpts.ts'
 
-export interface NoteEdit {
-  readonly file: string
-  readonly find: string
-  readonly put: string
+export interface NoteSuggestion {
   /** Markdown that names the change and asks about its effect. */
   readonly prompt: string
   /** Markdown that explains the effect. It appears after the run. */
   readonly result: string
   /** The changes that `result` relies on, as `nameChange` writes them. */
   readonly expected: readonly string[]
+}
+
+export interface NoteEdit extends NoteSuggestion {
+  readonly file: string
+  readonly find: string
+  readonly put: string
 }
 
 export interface NotePanes {
@@ -31,6 +34,8 @@ export interface NotePanes {
   /** A parameter, and a value at which it changes the run. */
   readonly slider: { readonly knob: string; readonly value: string } | undefined
   readonly edit: NoteEdit | undefined
+  /** Suggests the value of `slider` instead of an edit. */
+  readonly sliderSuggestion: NoteSuggestion | undefined
 }
 
 const excerptKeys = ['file', 'from', 'to', 'lines', 'mark']
@@ -52,14 +57,23 @@ function readEntries(text: string): Map<string, string[]> | string {
   return entries
 }
 
+/** Checks and figures still read these parameters after the edit. */
+export function listRemovedKnobs({ find, put }: NoteEdit): string[] {
+  return [...find.matchAll(/\bknob(?:<\w+>)?\('(\w+)'\)/g)].flatMap(([call, knob]) =>
+    put.includes(call) ? [] : knob!,
+  )
+}
+
 /** Returns an error message if the block is invalid. */
 export function parseNotePanes(text: string): NotePanes | string {
   const entries = readEntries(text)
   if (typeof entries === 'string') return entries
   const get = (key: string): string | undefined => entries.get(key)?.join('\n')
-  const hasEdit = editKeys.some((key) => entries.has(key))
+  const hasSuggestion = editKeys.some((key) => entries.has(key))
+  const hasEdit =
+    hasSuggestion && (!entries.has('slider') || ['in', '-', '+'].some((key) => entries.has(key)))
   const missing = ['file', 'from', 'mark', 'request']
-    .concat(hasEdit ? ['try', '-', 'result', 'expect'] : [])
+    .concat(hasSuggestion ? ['try', 'result', 'expect'] : [], hasEdit ? ['-'] : [])
     .find((key) => !get(key))
   if (missing !== undefined) return `The block needs a line that starts with "${missing}".`
   const [knob, value = ''] = get('slider')?.split('=') ?? []
@@ -74,14 +88,19 @@ export function parseNotePanes(text: string): NotePanes | string {
     return `A chart is not valid JSON: ${(error as Error).message}`
   }
   const [, stopFile, from = ''] = /^(\S+) *(.*)$/.exec(get('stop') ?? '') ?? []
-  const edit = {
-    file: get('in') ?? get('file')!,
-    find: get('-')!,
-    put: get('+') ?? '',
+  const suggestion = {
     prompt: get('try')!,
     result: get('result')!,
     expected: entries.get('expect')!,
   }
+  const edit = {
+    ...suggestion,
+    file: get('in') ?? get('file')!,
+    find: get('-')!,
+    put: get('+') ?? '',
+  }
+  if (hasEdit && knob !== undefined && listRemovedKnobs(edit).includes(knob))
+    return `The edit replaces knob('${knob}'), so the slider would show a value that the code ignores. Omit "-" and "+" to suggest the slider's value.`
   return {
     file: get('file')!,
     excerpt: Object.fromEntries(excerptKeys.filter(get).map((key) => [key, get(key)!])),
@@ -91,5 +110,6 @@ export function parseNotePanes(text: string): NotePanes | string {
     compare: get('compare'),
     slider: knob === undefined ? undefined : { knob, value },
     edit: hasEdit ? edit : undefined,
+    sliderSuggestion: hasSuggestion && !hasEdit ? suggestion : undefined,
   }
 }

@@ -7,20 +7,34 @@ import {
 } from '../../analysis/charts/chart-definition.ts'
 import { findNewException } from '../../analysis/compare/edit-effects.ts'
 import { formatCostValue } from '../../analysis/compare/format-cost.ts'
-import { listOutcomeChanges, nameChange } from '../../analysis/compare/outcome-changes.ts'
+import {
+  listOutcomeChanges,
+  nameChange,
+  type OutcomeChanges,
+} from '../../analysis/compare/outcome-changes.ts'
 import { countLineExecutions } from '../../analysis/stepping/line-executions.ts'
 import type { SteppedRun } from '../../analysis/stepping/stepped-run.ts'
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import { suggestAlternatives } from '../../model/lab/name-suggestions.ts'
 import type { LabDescription } from '../../model/protocol/lab-description.ts'
-import type { RunDoneReport, RunSpec } from '../../model/protocol/run-types.ts'
+import {
+  isCheckViolated,
+  type RunDoneReport,
+  type RunSpec,
+} from '../../model/protocol/run-types.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import { formatTime } from '../../model/trace/text/format-value.ts'
 import { type CodeExcerpt, findCodeExcerpt } from '../lesson/code-excerpts.ts'
 import { applySuggestedEdit } from '../lesson/edit-blocks.ts'
 import { type ResolvedRunReference, resolveRunReference } from '../lesson/resolve-run-reference.ts'
 import { findNoteStep, resolveNoteRequest } from './find-note-step.ts'
-import { type NoteEdit, type NotePanes, parseNotePanes } from './note-panes.ts'
+import {
+  listRemovedKnobs,
+  type NoteEdit,
+  type NotePanes,
+  type NoteSuggestion,
+  parseNotePanes,
+} from './note-panes.ts'
 
 export interface LocatedPanes {
   readonly panes: NotePanes
@@ -86,11 +100,11 @@ export async function verifyPanes(
   runner: PanesRunner,
 ): Promise<PanesReport> {
   const verifier = new PanesVerifier(run, lab, runner)
-  const { slider, compare, edit } = located.panes
+  const { slider, sliderSuggestion, compare, edit } = located.panes
   const steps = [
     () => verifier.verifyRequest(located),
     ...located.charts.map((chart) => () => verifier.verifyChart(chart, compare)),
-    async () => slider && verifier.verifySlider(`${slider.knob}=${slider.value}`),
+    async () => slider && verifier.verifySlider(`${slider.knob}=${slider.value}`, sliderSuggestion),
     async () => edit && verifier.verifyEdit(edit, located.code),
   ]
   const problems: string[] = []
@@ -161,7 +175,7 @@ class PanesVerifier {
     this.found.push(`Chart "${definition.title}": ${lines.join('; ')}`)
   }
 
-  async verifySlider(setting: string): Promise<void> {
+  async verifySlider(setting: string, suggestion: NoteSuggestion | undefined): Promise<void> {
     const original = await this.#runner.run(this.#run)
     const { checks, totals } = listOutcomeChanges(
       original,
@@ -169,16 +183,30 @@ class PanesVerifier {
     )
     if (checks.length + totals.length === 0)
       throw new Error(`${setting} changes no check and no total. Remove the slider.`)
+    if (suggestion) this.#verifyExpected(suggestion, { checks, totals })
   }
 
-  async verifyEdit({ expected }: NoteEdit, code: LabFileMap): Promise<void> {
+  async verifyEdit(edit: NoteEdit, code: LabFileMap): Promise<void> {
     const original = await this.#runner.run(this.#run)
     const edited = await this.#runner.run({ ...this.#run, code })
     const exception = findNewException(original.trace, edited.trace, undefined, [])
     if (exception) this.found.push(`New exception: ${exception.message}`)
     if (original.result.uncaught.length === 0 && edited.result.uncaught.length > 0)
       throw new Error(`The edited code throws an error: ${edited.result.uncaught[0]!.message}`)
-    const { checks, totals } = listOutcomeChanges(original, edited)
+    const changes = listOutcomeChanges(original, edited)
+    this.#verifyExpected(edit, changes)
+    const [knob] = listRemovedKnobs(edit)
+    const unexpected = changes.checks
+      .filter(isCheckViolated)
+      .map(nameChange)
+      .filter((name) => !edit.expected.includes(name))
+    if (knob !== undefined && unexpected.length > 0)
+      throw new Error(
+        `The edit replaces knob('${knob}'), which checks can still read, and ${unexpected.join(', ')}. Suggest a slider's value instead, or add each correct failure to "expect".`,
+      )
+  }
+
+  #verifyExpected({ expected }: NoteSuggestion, { checks, totals }: OutcomeChanges): void {
     const changes = [
       ...checks.map(nameChange),
       ...totals.map(

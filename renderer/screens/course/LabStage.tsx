@@ -19,9 +19,10 @@ import { InteractiveFigure } from '../explore/InteractiveFigure.tsx'
 import { locateExcerpt } from '../read/edit-excerpt.ts'
 import { FigureControls } from '../read/FigureControls.tsx'
 import { FigureStatusRow } from '../read/FigureStatusRow.tsx'
-import { returnToCuedMoment, runAtSameTime } from '../read/rerun.ts'
+import { runAtSameTime } from '../read/rerun.ts'
 import { FailedChecks } from './FailedChecks.tsx'
 import { NoteRequest } from './NoteRequest.tsx'
+import { returnToNoteMoment } from './note-edit.ts'
 import type { NoteCue } from './note-run.ts'
 import {
   chosenTabStore,
@@ -63,7 +64,7 @@ export function LabStage({ cue, isReady }: { cue: NoteCue; isReady: boolean }) {
     chosenTabStore.set({ tab })
     if (tab === 'trace') setTraceVisits(traceVisits + 1)
     if (isReady) showNoteTab(note)
-    if (isReady && tab === 'figure') returnToCuedMoment()
+    if (isReady && tab === 'figure') returnToNoteMoment(note)
   }
   useExportCommands()
   useSaveReplayCommands()

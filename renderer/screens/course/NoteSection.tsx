@@ -34,6 +34,7 @@ export function NoteSection({
 }: NoteSectionProps) {
   const { guide, lesson } = note
   const lab = lesson?.lab ?? null
+  const suggestion = note.pairing?.edit ?? note.pairing?.sliderSuggestion
   const contents = useStore(labStore, (state) => (state.id === lab ? state.contents : null))
   const context: LessonContext = {
     ...emptyLessonContext,
@@ -76,7 +77,7 @@ export function NoteSection({
         <h2 title={t('course.covers', { headings: note.covers.join('; ') })}>{note.title}</h2>
         <MarkdownBlocks blocks={note.blocks} context={context} />
       </div>
-      {note.pairing?.edit && <TryEdit note={note} edit={note.pairing.edit} onShow={onShowEdit} />}
+      {suggestion && <TryEdit note={note} suggestion={suggestion} onShow={onShowEdit} />}
       {(guide || lesson) && (
         <a href={guide ? formatGuideUrlHash(guide) : formatLabUrlHash({ lab })} onClick={readMore}>
           {t(guide ? 'course.readGuide' : 'course.readLesson')}

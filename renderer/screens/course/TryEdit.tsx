@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { NoteEdit } from '../../../app/content/course/note-panes.ts'
+import type { NoteSuggestion } from '../../../app/content/course/note-panes.ts'
 import { parseInlineMarkdown } from '../../../app/content/lesson/parse-markdown-blocks.ts'
 import { Button } from '../../base/controls/Button.tsx'
 import { t } from '../../base/i18n/translate.ts'
@@ -7,12 +7,14 @@ import { labStore } from '../../base/store/lab.ts'
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import { emptyLessonContext, InlineMarkdown } from '../../panes/lesson/MarkdownBlocks.tsx'
+import { useRun } from '../../workspace/current-run/use-run.ts'
 import { getEditStatus, undoNoteEdit } from './note-edit.ts'
+import { getSliderStatus } from './note-slider.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 interface TryEditProps {
   readonly note: DisplayedNote
-  readonly edit: NoteEdit
+  readonly suggestion: NoteSuggestion
   readonly onShow: (appliesEdit: boolean) => void
 }
 
@@ -22,27 +24,30 @@ const renderText = (markdown: string) => (
   </span>
 )
 
-/** Suggests an edit. Its result is stated only for the code with which it was verified. */
-export function TryEdit({ note, edit, onShow }: TryEditProps) {
+/** Suggests an edit or a parameter. Its result is stated only if nothing else has changed. */
+export function TryEdit({ note, suggestion, onShow }: TryEditProps) {
   const state = useStore(labStore, (all) => (all.id === note.lesson?.lab ? all : null))
   const status = useMemo(() => state && getEditStatus(note, state), [note, state])
+  const slider = useRun(({ runRequest }) => getSliderStatus(note, runRequest))
+  const isApplied = Boolean(status?.undone) || slider !== 'unset'
+  const isOnlyChange = status?.isOnlyChange || slider === 'only-change'
   const toggle = async () => {
     if (status?.undone) await undoNoteEdit(note)
-    onShow(!status?.undone)
+    onShow(!isApplied)
   }
   return (
     <div className="course-try">
       <p>
-        <strong>{t('course.try')}</strong> {renderText(edit.prompt)}
+        <strong>{t('course.try')}</strong> {renderText(suggestion.prompt)}
       </p>
       <Button
-        icon={status?.undone ? 'undo' : 'pencil'}
+        icon={isApplied ? 'undo' : note.pairing?.edit ? 'pencil' : 'play'}
         onClick={() => void toggle().catch(showError)}
       >
-        {t(status?.undone ? 'course.undoEdit' : 'course.applyEdit')}
+        {t(isApplied ? 'course.undoEdit' : 'course.applyEdit')}
       </Button>
       <p aria-live="polite">
-        {status?.isOnlyChange ? renderText(edit.result) : status?.undone && t('course.otherEdits')}
+        {isOnlyChange ? renderText(suggestion.result) : isApplied && t('course.otherEdits')}
       </p>
     </div>
   )

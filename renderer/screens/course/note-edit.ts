@@ -1,7 +1,9 @@
 /** Applies and undoes the edit that a note suggests, and keeps the learner's other changes. */
 
+import { nameChange } from '../../../app/analysis/compare/outcome-changes.ts'
 import { applySuggestedEdit } from '../../../app/content/lesson/edit-blocks.ts'
 import { revertChange } from '../../../app/content/lesson/map-lines.ts'
+import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { showVariant } from '../../base/store/displayed-code.ts'
 import { copyVariantToUserEdits, replaceUserFiles } from '../../base/store/edit-code.ts'
@@ -12,7 +14,8 @@ import { showNotice } from '../../base/store/rpc-client-and-notices.ts'
 import { switchWorkspace } from '../../base/store/switch-workspace.ts'
 import { userVariant } from '../../base/store/variant-files.ts'
 import { findVariantEdits, getWorkspaceEdits } from '../../base/store/workspaces.ts'
-import { runAtSameTime } from '../read/rerun.ts'
+import { runStore } from '../../workspace/current-run/run-store.ts'
+import { returnToCuedMoment, runAtSameTime } from '../read/rerun.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 interface EditStatus {
@@ -73,6 +76,22 @@ export function applyNoteEdit(note: DisplayedNote): void {
       expected,
     })
   runAtSameTime()
+}
+
+/** Shows the moment that the note describes, or the later failure that its edit has caused. */
+export function returnToNoteMoment({ pairing }: DisplayedNote): void {
+  returnToCuedMoment()
+  const { spec, result, cursorRow, reader } = runStore.state
+  const failed = result?.checks.find(
+    (check) => isCheckViolated(check) && pairing?.edit?.expected.includes(nameChange(check)),
+  )
+  const event = failed?.witness?.event ?? 0
+  if (spec?.variant !== userVariant || event <= 0) return
+  // A check can name the cause, such as a delivery, so the figure also needs what followed from it.
+  const effects = new Set([event])
+  for (let row = event + 1; row <= reader.count; row++)
+    if (effects.has(reader.parent(row))) effects.add(row)
+  runStore.seek(Math.max(cursorRow, [...effects].at(-1)!))
 }
 
 export async function undoNoteEdit(note: DisplayedNote): Promise<void> {

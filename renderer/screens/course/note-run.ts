@@ -11,7 +11,8 @@ import { seekToLessonRunAnchor } from '../../panes/lesson/seek-to-lesson-event.t
 import { lessonFollowModeStore } from '../../workspace/current-run/lesson-follow-mode.ts'
 import { runStore } from '../../workspace/current-run/run-store.ts'
 import { applyNoteEdit, undoUntouchedEdit } from './note-edit.ts'
-import { chosenTabStore, showNoteTab } from './note-tabs.ts'
+import { applyNoteSlider } from './note-slider.ts'
+import { chooseSuggestionTab, chosenTabStore, showNoteTab } from './note-tabs.ts'
 import type { DisplayedNote } from './parse-note-text.ts'
 
 /** What the stage shows. Setting a new object plays the link again. */
@@ -62,10 +63,11 @@ export function useNoteRun(cue: NoteCue): boolean {
       lessonFollowModeStore.set({ isLeading: true })
       await seekToLessonRunAnchor({ eventLinks: [link] }, null, description, cue.link)
       if (!isWanted) return
-      if (cue.appliesEdit) chosenTabStore.set({ tab: 'code' })
+      if (cue.appliesEdit) chosenTabStore.set({ tab: chooseSuggestionTab(note) })
       if (!panesStore.get().instrument?.isLinked) showNoteTab(note)
       if (cue.appliesEdit) applyNoteEdit(note)
       setShown(cue)
+      if (cue.appliesEdit) await applyNoteSlider(note)
     }
     show().catch(showError)
     return () => {

@@ -18,6 +18,12 @@ export const chosenTabStore = createStore<{ tab: NoteTab }>({ tab: 'figure' })
 export const listNoteTabs = ({ pairing }: DisplayedNote): NoteTab[] =>
   tabs.filter((tab) => tab !== 'charts' || pairing?.charts.length)
 
+/** A figure that stops early in the run may not show the effect of a parameter yet. */
+export function chooseSuggestionTab({ pairing, links }: DisplayedNote): NoteTab {
+  if (pairing?.edit) return 'code'
+  return links[0]?.selector === 'end' ? 'figure' : 'charts'
+}
+
 /** Returns the note's lines in the displayed variant, which can differ from the note's own. */
 export function findNoteExcerpt(note: DisplayedNote, state: OpenLabState): CodeExcerptTarget {
   const variant = state.variant === userVariant ? getEditedVariant(state) : state.variant

@@ -1,0 +1,29 @@
+/** "Apply and run" shows what it changed, and the effect of that change. */
+import { expect, test } from './fixtures.ts'
+
+const viewport = { width: 1280, height: 720 }
+const chapter = '#/courses/large-scale-systems/performance'
+
+test('a suggested parameter reaches the figure and the checks', async ({ orrery }) => {
+  const page = await orrery.open(`${chapter}?section=the-degradation-point`, { viewport })
+  const [note, stage] = [page.locator('.course-note.current'), page.locator('.course-stage')]
+  await note.getByRole('button', { name: 'Apply and run' }).click()
+  await expect(stage).toContainText('16 ms per page')
+  await expect(note).toContainText('the degradation point comes later')
+  await expect(stage.locator('.course-failed')).toHaveCount(0)
+  await note.getByRole('button', { name: 'Undo the edit' }).click()
+  await expect(stage).toContainText('20 ms per page')
+})
+
+test('an edit marks its lines, and the figure shows its failure', async ({ orrery }) => {
+  const page = await orrery.open(
+    '#/courses/cloud-patterns/transactional-outbox?section=three-problems-and-their-solutions',
+    { viewport },
+  )
+  const stage = page.locator('.course-stage')
+  await page.locator('.course-note.current').getByRole('button', { name: 'Apply and run' }).click()
+  await expect(stage.locator('.mark-changed')).toHaveCount(1)
+  await stage.getByRole('button', { name: 'Figure', exact: true }).click()
+  // Both the event and the shipment have this label.
+  await expect(stage.getByText('twice', { exact: true })).toHaveCount(2)
+})
