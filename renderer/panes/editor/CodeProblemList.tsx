@@ -3,6 +3,7 @@ import { CodeText } from '../../base/controls/CodeText.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { revealSourceLocation } from '../../base/store/editor-position.ts'
+import { labStore } from '../../base/store/lab.ts'
 import { showSdkReference } from '../../base/store/sdk-reference.ts'
 import { useStore } from '../../create-store.ts'
 import type { LocatedProblem } from './decorations.ts'
@@ -28,9 +29,13 @@ export function CodeProblemList() {
   const typeProblems = useStore(typeProblemStore, (state) => state.problems)
   const runProblems = useRunProblems()
   const [open, setOpen] = useState(false)
+  const openFile = useStore(labStore, (state) => state.file)
+  const rank = ({ file }: LocatedProblem) => Number(file !== openFile)
   const all = [
     ...runProblems.map((problem) => ({ ...problem, source: 'run' })),
-    ...typeProblems.map((problem) => ({ ...problem, source: 'types' })),
+    ...typeProblems
+      .toSorted((a, b) => rank(a) - rank(b))
+      .map((problem) => ({ ...problem, source: 'types' })),
   ]
   if (all.length === 0) return null
   return (
