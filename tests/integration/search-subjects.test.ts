@@ -13,7 +13,7 @@ const repository = new LabRepository(patterns, path.join(patterns, 'no-cache.jso
 const service = new SearchService(
   repository,
   { listLabsWithUserContent: () => [] } as never,
-  { cards: { all: () => [] } } as never,
+  { cards: { all: () => [] }, boards: { listOwn: () => [] } } as never,
   { findWorkspace: async (lab) => lab, listAnsweredQuestions: () => [] },
 )
 const search = async (query: string, course?: string) =>
