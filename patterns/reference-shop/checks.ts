@@ -114,7 +114,17 @@ export const findUnfinishedOrders = checkOrders((order, run) => {
     count(productId, 'reserved') + quantity > count(productId, 'received')
   if (order.status === 'sold-out' && order.items.some(isScarce)) return false
   const expected = order.payment_method === 'card-valid' ? 'shipped' : 'declined'
-  return order.status !== expected && `ends with the status ${order.status}; expected ${expected}`
+  if (order.status === expected) return false
+  const call = run
+    .calls('provider')
+    .find(
+      ({ outcome, http }) =>
+        outcome === 'pending' && http?.request.json?.orderId === order.order_id,
+    )
+  const waiting = call
+    ? `. When the run ended, its call to the provider had waited ${formatMs(call.waitedMs)} without timing out`
+    : ''
+  return `ends with the status ${order.status}; expected ${expected}${waiting}`
 })
 
 export const findWrongReservations = checkOrders((order, run) => {

@@ -32,7 +32,10 @@ export default [
     checklist: [
       { text: 'Each order is charged once.', trials: ['main'] },
       { text: 'This also holds if a service crashes during the payment.' },
-      { text: 'Every order with a valid card is shipped.', checks: ['orders-finish'] },
+      {
+        text: 'Every order is shipped or declined before the run ends.',
+        checks: ['orders-finish'],
+      },
     ],
     hint: 'The route reaches the provider twice. Compare the two requests, and ask what stays the same after a restart.',
     success: 'The key now identifies the charge instead of the attempt.',

@@ -5,7 +5,7 @@ import { transact } from './lib/outbox.ts'
 import { providerPolicy } from './lib/provider-policy.ts'
 import type { Charge } from './lib/types.ts'
 
-// This provider needs 100 ms. Allow a real one 10 s or more.
+// This suits a short run. In production, allow 10 s or more.
 const timeoutMs = 500
 
 await db.migrate(`

@@ -42,7 +42,10 @@ const readLine = (steps: RecordedSteps, { file, line }: SourceLocation): string 
 const describeExecution = (steps: RecordedSteps, parts: LineExecution): string =>
   parts
     .flatMap((step) =>
-      [describeStep(steps, step) || [], steps.finish(step) < 0 ? 'never completes' : []].flat(),
+      [
+        describeStep(steps, step) || [],
+        steps.finish(step) < 0 ? 'does not finish in this run' : [],
+      ].flat(),
     )
     .join('; ')
 
