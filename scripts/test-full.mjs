@@ -63,6 +63,21 @@ function selectUnits() {
 }
 
 /**
+ * Keeps the order, so that the units of one lab or challenge share their processes.
+ * @param {readonly TestUnit[]} units
+ */
+function splitIntoBatches(units) {
+  /** @type {TestUnit[][]} */
+  const batches = []
+  for (const unit of units) {
+    const last = batches.at(-1)
+    if (last && last.reduce((sum, { seconds }) => sum + seconds, 0) < batchSeconds) last.push(unit)
+    else batches.push([unit])
+  }
+  return batches
+}
+
+/**
  * Returns the steps of a batch. The last one notes the batch's units if all steps have passed.
  * @param {readonly TestUnit[]} batch
  * @param {string} title
@@ -97,10 +112,9 @@ await runSteps([
   ...(shard.number === 1 && (isComplete || namedLabs.length > 0) ? listStaticSteps(namedLabs) : []),
   ...(shard.number === 1 && isComplete ? [unusedCodeStep] : []),
   ...unitKinds.flatMap((kind) => {
-    const units = remaining.filter((unit) => unit.kind === kind)
-    const count = Math.ceil(units.reduce((sum, { seconds }) => sum + seconds, 0) / batchSeconds)
-    return divideUnits(units, count).flatMap((batch, index) =>
-      listBatchSteps(batch, `${kind} ${index + 1}/${count}`),
+    const batches = splitIntoBatches(remaining.filter((unit) => unit.kind === kind))
+    return batches.flatMap((batch, index) =>
+      listBatchSteps(batch, `${kind} ${index + 1}/${batches.length}`),
     )
   }),
 ])
