@@ -11,7 +11,7 @@ test('a suggested parameter reaches the figure and the checks', async ({ orrery 
   await expect(stage).toContainText('16 ms per page')
   await expect(note).toContainText('the degradation point comes later')
   await expect(stage.locator('.course-failed')).toHaveCount(0)
-  await note.getByRole('button', { name: 'Undo the edit' }).click()
+  await note.getByRole('button', { name: 'Undo the change' }).click()
   await expect(stage).toContainText('20 ms per page')
 })
 
@@ -26,4 +26,21 @@ test('an edit marks its lines, and the figure shows its failure', async ({ orrer
   await stage.getByRole('button', { name: 'Figure', exact: true }).click()
   // Both the event and the shipment have this label.
   await expect(stage.getByText('twice', { exact: true })).toHaveCount(2)
+})
+
+test('Trace shows the request of a clicked phrase instead of the note’s own', async ({
+  orrery,
+}) => {
+  const page = await orrery.open(
+    '#/courses/large-scale-systems/reliability?section=circuit-breakers',
+    { viewport },
+  )
+  const stage = page.locator('.course-stage')
+  const phrase = page.getByRole('link', { name: 'one call tests the service' })
+  await stage.getByRole('button', { name: 'Trace', exact: true }).click()
+  await expect(stage).toContainText(/Step \d+ of \d+ · 2\.477 s/)
+  await expect(phrase).not.toHaveAttribute('aria-current')
+  await phrase.click()
+  await expect(stage).toContainText(/Step \d+ of \d+ · 3\.491 s/)
+  await expect(phrase).toHaveAttribute('aria-current')
 })

@@ -74,7 +74,7 @@ test('opens the lines and the request of a note, and applies and undoes its edit
   const getButton = (name: string) =>
     page.locator('.course-stage').getByRole('button', { name, exact: true })
   const apply = note.getByRole('button', { name: 'Apply and run' })
-  const undo = note.getByRole('button', { name: 'Undo the edit' })
+  const undo = note.getByRole('button', { name: 'Undo the change' })
   const editor = page.locator('.monaco-editor').first()
   await getButton('Trace').click()
   await expect(page.locator('.trace-line[aria-current]')).toContainText("transitionTo('open')")

@@ -15,6 +15,7 @@ import { saveCourseProgress } from './course-progress.ts'
 import { NoteSection } from './NoteSection.tsx'
 import { NoteStage } from './NoteStage.tsx'
 import { type NoteCue, useNoteRun } from './note-run.ts'
+import { chosenTabStore } from './note-tabs.ts'
 import { parseNoteText } from './parse-note-text.ts'
 import { useNoteScroll } from './use-note-scroll.ts'
 
@@ -37,6 +38,7 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
   const [cue, setCue] = useState<NoteCue>({ note })
   const area = useRef<HTMLElement>(null)
   const showsReference = useStore(sdkReferenceStore, ({ request }) => request !== null)
+  const showsTrace = useStore(chosenTabStore, ({ tab }) => tab === 'trace')
   const place = { course: course.id, chapter: chapter.id }
   const position = course.chapters.findIndex(({ id }) => id === chapter.id)
   const next = course.chapters[position + 1]
@@ -107,7 +109,7 @@ export function ChapterReader({ course, chapter, section }: ChapterReaderProps) 
                 key={other.id}
                 note={other}
                 isCurrent={index === current}
-                shownLink={cue.link ?? cue.note.links[0]}
+                shownLink={cue.link ?? (showsTrace ? undefined : cue.note.links[0])}
                 onSelect={(link) => select(index, false, link)}
                 onShowEdit={(appliesEdit) => {
                   select(index, false)

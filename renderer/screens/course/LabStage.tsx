@@ -23,7 +23,7 @@ import { runAtSameTime } from '../read/rerun.ts'
 import { FailedChecks } from './FailedChecks.tsx'
 import { NoteRequest } from './NoteRequest.tsx'
 import { returnToNoteMoment } from './note-edit.ts'
-import type { NoteCue } from './note-run.ts'
+import { type NoteCue, tracesNoteRequest } from './note-run.ts'
 import {
   chosenTabStore,
   findNoteExcerpt,
@@ -81,7 +81,7 @@ export function LabStage({ cue, isReady }: { cue: NoteCue; isReady: boolean }) {
     editAndRun({ file: `${variant}/${state.file}`, line })
   }, [instrument])
   if (problem !== null) return <EmptyState>{problem}</EmptyState>
-  const followsRequest = chosen === 'trace' && (cue.link ?? note.links[0]) === note.links[0]
+  const followsRequest = chosen === 'trace' && tracesNoteRequest(cue)
   const renderView = () => {
     if (view === 'figure') return <InteractiveFigure />
     if (!isReady) return <EmptyState>{t('figure.running')}</EmptyState>

@@ -23,6 +23,10 @@ export interface NoteCue {
   readonly appliesEdit?: boolean
 }
 
+/** Trace opens the note's own request, unless the learner has clicked the link of another event. */
+export const tracesNoteRequest = ({ note, link }: NoteCue): boolean =>
+  !link || (link === note.links[0] && ['end', note.pairing?.request].includes(link.selector))
+
 /** Returns whether the cue's run is displayed. */
 export function useNoteRun(cue: NoteCue): boolean {
   const { note } = cue
