@@ -1,6 +1,6 @@
 /** The English text of each kind of promise. The advice is general and never reads the board. */
 const waitAdvice =
-  'A background task lets the response leave before the work is stored. A unique index on one reference discards rows, because many rows share its value. If each row has its own value, make the column an ID. If users compete for it, use a claim.'
+  'If an insert adds no row, check the table’s unique indexes. A value that many rows share needs an ordinary index, a value that differs in each row is an ID, and a value that users compete for needs a claim. If the step runs in a background task, a crash can lose it after the response.'
 const outboxAdvice =
   'Put a transaction on the first step that changes a table, and an outbox on the step that leaves its database. A queue alone is a second write, which a crash can skip.'
 

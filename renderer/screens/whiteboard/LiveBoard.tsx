@@ -81,8 +81,9 @@ export function LiveBoard(props: {
         : 'board.measuring',
   )
   const scale = (full: number) => Number((full * load).toPrecision(3))
+  const actions = t('board.actionsPerSecond', { rate: scale(trial.rate) })
   const rate = [
-    t('board.actionsPerSecond', { rate: scale(trial.rate) }),
+    state.model && load === 1 ? t('model.peakRate', { rate: actions }) : actions,
     ...describeStreams(trial, scale).map((text) => `${text}/s`),
   ].join(' + ')
   const time = frame && `${((frame.fromMs - frames[0]!.fromMs) / 1000).toFixed(1)} s`

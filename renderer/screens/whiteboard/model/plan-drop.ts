@@ -74,7 +74,7 @@ function planChange(
     !held.from &&
     design.kit.tables.some(({ stores }) => stores.includes('cache'))
   if (storesTables && target.type === 'board') return dropMachine(design, 'cache', target)
-  return { refusal: t('board.needsArrow') }
+  return { refusal: t(held.kind === 'replica' ? 'board.replicaNeedsArrow' : 'board.needsArrow') }
 }
 
 function dropPart(design: BoardDesign, part: PartKind, { route, index }: Slot): Drop {

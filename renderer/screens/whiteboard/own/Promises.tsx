@@ -63,6 +63,7 @@ export function Promises({ view, test }: PromisesProps) {
         <h3>{t('model.promises')}</h3>
       </header>
       {!hasSteps && <small>{t('model.noPromises')}</small>}
+      {hasSteps && !test && <small>{t('model.resultLifetime')}</small>}
       {test?.isCurrent === false && <p className="caveat">{t('model.outdated')}</p>}
       {test?.isCurrent && <p className="dim">{describeTestResult(test.result)}</p>}
       {renderList(unmet)}
@@ -140,7 +141,7 @@ function PromiseItem({ view, test, promise }: PromisesProps & { promise: ModelPr
         <BreachLinks view={view} test={test} promise={promise} breach={breach} />
       )}
       <div className="model-links">
-        {!result && <small>{t(isOff ? 'model.turnedOff' : 'model.notTestedYet')}</small>}
+        {!result && <small>{t(isOff ? 'model.turnedOff' : 'model.noResult')}</small>}
         {result?.status === 'held' && <small>{t('model.held', { probes: result.probes })}</small>}
         {test && result?.breach && !isDrawn && (
           <TextButton onClick={() => showBreach(test, result)}>{t('model.showBreach')}</TextButton>
