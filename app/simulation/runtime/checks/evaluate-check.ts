@@ -184,6 +184,15 @@ function parseMissingRow({ missing }: Witness): readonly MissingRow[] {
 const round = (value: number, digits: number): number =>
   Number(value < 1 ? value.toPrecision(digits) : value.toFixed(digits))
 
+function groupByRoundedValue(numbers: readonly number[], digits: number): Map<number, Set<number>> {
+  const groups = new Map<number, Set<number>>()
+  for (const value of numbers) {
+    const rounded = round(value, digits)
+    groups.set(rounded, (groups.get(rounded) ?? new Set<number>()).add(value))
+  }
+  return groups
+}
+
 /**
  * Rounds long decimals in a message, so that 9.317000000000002 becomes 9.317. A number keeps as
  * many digits as distinguish it from the other numbers in the message.
@@ -193,12 +202,15 @@ function roundDecimals(because: unknown): string {
   const numbers = (text.match(/\d+(?:,\d{3})*(?:\.\d+)?/g) ?? [])
     .flatMap((it) => [it.replaceAll(',', ''), ...it.split(',')])
     .map(Number)
+  // A message can list thousands of numbers, so each is rounded only once per number of digits.
+  const groupsByDigits: Map<number, Set<number>>[] = []
   return text.replace(/\d+\.\d{7,}(?!\d|e)/g, (decimal) => {
     const value = Number(decimal)
-    const others = numbers.filter((other) => other !== value)
     for (let digits = 3; digits < 17; digits++) {
       const rounded = round(value, digits)
-      if (others.every((other) => round(other, digits) !== rounded)) return String(rounded)
+      groupsByDigits[digits] ??= groupByRoundedValue(numbers, digits)
+      const group = groupsByDigits[digits]!.get(rounded)
+      if (!group || (group.size === 1 && group.has(value))) return String(rounded)
     }
     return decimal
   })
