@@ -140,5 +140,13 @@ export default lab({
       reason:
         'The lab has one load balancer, and readers do not retry, so requests fail while it is down or unreachable. More servers cannot help, and a production load balancer needs its own redundancy.',
     },
+    {
+      kind: ['crash', 'pause', 'partition'],
+      target: 'scaler',
+      scenarios: ['servers-hang'],
+      checks: ['lost-requests'],
+      reason:
+        'Only the autoscaler replaces servers that hang. If all of them hang while it is unavailable, requests fail until it returns.',
+    },
   ],
 })
