@@ -27,7 +27,9 @@ import { createDataExport } from '../transfer/data-export.ts'
 import { UserDataImportJob } from '../transfer/data-import.ts'
 import { decodeExport } from '../transfer/export-format.ts'
 import { AtomicWriter } from './atomic-writer.ts'
+import { CodeBackupStore } from './code-backup-store.ts'
 import { StudyStore } from './flashcard-store.ts'
+import { ReplayStore } from './replays.ts'
 import { RunHistoryStore } from './run-history.ts'
 import { listUnsavedWork } from './unsaved-work.ts'
 import { UserFiles } from './user-files.ts'
@@ -38,6 +40,15 @@ vi.mock('node:fs/promises', async (importOriginal) => {
   const open: typeof original.open = (...args) =>
     disk.isFull ? Promise.reject({ code: 'ENOSPC' }) : original.open(...args)
   return { ...original, open }
+})
+
+vi.mock('node:fs', async (importOriginal) => {
+  const original = await importOriginal<typeof import('node:fs')>()
+  const openSync: typeof original.openSync = (file, flags, mode) => {
+    if (disk.isFull && flags === 'w') throw Object.assign(new Error(), { code: 'ENOSPC' })
+    return original.openSync(file, flags, mode)
+  }
+  return { ...original, openSync }
 })
 
 function openApp(folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-faults-'))) {
@@ -295,4 +306,81 @@ describe.each(Object.entries(stores))('%s', (name, store) => {
       expect(await read(app)).toBe(isChosen && choice === 'replace' ? 1 : 2)
     },
   )
+})
+
+// These stores never change a record, so they have no newer version that an import could replace.
+describe('records that are written once', () => {
+  const replay = JSON.stringify(createRecord('history.jsonl', 1).run)
+  const code = { 'shop.ts': 'export const attempts = 3' }
+  const backUp = (backups: CodeBackupStore): string =>
+    backups.add('workspace/retry', code, { reason: 'passed', stage: 1 }, 'Nothing changed')
+  const blockFolder = (folder: string) => {
+    writeFileSync(folder, '')
+    return () => rmSync(folder)
+  }
+  const folderRefusals = Object.entries({
+    'the disk is full': refusals['the disk is full']!,
+    'the folder cannot be opened': blockFolder,
+  })
+
+  test.each(folderRefusals)(
+    'if %s, a pinned run is reported and can be saved later',
+    async (_, inject) => {
+      const { folder } = openApp()
+      const runs = new ReplayStore(folder)
+      const repair = inject(path.join(folder, 'runs'))
+      await expect(runs.save(replay).finally(repair)).rejects.toThrow('could not be')
+      const file = await runs.save(replay)
+      expect(await new ReplayStore(folder).list()).toMatchObject({
+        replays: [{ file }],
+        unread: [],
+      })
+      expect(listUnsavedWork(folder)).toEqual([])
+    },
+  )
+
+  test.each(Object.entries(damages))(
+    'a pinned run that %s is reported and kept',
+    async (_, damage) => {
+      const app = openApp()
+      const runs = new ReplayStore(app.folder)
+      const name = await runs.save(replay)
+      const damaged = path.join(app.folder, 'runs', name)
+      const bytes = damage(readFileSync(damaged))
+      writeFileSync(damaged, bytes)
+      const file = await runs.save(replay)
+      expect(await runs.list()).toMatchObject({ replays: [{ file }], unread: [name] })
+      expect(readFileSync(damaged)).toEqual(bytes)
+    },
+  )
+
+  test.each(folderRefusals)('if %s, a backup is refused as a whole', (_, inject) => {
+    const { folder } = openApp()
+    const backups = new CodeBackupStore(folder)
+    const repair = inject(path.join(folder, 'backups'))
+    expect.soft(() => backUp(backups)).toThrow('a backup could not be written')
+    repair()
+    backUp(backups)
+    expect(readdirSync(path.join(folder, 'backups'))).toHaveLength(1)
+    expect(backups.read(backups.list(lab)[0]!)).toEqual(code)
+  })
+
+  test.each(Object.entries(damages))('a backup that %s is kept and written again', (_, damage) => {
+    const { folder } = openApp()
+    const backups = new CodeBackupStore(folder)
+    const damaged = path.join(folder, 'backups', backUp(backups), 'shop.ts')
+    const bytes = damage(readFileSync(damaged))
+    writeFileSync(damaged, bytes)
+    const id = backUp(backups)
+    expect(backups.read(backups.list(lab).find((backup) => backup.id === id)!)).toEqual(code)
+    expect(readFileSync(damaged)).toEqual(bytes)
+  })
+
+  test('a lab stays in place if the bin cannot be opened', async () => {
+    const { folder, labs, writer } = openApp()
+    await Promise.all([labs.save('my-lab', 'lab.ts', '1'), writer.flush()])
+    blockFolder(path.join(folder, 'bin'))
+    await expect(labs.remove('my-lab')).rejects.toThrow('could not be moved')
+    expect(await labs.readFile('my-lab', 'lab.ts')).toBe('1')
+  })
 })
