@@ -44,6 +44,7 @@ export default [
       "That row is written after the provider has answered, and no local transaction covers the provider's database. Only the provider can recognize a repeated charge, so it needs a key that survives retries and restarts.",
     scenario: 'three-orders',
     editable,
+    hidesLocation: true,
     trials: [{ faults: [crash('payment').before('commit')], seeds: 1 }],
     skip,
     check: always('each order is charged once', findWrongCharges, { id: 'charged-once' }),
@@ -72,6 +73,7 @@ export default [
       'Both are for temporary failures. The provider was healthy and rejected an invalid request, which would fail again in every attempt. An alert on unfinished orders or on dead letters reveals such a fault.',
     scenario: 'one-order',
     editable,
+    hidesLocation: true,
     skip,
     targets: [
       {

@@ -12,15 +12,31 @@ test('the edited file stays in view after a check and after the trace', async ({
   await exercise.enter()
   await exercise.grade()
   await expect(app.code.locator('.mark-value').first()).toBeVisible({ timeout: 60_000 })
-  await expect(selected).toHaveText('lib/saga.ts')
+  await expect(selected).toHaveText('payment.ts')
+  await page.getByRole('tab', { name: 'lib/saga.ts' }).click()
   await expect(selected).toBeInViewport({ ratio: 0.98 })
 
   await page.getByRole('button', { name: 'Trace', exact: true }).click()
-  const next = page.locator('.solve-moment').getByRole('button', { name: 'Next service' })
-  await next.click()
-  await next.click()
+  await page.getByRole('option', { name: /^provider/ }).click()
   await expect(selected).toHaveText('provider.ts')
   await page.getByRole('button', { name: 'Back to my code' }).click()
   await expect(selected).toHaveText('lib/saga.ts')
   await expect(selected).toBeInViewport({ ratio: 0.98 })
+})
+
+test('an incident does not open at its cause, and the menu lists its files', async ({ orrery }) => {
+  const page = await orrery.open('#reference-shop?layout=solve', {
+    viewport: { width: 1280, height: 720 },
+  })
+  const app = new AppPageObject(page)
+  const tabs = page.locator('.solve-toolbar .tabs')
+  await new ExercisePageObject(app, 'charged-twice').enter()
+  // The size of the solution appears when its location is known too.
+  await expect(page.getByText('Rebuild · 1 line')).toBeVisible()
+  await expect(tabs.getByRole('tab', { selected: true })).toHaveText('ordering.ts')
+  await page.getByRole('button', { name: 'Files', exact: true }).click()
+  await page.getByRole('menuitem', { name: 'lib/saga.ts' }).click()
+  await expect(tabs.getByRole('tab', { name: 'lib/saga.ts', selected: true })).toBeInViewport({
+    ratio: 0.98,
+  })
 })

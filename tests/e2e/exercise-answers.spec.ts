@@ -48,7 +48,7 @@ test('the user solves one exercise, and the others keep their own code', async (
   })
 
   await test.step('the environment is read-only', async () => {
-    await page.getByRole('button', { name: 'Read-only files' }).click()
+    await page.getByRole('button', { name: 'Files', exact: true }).click()
     await page.getByRole('menuitem', { name: 'bank.ts' }).click()
     await expect(page.getByRole('tab', { name: 'bank.ts (read-only)' })).toBeVisible()
     await app.focusEditor()

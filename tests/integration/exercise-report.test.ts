@@ -105,6 +105,7 @@ test('derives a checklist, and grades a warm-up in one run', async () => {
 test.each([
   ["level: 'easy'", /unknown level 'easy'/],
   [`level: 'warm-up', task: '${'word '.repeat(51)}'`, /at most 50 words, but they have 51/],
+  ["hidesLocation: 'yes'", /invalid hidesLocation/],
   ["question: 'Why?'", /has a question but no answer/],
   ["alias: 'Not an ID'", /invalid alias/],
   ["constraints: 'Be fast.'", /invalid constraints/],

@@ -21,7 +21,9 @@ export interface DescribedRequirement extends Readonly<Requirement> {
 
 /** An exercise without its solutions. See {@link Exercise} for the fields. */
 export interface ExerciseDescription
-  extends Readonly<Pick<Exercise, 'alias' | 'level' | 'section' | 'question' | 'success'>> {
+  extends Readonly<
+    Pick<Exercise, 'alias' | 'level' | 'section' | 'question' | 'success' | 'hidesLocation'>
+  > {
   readonly id: string
   readonly title: string
   readonly task: string

@@ -2081,6 +2081,11 @@ export interface Exercise {
    */
   editable?: readonly string[]
   /**
+   * Keeps the editor from opening at the line that the solution changes. Set it if finding
+   * that line is the task.
+   */
+  hidesLocation?: boolean
+  /**
    * The edits that produce the starting code from the variant. `solution`, `alternatives`, and
    * `wrong` apply to the result. Requires `editable`. If the exercise omits `solution`, the default
    * is `exercises/<id>/start.patch`.

@@ -35,6 +35,7 @@ function describeTask(exercise: Exercise, labChecks: readonly Check[]) {
   }
   return {
     ...{ alias, level, section, question, success },
+    hidesLocation: exercise.hidesLocation,
     checklist: checklist?.map(describe),
     constraints: constraints?.map((item) =>
       typeof item === 'string' ? { text: item, checks: [] } : describe(item),

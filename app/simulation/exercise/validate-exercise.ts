@@ -50,6 +50,7 @@ const exerciseFields: Record<keyof Exercise, true> = {
   scenario: true,
   variant: true,
   editable: true,
+  hidesLocation: true,
   start: true,
   knobs: true,
   seed: true,

@@ -215,9 +215,11 @@ function useRelevantLine(
     if (editorPositionStore.get().focused) return
     const { contents, edits, variant } = labStore.get()
     const readFile = (file: string) => getVariantFileText(contents!, edits, variant, file)
-    const location = findLineToChange(solution.changes, readFile)
+    const location = exercise.hidesLocation
+      ? { file: exercise.editable![0]!, line: 1 }
+      : findLineToChange(solution.changes, readFile)
     if (location !== null) revealLine(location)
-  }, [exercise.id, solution, isVisible])
+  }, [exercise, solution, isVisible])
   const location = report.failure?.location
   const code = attempt?.code
   useEffect(() => {

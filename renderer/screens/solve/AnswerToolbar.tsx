@@ -2,7 +2,13 @@ import type { ExerciseDescription } from '../../../app/model/protocol/exercise-t
 import { formatShortcut, runCommand } from '../../base/commands/command-registry.ts'
 import { Button, IconButton } from '../../base/controls/Button.tsx'
 import { Icon } from '../../base/controls/Icon.tsx'
-import { Menu, MenuCheckboxItem, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
+import {
+  Menu,
+  MenuCheckboxItem,
+  MenuHeading,
+  MenuItem,
+  MenuSeparator,
+} from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { showLabFile } from '../../base/store/displayed-code.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
@@ -37,21 +43,7 @@ export function AnswerToolbar(props: {
   return (
     <div className="solve-toolbar">
       <FileTabs files={[...new Set([...editable, lab.file])]} editable={editable} file={lab.file} />
-      {readOnly.length > 0 && (
-        <Menu
-          trigger={
-            <Button weight="quiet">
-              {t('exercise.readOnlyFiles')} <Icon name="down" size={13} />
-            </Button>
-          }
-        >
-          {readOnly.map((file) => (
-            <MenuItem key={file} onSelect={() => showLabFile(file)}>
-              {file}
-            </MenuItem>
-          ))}
-        </Menu>
-      )}
+      {files.length > 1 && <FileMenu editable={editable} readOnly={readOnly} />}
       <EditorStatus saving={lab.saving} />
       <Button
         weight="quiet"
@@ -97,6 +89,33 @@ function FileTabs(props: { files: readonly string[]; editable: readonly string[]
         </button>
       ))}
     </div>
+  )
+}
+
+/** Also lists the editable files, because a narrow window hides some of their tabs. */
+function FileMenu(props: { editable: readonly string[]; readOnly: readonly string[] }) {
+  const renderItem = (file: string) => (
+    <MenuItem key={file} onSelect={() => showLabFile(file)}>
+      {file}
+    </MenuItem>
+  )
+  return (
+    <Menu
+      trigger={
+        <Button weight="quiet">
+          {t('editor.files')} <Icon name="down" size={13} />
+        </Button>
+      }
+    >
+      {props.editable.map(renderItem)}
+      {props.readOnly.length > 0 && (
+        <>
+          <MenuSeparator />
+          <MenuHeading>{t('exercise.readOnlyFiles')}</MenuHeading>
+        </>
+      )}
+      {props.readOnly.map(renderItem)}
+    </Menu>
   )
 }
 

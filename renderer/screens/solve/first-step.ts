@@ -44,7 +44,9 @@ export function chooseFirstStep(
   const constants = changed.flatMap(({ operands }) =>
     operands.filter(({ role }) => role === 'output'),
   )
-  const task = findLineToChange(solution?.changes ?? [], (file) => steps.source(file))
+  const task = exercise.hidesLocation
+    ? null
+    : findLineToChange(solution?.changes ?? [], (file) => steps.source(file))
   const candidates = [
     changed.filter((site) => site.function > 0),
     own.filter(({ operands }) =>
