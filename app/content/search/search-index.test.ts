@@ -156,3 +156,11 @@ test('lists the lab that the query names before the term of the same name', () =
   const other = { ...hit, kind: 'lab', title: 'Global load balancer' } as const
   expect(groupHitsByKind([term, other, named], 'load balancer')).toEqual([named, term, other])
 })
+
+test('lists a command first if the query is at least three of its first words', () => {
+  const hit = { lab: null, sentence: '', marks: [], place: null, isExact: true }
+  const lab = { ...hit, kind: 'lab', title: 'Chaos engineering' } as const
+  const command = { ...hit, kind: 'action', title: 'Inject a fault at the playhead' } as const
+  expect(groupHitsByKind([lab, command], 'inject a fault')).toEqual([command, lab])
+  expect(groupHitsByKind([lab, command], 'inject')).toEqual([lab, command])
+})

@@ -205,11 +205,12 @@ type ScoredResult = SearchResult & { readonly isExact: boolean; readonly priorit
 /** A query with punctuation, such as `from 'orrery'`, is treated as a code search. */
 const isCode = (query: string) => /[^\p{L}\p{N}\s]/u.test(query)
 
-/** Returns whether the query is a title. For an exercise, its first three words are enough. */
+/** Returns whether the query is a title. For an exercise or a command, three words are enough. */
 function isNamedBy(
   { kind, title }: Pick<SearchDocument<unknown>, 'kind' | 'title'>,
   query: string,
 ): boolean {
+  if (kind === 'action') return splitIntoWords(query).length >= 3 && startsWithPhrase(title, query)
   if (kind !== 'exercise' && kind !== 'lab' && kind !== 'interview') return false
   const [typed, words] = [splitIntoWords(query), splitIntoWords(title)]
   if (kind !== 'exercise') return typed.join(' ') === words.join(' ')
@@ -228,7 +229,7 @@ function createHit<Place>(
 }
 
 /**
- * Puts the labs, terms, and exercises that the query names first, and groups the other hits by
+ * Puts the hits that the query names first, such as a lab or a term, and groups the other hits by
  * kind. Kinds with an exact hit come first, and ties keep the default order. A suggestion is kept
  * only if there are no other hits. The hits of `firstKind` precede all others, except for a command
  * that starts with the query.
