@@ -6,6 +6,7 @@ import {
   type ExerciseFileSpec,
   resolveStartingCode,
 } from '../../simulation/exercise/exercise-files.ts'
+import { isSameCode } from './normalize-code.ts'
 
 /** An exercise, together with the files of the revision that it belongs to. */
 export interface RevisionExercise {
@@ -15,8 +16,8 @@ export interface RevisionExercise {
 }
 
 /**
- * Returns whether each named file is identical in both versions, or missing from both. The ID and
- * the alias of a parameter count as the same name.
+ * Returns whether each named file has the same code in both versions, or is missing from both.
+ * Comments and formatting do not count, and the ID and the alias of a parameter are the same name.
  */
 export function areFilesUnchanged(
   names: readonly string[],
@@ -25,9 +26,7 @@ export function areFilesUnchanged(
   knobs: readonly KnobNames[],
 ): boolean {
   const [a, b] = [replaceKnobAliases(knobs, before), replaceKnobAliases(knobs, after)]
-  // A Windows checkout may use CRLF line endings, but the archive comes from Git.
-  const read = (files: LabFileMap, name: string) => files[name]?.replace(/\r\n/g, '\n')
-  return names.every((name) => read(a, name) === read(b, name))
+  return names.every((name) => isSameCode(a[name], b[name]))
 }
 
 /** Returns whether two versions of an exercise give the learner the same files to edit. */
