@@ -58,7 +58,7 @@ fileAssociations:
     mimeType: application/x-orrery
     role: Viewer
 linux:
-  # scripts/linux-packages.mjs creates the .deb and the .tar.gz from this folder.
+  # scripts/packaging/linux-packages.mjs creates the .deb and the .tar.gz from this folder.
   target: [dir]
   # The name `orrery` belongs to the launcher.
   executableName: orrery-bin

@@ -6,8 +6,8 @@ import path from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig } from 'electron-vite'
 import type { Plugin, Rolldown } from 'vite'
-import { libraryTypesPlugin, omitDefaultTypeScriptWorker } from './scripts/library-types.ts'
-import { sdkReferencePlugin } from './scripts/sdk-reference.ts'
+import { libraryTypesPlugin, omitDefaultTypeScriptWorker } from './scripts/build/library-types.ts'
+import { sdkReferencePlugin } from './scripts/build/sdk-reference.ts'
 
 const fromRoot = (file: string) => path.resolve(import.meta.dirname, file)
 

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { parsePatch } from './app/simulation/exercise/parse-patch.ts'
-import { listQuickFiles, listUnitTestFiles, needsIsolation } from './scripts/test-plan.mjs'
+import { listQuickFiles, listUnitTestFiles, needsIsolation } from './scripts/test/test-plan.mjs'
 
 const isQuick = process.env.ORRERY_SUITE === 'quick'
 const files = isQuick ? listQuickFiles() : [...listUnitTestFiles(), 'tests/**/*.test.{ts,tsx}']

@@ -24,10 +24,10 @@ import {
 } from 'node:fs'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { areInputsUnchanged } from './build-inputs.mjs'
-import { acquireBuildLock } from './build-lock.mjs'
+import { areInputsUnchanged } from './build/build-inputs.mjs'
+import { acquireBuildLock } from './build/build-lock.mjs'
 import { getErrorCode } from './error-code.mjs'
-import { appendLicences } from './licences.mjs'
+import { appendLicences } from './build/licences.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
@@ -97,12 +97,12 @@ function hashFiles(files) {
   return hash.digest('hex')
 }
 
-const libraryBundler = 'scripts/bundle-libraries.ts'
-const buildInputs = ['scripts/build.mjs', 'scripts/licences.mjs', 'package-lock.json']
+const libraryBundler = 'scripts/build/bundle-libraries.ts'
+const buildInputs = ['scripts/build.mjs', 'scripts/build/licences.mjs', 'package-lock.json']
 const hashWorkerInputs = () =>
   hashFiles([
     ...buildInputs,
-    'scripts/cached-bundles.mjs',
+    'scripts/build/cached-bundles.mjs',
     ...listSources('app'),
     ...listSources('workers'),
   ])
@@ -117,14 +117,14 @@ function hashLibraryInputs() {
   const shared = ['sdk/libraries', 'sdk/manifest', 'protocol/builtin-modules'].map(
     (name) => `app/model/${name}.ts`,
   )
-  shared.push('scripts/patch-buffer.ts', 'scripts/patch-events.ts', 'scripts/apache-2.0.txt')
+  shared.push('scripts/build/patch-buffer.ts', 'scripts/build/patch-events.ts', 'scripts/build/apache-2.0.txt')
   return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 
 const bundleInputs = [
   ...buildInputs,
-  'scripts/build-bundle.mjs',
-  'scripts/build-inputs.mjs',
+  'scripts/build/build-bundle.mjs',
+  'scripts/build/build-inputs.mjs',
   'electron.vite.config.ts',
 ]
 
@@ -153,7 +153,7 @@ function hashDescriptionInputs() {
 
 async function buildWorkers() {
   const { build } = await import('vite')
-  const { cachedBundlePlugin, copyTypeStripper } = await import('./cached-bundles.mjs')
+  const { cachedBundlePlugin, copyTypeStripper } = await import('./build/cached-bundles.mjs')
   const temporary = path.join(out, `.workers-${process.pid}`)
   /** @type {import('vite').InlineConfig} */
   const base = {
@@ -245,7 +245,7 @@ function moveInto(from, to) {
 
 async function buildLibraries() {
   const { runnerImport } = await import('vite')
-  /** @type {{ module: typeof import('./bundle-libraries.ts') }} */
+  /** @type {{ module: typeof import('./build/bundle-libraries.ts') }} */
   const { module } = await runnerImport(path.join(root, libraryBundler), { root })
   const temporary = path.join(out, `.libraries-${process.pid}`)
   mkdirSync(temporary, { recursive: true })

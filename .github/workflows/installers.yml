@@ -43,7 +43,7 @@ jobs:
             sudo apt-get install -y ./dist/orrery_*.deb xdotool
             export ORRERY_PACKAGED_APP=/usr/bin/orrery
           else
-            ORRERY_PACKAGED_APP="$(node -e "import('./scripts/unpacked-app.mjs').then((app) => console.log(app.getUnpackedProgram()))")"
+            ORRERY_PACKAGED_APP="$(node -e "import('./scripts/packaging/unpacked-app.mjs').then((app) => console.log(app.getUnpackedProgram()))")"
             export ORRERY_PACKAGED_APP
           fi
           npx playwright test shell packaged --grep 'fingerprints|@packaged'
@@ -73,7 +73,7 @@ jobs:
         with:
           path: dist
           merge-multiple: true
-      - run: node scripts/write-release-page.mjs dist
+      - run: node scripts/packaging/write-release-page.mjs dist
       - run: gh release create "$GITHUB_REF_NAME" --draft --notes-file dist/release.md dist/*
         env:
           GH_TOKEN: ${{ github.token }}

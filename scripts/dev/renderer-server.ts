@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net'
 import { resolveConfig } from 'electron-vite'
 import { createServer, type InlineConfig, mergeConfig, type Plugin } from 'vite'
 import { securityHeaders } from '../../main/static-assets.ts'
-import { libraryTypesPlugin } from '../library-types.ts'
+import { libraryTypesPlugin } from '../build/library-types.ts'
 import { watchLabsPlugin } from './watch-labs.ts'
 
 export interface RendererServer {

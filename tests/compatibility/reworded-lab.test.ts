@@ -12,7 +12,7 @@ import {
 } from '../../app/progress/study/spaced-repetition.ts'
 import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
 import { startBackend } from '../../main/start-backend.ts'
-import { findReleasedIdProblems } from '../../scripts/released-items.ts'
+import { findReleasedIdProblems } from '../../scripts/release/released-items.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 import { runOrreryCli } from '../support/build.ts'
 import { repositoryRoot } from '../support/source-files.ts'

@@ -3,7 +3,7 @@
  * tests sample the runs of each lab. `npm run test:determinism` covers all runs.
  */
 import { beforeAll, expect, test } from 'vitest'
-import { getSampleSeed } from '../../scripts/test-plan.mjs'
+import { getSampleSeed } from '../../scripts/test/test-plan.mjs'
 import { readLabRecords } from '../labs/verification/lab-records.mjs'
 import { localeConfigurations, runtimeConfigurations } from './configurations.mjs'
 import { buildProgram, fingerprints, jitless } from './program.mjs'

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { blankLabFiles, optionalFileTemplates } from '../../app/model/lab/lab-templates.ts'
-import { restoreVariantPath, writeLabProjects } from '../../scripts/lab-projects.mjs'
+import { restoreVariantPath, writeLabProjects } from '../../scripts/test/lab-projects.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 import { librarySnippets, nodeSnippet } from './library-snippets.ts'
 

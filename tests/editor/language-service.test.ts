@@ -8,7 +8,7 @@ import {
 } from '../../renderer/panes/editor/typescript/import-specifiers.ts'
 import { LabLanguageService } from '../../renderer/panes/editor/typescript/language-service.ts'
 import type { LibraryTypes } from '../../renderer/panes/editor/typescript/library-types.ts'
-import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
+import { collectLibraryTypes, typedPackages } from '../../scripts/build/library-types.ts'
 import { createProgramSpec, runProgram } from '../libraries/run-program.ts'
 import { createRealSupervisor } from '../support/build.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'

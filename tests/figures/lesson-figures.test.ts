@@ -8,7 +8,7 @@ import { selectedLabIds } from '../support/test-scope.ts'
 for (const lab of selectedLabIds) {
   const title = `no text in the figures of ${lab} overlaps, is clipped, or is too small`
   test(title, async () => {
-    const args = ['scripts/figures.mjs', lab, '--check']
+    const args = ['scripts/content/figures.mjs', lab, '--check']
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: repositoryRoot })
     expect(stdout).toMatch(/^Drew [1-9]\d* figures\.\n$/)
   })

@@ -2,7 +2,7 @@
 import type { Server } from 'node:http'
 import { serve } from '@hono/node-server'
 import { expect, onTestFinished, test } from 'vitest'
-import { getSampleSeed } from '../../scripts/test-plan.mjs'
+import { getSampleSeed } from '../../scripts/test/test-plan.mjs'
 import { createRealSupervisor } from '../support/build.ts'
 import { isFullTestRun } from '../support/test-scope.ts'
 import { generatedProgramHandler, generateFetchPrograms } from './generate-fetch-programs.ts'

@@ -16,7 +16,7 @@ import {
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterEach, beforeEach, describe, expect, test } from 'vitest'
-import { bundlePostgres } from '../../scripts/bundle-postgres.mjs'
+import { bundlePostgres } from '../../scripts/packaging/bundle-postgres.mjs'
 import { SocketConnection } from '../../workers/postgres/server/connection.ts'
 import {
   findPostgresBinaries,

@@ -6,7 +6,7 @@ import {
 } from '../../app/design/challenge/challenge-library.ts'
 import { type LabFileMap, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import { applyExerciseEdits } from '../../app/simulation/exercise/apply-edits.ts'
-import { collectLibraryTypes, typedPackages } from '../../scripts/library-types.ts'
+import { collectLibraryTypes, typedPackages } from '../../scripts/build/library-types.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { createWarningFinder } from '../editor/warning-finder.ts'
 import { repositoryRoot } from '../support/source-files.ts'

@@ -4,7 +4,7 @@
  */
 import { afterAll, test } from 'vitest'
 import { findNoteRun } from '../../app/content/course/find-lesson-block.ts'
-import { getSampleSeed } from '../../scripts/test-plan.mjs'
+import { getSampleSeed } from '../../scripts/test/test-plan.mjs'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { createNoteVerifier, readLabCharts } from '../../workers/verify-course-notes.ts'

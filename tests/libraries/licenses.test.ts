@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { bundledPackages, supportPackages } from '../../app/model/sdk/libraries.ts'
-import { appendLicences, formatBundleLicences } from '../../scripts/licences.mjs'
+import { appendLicences, formatBundleLicences } from '../../scripts/build/licences.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 
 const folder = mkdtempSync(path.join(tmpdir(), 'orrery-licenses-'))

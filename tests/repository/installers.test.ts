@@ -19,8 +19,8 @@ import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { z } from 'zod'
-import { stageDebianPackage } from '../../scripts/linux-packages.mjs'
-import { writeReleasePage } from '../../scripts/write-release-page.mjs'
+import { stageDebianPackage } from '../../scripts/packaging/linux-packages.mjs'
+import { writeReleasePage } from '../../scripts/packaging/write-release-page.mjs'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const lock = JSON.parse(readRepositoryFile('scripts/packaging/package-lock.json'))

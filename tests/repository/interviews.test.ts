@@ -17,7 +17,7 @@ import { getInterviewPath, parseInterview } from '../../app/progress/interview/p
 import { chooseRisks, riskQuestions } from '../../app/progress/interview/risk-questions.ts'
 import { getAssumptionKey, selectQuestions } from '../../app/progress/interview/select-questions.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
-import { readContentIdTable } from '../../scripts/released-content-ids.ts'
+import { readContentIdTable } from '../../scripts/release/released-content-ids.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 
 const patterns = path.join(import.meta.dirname, '../../patterns')

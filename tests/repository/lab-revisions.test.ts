@@ -1,7 +1,7 @@
 /** The code of a released lab can change only after its released revision has been archived. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { findLostRevisions, readReleases } from '../../scripts/release-manifest.ts'
+import { findLostRevisions, readReleases } from '../../scripts/release/release-manifest.ts'
 import { readExerciseChanges, readLabArchive } from '../../workers/lab-archive.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'

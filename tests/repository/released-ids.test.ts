@@ -11,8 +11,8 @@ import {
   findContentIdProblems,
   listContentIds,
   readContentIdTable,
-} from '../../scripts/released-content-ids.ts'
-import { findReleasedIdProblems, readLabItems } from '../../scripts/released-items.ts'
+} from '../../scripts/release/released-content-ids.ts'
+import { findReleasedIdProblems, readLabItems } from '../../scripts/release/released-items.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')

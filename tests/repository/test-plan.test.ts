@@ -10,7 +10,7 @@ import {
   listQuickFiles,
   listSelectableUnits,
   slowUnitSeconds,
-} from '../../scripts/test-plan.mjs'
+} from '../../scripts/test/test-plan.mjs'
 import { readRepositoryFile, repositorySourceFiles } from '../support/source-files.ts'
 
 const selectable = listSelectableUnits(true)

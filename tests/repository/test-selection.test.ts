@@ -4,15 +4,15 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { listSelectableUnits } from '../../scripts/test-plan.mjs'
-import { createAffectedUnitFinder } from '../../scripts/test-selection/affected-units.mjs'
+import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
+import { createAffectedUnitFinder } from '../../scripts/test/selection/affected-units.mjs'
 import {
   addRotation,
   orderAffectedUnits,
   shuffleUnits,
-} from '../../scripts/test-selection/order-units.mjs'
-import { readChanges } from '../../scripts/test-selection/recent-changes.mjs'
-import { estimateSeconds, scheduleBatches } from '../../scripts/test-selection/schedule.mjs'
+} from '../../scripts/test/selection/order-units.mjs'
+import { readChanges } from '../../scripts/test/selection/recent-changes.mjs'
+import { estimateSeconds, scheduleBatches } from '../../scripts/test/selection/schedule.mjs'
 
 const units = shuffleUnits(listSelectableUnits(false), 1)
 const findAffected = createAffectedUnitFinder(units)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { sdkDeclarations } from '../../../app/model/sdk/declarations.ts'
-import { buildSdkReference } from '../../../scripts/sdk-reference.ts'
+import { buildSdkReference } from '../../../scripts/build/sdk-reference.ts'
 import { searchReference } from './search-reference.ts'
 
 const entries = buildSdkReference('.')

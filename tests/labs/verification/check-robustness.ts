@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { isCheckViolated, type LabFiles } from '../../../app/model/protocol/run-types.ts'
 import type { LabSpec } from '../../../app/model/sdk/orrery.d.ts'
-import { getSampleSeed } from '../../../scripts/test-plan.mjs'
+import { getSampleSeed } from '../../../scripts/test/test-plan.mjs'
 import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
 import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
 import { collectProblems, type LabCheck } from './lab-session.ts'

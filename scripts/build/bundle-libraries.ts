@@ -1,0 +1,104 @@
+/** Bundles and instruments the packages that services can import, as one JSON file each. */
+
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
+import path from 'node:path'
+import { type Plugin, rolldown } from 'rolldown'
+import { findBuiltinModule } from '../../app/model/protocol/builtin-modules.ts'
+import type { CompiledLibrary } from '../../app/model/protocol/compiled-module.ts'
+import {
+  type BundledPackage,
+  bundledPackages,
+  listPackageSpecifiers,
+  supportPackages,
+} from '../../app/model/sdk/libraries.ts'
+import { compileLibrary } from '../../workers/compile/compile-library.ts'
+import { formatBundleLicences } from './licences.mjs'
+import { addBase64UrlEncoding } from './patch-buffer.ts'
+import { addIgnoredOptionWarnings } from './patch-events.ts'
+
+const allPackages = [...bundledPackages, ...supportPackages]
+const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
+
+interface PackageBundle {
+  readonly library: CompiledLibrary
+  /** The files that the bundle contains, including those of the package's dependencies. */
+  readonly moduleIds: readonly string[]
+}
+
+/** All entry points of a package share one bundle, so that they also share their classes. */
+async function bundlePackage(root: string, entry: BundledPackage): Promise<PackageBundle> {
+  const specifiers = listPackageSpecifiers(entry)
+  const entryId = path.join(root, 'library-entry.cjs')
+  const requires = new Set<string>()
+  const plugin: Plugin = {
+    name: 'library',
+    resolveId(specifier, importer) {
+      if (specifier === entryId) return entryId
+      const id = specifier.replace(/^node:/, '')
+      if (importer === entryId) {
+        // The trailing slash selects the npm package instead of the Node.js module.
+        const request = isBuiltin(id) ? `${id}/` : id
+        return this.resolve(request, entryId, { kind: 'import-statement' })
+      }
+      const isShared = allSpecifiers.has(id) && !specifiers.includes(id)
+      if (!isShared && !isBuiltin(specifier) && findBuiltinModule(id) === undefined) return null
+      requires.add(id)
+      return { id, external: true }
+    },
+    load(id) {
+      if (id !== entryId) return null
+      const loaders = specifiers.map((specifier) => `'${specifier}': () => require('${specifier}')`)
+      return `module.exports = { ${loaders.join(', ')} }`
+    },
+    transform(code, id) {
+      if (/node_modules[\\/]events[\\/]events\.js$/.test(id)) return addIgnoredOptionWarnings(code)
+      return /node_modules[\\/]buffer[\\/]index\.js$/.test(id) ? addBase64UrlEncoding(code) : null
+    },
+  }
+  const bundle = await rolldown({
+    input: entryId,
+    cwd: root,
+    platform: 'node',
+    tsconfig: false,
+    logLevel: 'silent',
+    plugins: [plugin],
+    resolve: { mainFields: ['module', 'main'] },
+    transform: { target: 'es2023', define: { 'process.env.NODE_ENV': '"production"' } },
+  })
+  const { output } = await bundle.generate({
+    format: 'cjs',
+    codeSplitting: false,
+    dynamicImportInCjs: false,
+    comments: false,
+    // Names are kept, because they appear in error messages.
+    minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
+  })
+  await bundle.close()
+  const manifest = path.join(root, 'node_modules', entry.name, 'package.json')
+  const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
+  const description = { name: entry.name, version, specifiers, requires: [...requires] }
+  const [{ code, moduleIds }] = output
+  return { library: compileLibrary(description, code), moduleIds }
+}
+
+/** Copies the interpreter for Redis scripts, and returns the licenses of its build and of Lua. */
+function copyLuaInterpreter(root: string, folder: string): string {
+  const file = path.join(root, 'node_modules', 'wasmoon-lua5.1', 'dist', 'liblua5.1.wasm')
+  copyFileSync(file, path.join(folder, 'lua.wasm'))
+  const licence = formatBundleLicences(root, [file])
+  // Lua has the same license, but the package omits its copyright notice.
+  const terms = licence.slice(licence.indexOf('Permission is'))
+  return `${licence}\n## Lua - 5.1 (MIT)\n\nCopyright (C) 1994-2012 Lua.org, PUC-Rio.\n\n${terms}`
+}
+
+export async function bundleLibraries(root: string, folder: string): Promise<void> {
+  const bundledFiles: string[] = []
+  for (const entry of allPackages) {
+    const { library, moduleIds } = await bundlePackage(root, entry)
+    bundledFiles.push(...moduleIds)
+    writeFileSync(path.join(folder, `${entry.name}.json`), JSON.stringify(library))
+  }
+  const licences = formatBundleLicences(root, bundledFiles) + copyLuaInterpreter(root, folder)
+  writeFileSync(path.join(folder, 'licences.md'), licences)
+}

@@ -1,0 +1,23 @@
+/**
+ * `npm run ids -- LAB` prints the IDs of a lab's released cards, predictions, and checks, and exits
+ * with code 1 if any of them can no longer be found.
+ */
+import { existsSync } from 'node:fs'
+import path from 'node:path'
+import { importSource, root } from '../import-source.mjs'
+
+const patterns = path.join(root, 'patterns')
+const [lab = '', ...rest] = process.argv.slice(2)
+
+if (/^[a-z0-9]/.test(lab) && existsSync(path.join(patterns, lab, 'lab.ts')) && rest.length === 0) {
+  /** @type {typeof import('./released-items.ts')} */
+  const tables = await importSource('scripts/release/released-items.ts')
+  const items = await tables.readLabItems(path.join(patterns, lab), importSource)
+  const { lines, problems } = tables.describeReleasedIds(patterns, lab, items)
+  process.stdout.write(`${lines.join('\n')}\n`)
+  for (const problem of problems) process.stderr.write(`patterns/_ids/${lab}.json: ${problem}\n`)
+  process.exitCode = problems.length === 0 ? 0 : 1
+} else {
+  process.stderr.write('Name one shipped lab. Usage: npm run ids -- LAB\n')
+  process.exitCode = 2
+}

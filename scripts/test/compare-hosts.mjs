@@ -1,0 +1,31 @@
+/**
+ * `npm run test:hosts -- [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
+ * compares the invariants of labs in the simulation and on real servers. It exits with code 1 if
+ * the hosts disagree.
+ */
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { parseArgs } from 'node:util'
+import { runnerImport } from 'vite'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const { values, positionals: labs } = parseArgs({
+  allowPositionals: true,
+  options: {
+    'all-scenarios': { type: 'boolean', default: false },
+    jobs: { type: 'string', default: '1' },
+    attempts: { type: 'string', default: '2' },
+    'time-scale': { type: 'string', default: '1' },
+  },
+})
+const counts = [values.jobs, values.attempts, values['time-scale']].map(Number)
+const [jobs = 0, attempts = 0, timeScale = 0] = counts
+if (!counts.every((count) => Number.isInteger(count) && count > 0)) {
+  process.stderr.write('--jobs, --attempts, and --time-scale must be positive integers.\n')
+  process.exit(2)
+}
+
+/** @type {{ module: typeof import('./host-comparison.ts') }} */
+const { module } = await runnerImport(path.join(root, 'scripts/test/host-comparison.ts'), { root })
+const options = { root, labs, allScenarios: values['all-scenarios'], jobs, attempts, timeScale }
+process.exitCode = (await module.compareHosts(options)) ? 0 : 1

@@ -1,0 +1,93 @@
+/**
+ * Generates the TypeScript projects that check labs. A variant can import a module that exists only
+ * in `services/`, so each variant is copied over a copy of `services/`, as it is when it runs. One
+ * project can then check all labs.
+ */
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
+import path from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { copyOptions } from '../copy-options.mjs'
+
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const baseProject = path.join(root, 'patterns', 'tsconfig.json')
+const globals = path.join(root, 'app', 'model', 'sdk', 'globals.d.ts')
+
+/** @param {string} folder */
+const listSubfolders = (folder) =>
+  readdirSync(folder, { withFileTypes: true })
+    .filter((entry) => entry.isDirectory())
+    .map((entry) => path.join(folder, entry.name))
+
+/**
+ * Returns the variant folders of a lab whose `services/` folder contains modules.
+ * @param {string} lab
+ */
+function listVariantsWithSharedModules(lab) {
+  const folders = listSubfolders(lab)
+  const services = path.join(lab, 'services')
+  if (!folders.includes(services) || listSubfolders(services).length === 0) return []
+  return folders.filter((folder) => folder !== services && path.basename(folder) !== 'exercises')
+}
+
+/**
+ * Copies a variant with the files that it inherits, and returns the copies of its own files.
+ * @param {string} variant
+ * @param {string} copy
+ */
+function copyVariant(variant, copy) {
+  cpSync(path.join(path.dirname(variant), 'services'), copy, copyOptions)
+  cpSync(variant, copy, copyOptions)
+  return readdirSync(variant, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => path.join(copy, name))
+}
+
+/**
+ * Replaces the path of a copy in a line of the compiler's output with that of the original.
+ * @param {string} line
+ */
+export const restoreVariantPath = (line) => line.replace(/^[^(]*\.variants\//, '')
+
+/**
+ * Writes the projects to `outputFolder` and returns their paths by name.
+ * @param {string} labsFolder
+ * @param {string} outputFolder
+ * @param {readonly string[]} ids Restricts the projects to these labs, unless it is empty.
+ * @param {readonly string[]} otherLabs The folders of labs outside `labsFolder`.
+ */
+export function writeLabProjects(labsFolder, outputFolder, ids = [], otherLabs = []) {
+  /** @type {Map<string, string>} */
+  const projects = new Map()
+  /**
+   * @param {string} folder
+   * @param {object} settings
+   */
+  function write(folder, settings) {
+    const name = path.relative(path.dirname(labsFolder), folder).replaceAll(path.sep, '/')
+    const file = path.join(outputFolder, `${name.replaceAll('/', '.')}.tsconfig.json`)
+    writeFileSync(file, JSON.stringify({ extends: baseProject, ...settings }, null, 2))
+    projects.set(name, file)
+  }
+  const copies = path.join(outputFolder, '.variants')
+  rmSync(copies, { recursive: true, force: true })
+  mkdirSync(copies, { recursive: true })
+  const selected = ids.map((id) => path.join(labsFolder, id))
+  const labs = ids.length > 0 ? selected : [...listSubfolders(labsFolder), ...otherLabs]
+  const variants = labs.flatMap(listVariantsWithSharedModules)
+  const files = variants.flatMap((variant) =>
+    copyVariant(variant, path.join(copies, path.relative(path.dirname(labsFolder), variant))),
+  )
+  const challenges = path.join(labsFolder, '_challenges')
+  const designFolders = (labs.includes(challenges) ? listSubfolders(challenges) : [])
+    .map((challenge) => path.join(challenge, 'designs'))
+    .filter((folder) => existsSync(folder))
+  const include = ids.length > 0 ? selected : [labsFolder, ...otherLabs]
+  const exclude = [...variants, ...designFolders]
+  write(labsFolder, { files: [globals, ...files], include, exclude })
+  // A design can import the building blocks and the modules of the challenge's other designs.
+  for (const designs of designFolders) {
+    const rootDirs = [...listSubfolders(designs).reverse(), challenges]
+    write(designs, { compilerOptions: { rootDirs }, include: [designs, globals] })
+  }
+  return projects
+}
