@@ -35,7 +35,14 @@ extraResources:
     filter:
       - '**/*'
       - '!tsconfig.json'
-      - '!**/*.mjs'
+      - '!*/{*.webp,record.json}'
+  - from: resources
+    to: resources
+    filter:
+      - '**/*'
+      - '!{linux,icon.*}'
+  - from: docs/simulation.md
+    to: docs/simulation.md
   # `npm run package` creates this folder.
   - from: dist/postgresql
     to: postgresql

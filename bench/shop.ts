@@ -18,7 +18,7 @@ export function measure(): Sample {
   return {
     'submit-shop': timeCommand('challenge', 'submit', ...design, '--fail-on-violation'),
     // A build that `--against` names can lack the examples.
-    ...(existsSync('patterns/_challenges/own') && {
+    ...(existsSync('resources/challenges/own') && {
       'test-example': Math.max(...exampleNames.map(timeExample)),
     }),
   }

@@ -26,8 +26,8 @@ import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { areInputsUnchanged } from './build/build-inputs.mjs'
 import { acquireBuildLock } from './build/build-lock.mjs'
-import { getErrorCode } from './error-code.mjs'
 import { appendLicences } from './build/licences.mjs'
+import { getErrorCode } from './error-code.mjs'
 
 const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)))
 const out = path.join(root, 'out')
@@ -97,6 +97,9 @@ function hashFiles(files) {
   return hash.digest('hex')
 }
 
+const listContent = () =>
+  ['patterns', 'resources'].flatMap(listSources).filter((file) => !file.endsWith('record.json'))
+
 const libraryBundler = 'scripts/build/bundle-libraries.ts'
 const buildInputs = ['scripts/build.mjs', 'scripts/build/licences.mjs', 'package-lock.json']
 const hashWorkerInputs = () =>
@@ -117,7 +120,11 @@ function hashLibraryInputs() {
   const shared = ['sdk/libraries', 'sdk/manifest', 'protocol/builtin-modules'].map(
     (name) => `app/model/${name}.ts`,
   )
-  shared.push('scripts/build/patch-buffer.ts', 'scripts/build/patch-events.ts', 'scripts/build/apache-2.0.txt')
+  shared.push(
+    'scripts/build/patch-buffer.ts',
+    'scripts/build/patch-events.ts',
+    'scripts/build/apache-2.0.txt',
+  )
   return hashFiles([...buildInputs, libraryBundler, ...shared, ...listSources('workers/compile')])
 }
 
@@ -131,8 +138,9 @@ const bundleInputs = [
 /** The folders are included because a new translation, image, or page is in no record yet. */
 function hashRendererInputs() {
   const licences = path.join('out', 'libraries', 'licences.md')
-  const sources = ['renderer', 'resources', 'docs', 'patterns/_charts'].flatMap(listSources)
-  return hashFiles([...bundleInputs, licences, ...sources])
+  const sources = ['renderer', 'docs'].flatMap(listSources)
+  const pictures = listContent().filter((file) => /(charts\.json|\.webp|icon\.\w+)$/.test(file))
+  return hashFiles([...bundleInputs, licences, ...sources, ...pictures])
 }
 
 /** Returns an empty string if the sources are not a Git checkout or Git is not installed. */
@@ -147,7 +155,7 @@ const listMainPrograms = () => listSources('out/main').filter((file) => file.end
 
 /** A description depends only on a lab's code, not on its prose. */
 function hashDescriptionInputs() {
-  const code = listSources('patterns').filter((file) => /\.(ts|patch)$/.test(file))
+  const code = listContent().filter((file) => /\.(ts|patch)$/.test(file))
   return hashFiles([...listDescriberFiles(), ...listMainPrograms(), ...code])
 }
 
@@ -366,7 +374,7 @@ const targets = [
     name: 'backend',
     title: 'the content index',
     needs: ['the main process'],
-    stamp: () => hashFiles([...listMainPrograms(), ...listSources('patterns')]),
+    stamp: () => hashFiles([...listMainPrograms(), ...listContent()]),
     hasOutput: () => existsSync(path.join(out, 'main', 'content-index.bin')),
     build: () => run([path.join(out, 'main', 'index-content.js')]),
   },
@@ -393,8 +401,7 @@ const targets = [
     title: recordedRunsTitle,
     needs: ['the lab descriptions'],
     stamp: () =>
-      hashDescriptionInputs() +
-      hashFiles(listSources('patterns').filter((file) => file.endsWith('note.md'))),
+      hashDescriptionInputs() + hashFiles(listContent().filter((file) => file.endsWith('note.md'))),
     hasOutput: () => existsSync(recordedRunsFolder),
     build: () => run([path.join(out, 'main', 'record.js')]),
   },

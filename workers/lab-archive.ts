@@ -2,22 +2,21 @@
  * Reads and writes the archived revisions of shipped labs. Each lab has one Brotli-compressed JSON
  * file, so text that several revisions share is stored only once.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import path from 'node:path'
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import type { ArchivedRevision } from '../app/content/revisions/lab-revision.ts'
+import { getResourcePath } from './content-paths.ts'
 
-/** The subfolder of the patterns folder. Its name is not a valid lab ID. */
-export const archiveFolderName = '_revisions'
 const archiveSuffix = '.json.br'
 
 export function getLabArchivePath(patternsFolder: string, id: string): string {
-  return path.join(patternsFolder, archiveFolderName, `${id}${archiveSuffix}`)
+  return getResourcePath(patternsFolder, 'archives', `${id}${archiveSuffix}`)
 }
 
 /** Returns the IDs of the labs that have archived revisions. */
 export function listArchivedLabIds(patternsFolder: string): string[] {
-  const folder = path.join(patternsFolder, archiveFolderName)
+  const folder = getResourcePath(patternsFolder, 'archives')
   const names = existsSync(folder) ? readdirSync(folder) : []
   return names
     .filter((name) => name.endsWith(archiveSuffix))
@@ -55,6 +54,6 @@ interface ExerciseChange {
 }
 
 export function readExerciseChanges(patternsFolder: string): ExerciseChange[] {
-  const file = path.join(patternsFolder, archiveFolderName, 'changed-exercises.json')
+  const file = getResourcePath(patternsFolder, 'archives', 'changed-exercises.json')
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : []
 }

@@ -1,20 +1,17 @@
 /** Reads the design challenges from disk. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import type { Replay } from '../app/analysis/replay/replay-format.ts'
-import {
-  type Challenge,
-  challengesFolder,
-  listChallenges,
-} from '../app/design/challenge/challenge-library.ts'
+import { type Challenge, listChallenges } from '../app/design/challenge/challenge-library.ts'
 import { isRecordedWith } from '../app/design/challenge/design-replay.ts'
 import { challengePlatform } from '../app/design/challenge/platform.ts'
-import { archiveFolderName } from './lab-archive.ts'
+import { getResourcePath } from './content-paths.ts'
 
 /** `labsFolder` is the folder that contains the shipped labs. */
 export function readChallenges(labsFolder: string): Challenge[] {
-  const root = path.join(labsFolder, challengesFolder)
+  const root = getResourcePath(labsFolder, 'challenges')
   const files = readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && !entry.name.startsWith('.'))
     .map((entry) => path.join(entry.parentPath, entry.name))
@@ -26,7 +23,7 @@ export function readChallenges(labsFolder: string): Challenge[] {
 }
 
 export function getChallengeArchivePath(labsFolder: string, version: number): string {
-  return path.join(labsFolder, archiveFolderName, 'challenges', `${version}.json.br`)
+  return getResourcePath(labsFolder, 'archives', 'challenges', `${version}.json.br`)
 }
 
 /**

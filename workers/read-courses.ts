@@ -1,24 +1,26 @@
 /** Reads the course notes from disk. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type CourseChapter, parseChapter } from '../app/content/course/parse-chapter.ts'
+import { getResourcePath } from './content-paths.ts'
 
 export interface LoadedChapter extends CourseChapter {
   readonly course: string
-  /** The path within the folder of the labs. */
+  /** The path within the repository. */
   readonly file: string
   readonly text: string
 }
 
 /** Returns the chapters of all courses, each course in reading order. */
 export function readCourseChapters(labsFolder: string): LoadedChapter[] {
-  const root = path.join(labsFolder, '_courses')
+  const root = getResourcePath(labsFolder, 'courses')
   const names = existsSync(root) ? readdirSync(root, { recursive: true, encoding: 'utf8' }) : []
   return names.sort().flatMap((name) => {
     const [, course, id] = /^([a-z-]+)[\\/]\d+-([a-z0-9-]+)\.md$/.exec(name) ?? []
     if (course === undefined || id === undefined) return []
     const text = readFileSync(path.join(root, name), 'utf8')
-    const file = `_courses/${course}/${path.basename(name)}`
+    const file = `resources/courses/${course}/${path.basename(name)}`
     return { ...parseChapter(id, text), course, file, text }
   })
 }

@@ -6,9 +6,9 @@ import { listLabIds, readLabFiles, readLabLibrary } from './read-labs.ts'
 
 let folder = ''
 beforeEach(() => {
-  folder = mkdtempSync(path.join(tmpdir(), 'orrery-patterns-'))
+  folder = path.join(mkdtempSync(path.join(tmpdir(), 'orrery-patterns-')), 'patterns')
 })
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+afterEach(() => rmSync(path.dirname(folder), { recursive: true, force: true }))
 
 function write(files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
@@ -39,7 +39,8 @@ test('reads labs in order with chapters and the glossary, and skips templates an
     ...validLab('a-second', note('Second', 'Data', 'b-first')),
     ...validLab('_template', 'not looked at'),
     'b-first/.DS_Store': '',
-    'glossary.md': '## Term\nMeaning.\n',
+    '../resources/glossary.md': '## Term\nMeaning.\n',
+    'b-first/thumbnail.dark.webp': '',
     'README.md': 'not a lab',
   })
   expect(listLabIds(folder)).toEqual(['a-second', 'b-first'])
@@ -60,7 +61,7 @@ test('reports every problem of every lab with its location', () => {
   write({
     ...validLab('one', note('One', 'Dato')),
     ...validLab('two', 'no head'),
-    'glossary.md': '##',
+    '../resources/glossary.md': '##',
   })
   rmSync(path.join(folder, 'one/cards.md'))
   expect(readLabLibrary(folder)).toEqual({

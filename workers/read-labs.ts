@@ -1,9 +1,10 @@
 /** Reads lab folders from disk. */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../app/analysis/formats/decode-text.ts'
 import { type GlossaryTerm, parseGlossary } from '../app/model/lab/glossary.ts'
-import { expandLabFolder, validateLabFolder } from '../app/model/lab/lab-files.ts'
+import { expandLabFolder, isCatalogFile, validateLabFolder } from '../app/model/lab/lab-files.ts'
 import { normalizeText } from '../app/model/lab/normalize-text.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../app/model/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../app/model/lab/parse-note.ts'
@@ -15,6 +16,7 @@ import {
 } from '../app/model/lab/reading-order.ts'
 import { findSharedManifest } from '../app/model/lab/shared-manifest.ts'
 import type { LabFiles } from '../app/model/protocol/run-types.ts'
+import { getLabFolder, getResourcePath } from './content-paths.ts'
 
 /** A lab's files, with its lesson and cards parsed. */
 export interface ParsedLabFiles extends LabFiles {
@@ -39,7 +41,7 @@ export function listLabIds(folder: string): readonly string[] {
 
 /** Reads the files of one lab without parsing them. */
 export function readLabFiles(folder: string, id: string): LabFiles {
-  const onDisk = readTextFolder(path.join(folder, id))
+  const onDisk = readTextFolder(getLabFolder(folder, id))
   const sharedManifest = findSharedManifest(onDisk)
   return { id, files: expandLabFolder(onDisk), ...(sharedManifest && { sharedManifest }) }
 }
@@ -52,6 +54,7 @@ function readTextFolder(folder: string): Readonly<Record<string, string>> {
     // Dot files belong to an editor or the operating system.
     if (entry.name.startsWith('.') || !statSync(file).isFile()) continue
     const name = path.relative(folder, file).split(path.sep).join('/')
+    if (isCatalogFile(name)) continue
     const text = decodeFile(file)
     found.push([name, name.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')])
   }
@@ -71,7 +74,7 @@ export function readLabLibrary(folder: string): ParseResult<LabLibrary> {
     const cards = parseFile(`${id}/cards.md`, files['cards.md'], parseFlashcards, problems)
     if (note !== null && cards !== null) labs.push({ id, files, note, cards })
   }
-  const text = readText(path.join(folder, 'glossary.md'))
+  const text = readText(getResourcePath(folder, 'glossary.md'))
   const glossary = text === null ? [] : parseFile('glossary.md', text, parseGlossary, problems)
   const ordered = sortLabsInReadingOrder(
     labs.map((lab) => ({ id: lab.id, chapter: lab.note.chapter, after: lab.note.after, lab })),
@@ -84,7 +87,7 @@ export function readLabLibrary(folder: string): ParseResult<LabLibrary> {
 
 /** Reads the glossary that all labs of a folder share. */
 export function readGlossary(folder: string): ParseResult<readonly GlossaryTerm[]> {
-  const text = readText(path.join(folder, 'glossary.md'))
+  const text = readText(getResourcePath(folder, 'glossary.md'))
   return text === null ? { ok: true, value: [] } : parseGlossary(text)
 }
 

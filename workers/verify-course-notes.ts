@@ -36,7 +36,7 @@ export interface NoteReport extends PanesReport, Partial<ResolvedRunReference> {
 }
 
 export function readLabCharts(labsFolder: string, lab: string): LabCharts | undefined {
-  const file = path.join(labsFolder, '_charts', `${lab}.json`)
+  const file = path.join(labsFolder, lab, 'charts.json')
   return existsSync(file)
     ? labChartsSchema.parse(JSON.parse(readFileSync(file, 'utf8')))
     : undefined

@@ -2,19 +2,16 @@
  * Presents each design challenge as a lab, so that editing, consent, runs, and replays work as they
  * do for other labs. The user's design is the lab's workspace, on top of the starting design.
  */
+
 import { existsSync } from 'node:fs'
-import path from 'node:path'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
-import {
-  type Challenge,
-  challengesFolder,
-  getDesignId,
-} from '../../app/design/challenge/challenge-library.ts'
+import { type Challenge, getDesignId } from '../../app/design/challenge/challenge-library.ts'
 import {
   assembleStartingLab,
   challengeLabPrefix,
 } from '../../app/design/challenge/design-replay.ts'
 import type { SystemModel } from '../../app/design/vocabulary/model-types.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 import {
   findReplayChallenge,
   readArchivedChallenges,
@@ -39,7 +36,7 @@ export class ChallengeLabs {
   }
 
   list(): readonly Challenge[] {
-    const exists = () => existsSync(path.join(this.#labsFolder, challengesFolder))
+    const exists = () => existsSync(getResourcePath(this.#labsFolder, 'challenges'))
     this.#challenges ??= exists() ? readChallenges(this.#labsFolder) : []
     return this.#challenges
   }

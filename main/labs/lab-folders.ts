@@ -4,7 +4,7 @@ import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { isBackupName } from '../../app/contract/data-folder-paths.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
-import { expandLabFolder, validateLabFolder } from '../../app/model/lab/lab-files.ts'
+import { expandLabFolder, isCatalogFile, validateLabFolder } from '../../app/model/lab/lab-files.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/model/lab/parse-flashcards.ts'
 import { type ParsedNote, parseNote } from '../../app/model/lab/parse-note.ts'
 import { labIdSchema } from '../../app/model/protocol/input-schemas.ts'
@@ -168,7 +168,7 @@ function listPaths(folder: string, subfolder: string): string[] {
   try {
     return readdirSync(`${folder}/${subfolder}`, { withFileTypes: true }).flatMap((entry) => {
       if (entry.isDirectory()) return listPaths(folder, `${subfolder}${entry.name}/`)
-      if (isBackupName(entry.name)) return []
+      if (isBackupName(entry.name) || isCatalogFile(`${subfolder}${entry.name}`)) return []
       return entry.isFile() && !entry.name.startsWith('.') ? `${subfolder}${entry.name}` : []
     })
   } catch {

@@ -1,4 +1,5 @@
 /** Loads labs from disk and caches the descriptions that lab processes compute. */
+
 import { readFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
@@ -11,8 +12,10 @@ import type {
 } from '../../app/model/protocol/lab-description.ts'
 import type { LabFiles, RunProblem } from '../../app/model/protocol/run-types.ts'
 import type { ReleasedIdTable } from '../../app/progress/ids/released-ids.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 import { listArchivedLabIds, readLabArchive } from '../../workers/lab-archive.ts'
 import { type LoadedChapter, readCourseChapters } from '../../workers/read-courses.ts'
+import { listLabIds } from '../../workers/read-labs.ts'
 import { AtomicWriter } from '../storage/atomic-writer.ts'
 import type { BoardStore } from '../storage/board-store.ts'
 import { ChallengeLabs } from './challenge-labs.ts'
@@ -228,7 +231,9 @@ export class LabRepository {
 
   /** Returns an empty list if the glossary cannot be read. */
   async glossary(): Promise<readonly GlossaryTerm[]> {
-    const text = await readFile(path.join(this.#folder, 'glossary.md'), 'utf8').catch(() => '')
+    const text = await readFile(getResourcePath(this.#folder, 'glossary.md'), 'utf8').catch(
+      () => '',
+    )
     if (this.#glossary?.text !== text) {
       const terms = parseGlossary(text)
       this.#glossary = { text, terms: terms.ok ? terms.value : [] }
@@ -236,14 +241,19 @@ export class LabRepository {
     return this.#glossary.terms
   }
 
-  /** Returns an empty text if the file cannot be read. */
-  searchPhrases(): Promise<string> {
-    return readFile(path.join(this.#folder, 'search-phrases.md'), 'utf8').catch(() => '')
+  /** Returns the shared phrases, followed by each lab's own under a heading with its ID. */
+  async searchPhrases(): Promise<string> {
+    const read = (file: string) => readFile(file, 'utf8').catch(() => '')
+    const shared = read(getResourcePath(this.#folder, 'search-phrases.md'))
+    const labs = listLabIds(this.#folder).map(
+      async (id) => `## ${id}\n${await read(path.join(this.#folder, id, 'search-phrases.md'))}`,
+    )
+    return (await Promise.all([shared, ...labs])).join('\n')
   }
 
   /** Returns the Markdown page about what the simulation models. Rejects if it cannot be read. */
   simulationPage(): Promise<string> {
-    return readFile(path.join(this.#folder, 'simulation.md'), 'utf8')
+    return readFile(path.join(this.#folder, '..', 'docs', 'simulation.md'), 'utf8')
   }
 
   /** Returns the cached description, if there is one. */

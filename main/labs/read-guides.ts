@@ -1,8 +1,10 @@
 /** Reads the guides from disk. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { type Guide, parseGuide } from '../../app/content/guide/parse-guide.ts'
 import { type AuthoredFlashcard, parseFlashcards } from '../../app/model/lab/parse-flashcards.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 
 export interface LoadedGuide extends Guide {
   /** The lab ID under which the guide's cards are scheduled. */
@@ -15,7 +17,7 @@ export interface LoadedGuide extends Guide {
 
 /** Returns the guides in reading order. `labsFolder` contains the shipped labs. */
 export function readGuides(labsFolder: string): LoadedGuide[] {
-  const root = path.join(labsFolder, '_guides')
+  const root = getResourcePath(labsFolder, 'guides')
   const guides = (existsSync(root) ? readdirSync(root) : []).flatMap((id) => {
     const read = (name: string): string | null => {
       const file = path.join(root, id, name)

@@ -1,14 +1,10 @@
 import { readFileSync } from 'node:fs'
-import path from 'node:path'
-import {
-  emptyReleasedIdTable,
-  type ReleasedIdTable,
-  releasedIdsFolder,
-} from '../../app/progress/ids/released-ids.ts'
+import { emptyReleasedIdTable, type ReleasedIdTable } from '../../app/progress/ids/released-ids.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 
 /** Reads a lab's table. Custom labs and labs that have not been released have none. */
 export function readReleasedIdTable(labsFolder: string, lab: string): ReleasedIdTable {
-  const file = path.join(labsFolder, releasedIdsFolder, `${lab}.json`)
+  const file = getResourcePath(labsFolder, 'released-ids', `${lab}.json`)
   try {
     return JSON.parse(readFileSync(file, 'utf8'))
   } catch (error) {

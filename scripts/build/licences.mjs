@@ -62,7 +62,7 @@ export function formatBundleLicences(root, files) {
 }
 
 /**
- * Appends the licenses of the runtime dependencies, the fonts, the packages above, and the
+ * Appends the licenses of the runtime dependencies, the fonts, the packages above, fdlibm, and the
  * libraries that services can import. A package that is already listed is not repeated.
  * @param {string} root The repository folder.
  * @param {string} listFile The Markdown file that the renderer build wrote.
@@ -78,6 +78,7 @@ export function appendLicences(root, listFile) {
   ]
   const sections = [
     ...names.map((name) => formatSection(root, path.join(root, 'node_modules', name))),
+    `\n## fdlibm - 5.3 (SunPro)\n\n${read('app', 'simulation', 'math', 'LICENSE')}`,
     ...read('out', 'libraries', 'licences.md').split(/(?=\n## \S+ - \d)/),
   ]
   let text = readFileSync(listFile, 'utf8')

@@ -2,7 +2,7 @@
  * `npm run pattern:new <id>` creates a lab by copying the template and setting its title. It exits
  * with code 2 if the ID is missing, invalid, or already in use.
  */
-import { cpSync, existsSync, readFileSync, realpathSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 
@@ -30,12 +30,13 @@ function validateId(folder, id) {
 }
 
 /**
- * @param {string} folder The folder that contains the labs and `_template`.
+ * @param {string} folder The folder that contains the labs.
  * @param {string} id
  */
 function createLab(folder, id) {
   const path = join(folder, id)
-  cpSync(join(folder, '_template'), path, { recursive: true })
+  cpSync(join(folder, '../resources/templates/lab'), path, { recursive: true })
+  rmSync(join(path, 'record.json'))
   const note = join(path, 'note.md')
   const text = readFileSync(note, 'utf8')
   writeFileSync(
@@ -45,7 +46,7 @@ function createLab(folder, id) {
 }
 
 if (import.meta.url === pathToFileURL(realpathSync(process.argv[1] ?? '.')).href) {
-  const folder = fileURLToPath(new URL('.', import.meta.url))
+  const folder = fileURLToPath(new URL('../../patterns', import.meta.url))
   const id = process.argv[2] ?? ''
   const errorMessage = validateId(folder, id)
   if (errorMessage) {
@@ -54,5 +55,5 @@ if (import.meta.url === pathToFileURL(realpathSync(process.argv[1] ?? '.')).href
   }
   createLab(folder, id)
   console.log(`Created patterns/${id}. To run it, use: npm run orrery -- run ${id}`)
-  console.log('For the next steps, see patterns/README.md.')
+  console.log('For the next steps, see docs/writing-labs.md.')
 }

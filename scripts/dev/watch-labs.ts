@@ -12,10 +12,11 @@ const settleMs = 100
 export function classifyChange(file: string): 'lesson' | 'reload' | 'restart' | null {
   const isSource = /\.(ts|mjs|md|patch|json|br)$/.test(file) && !/\.test\.ts$|\/\./.test(file)
   if (!isSource) return null
-  if (/^(app|main|workers|patterns\/_(challenges|revisions|ids))\//.test(file)) return 'restart'
+  if (/^(app|main|workers|resources\/(challenges|archives|released-ids))\//.test(file))
+    return 'restart'
   if (/^patterns\/[^/]+\/note\.md$/.test(file)) return 'lesson'
   // The page caches runs by their settings, so only a reload discards the runs of the old code.
-  return file.startsWith('patterns/') ? 'reload' : null
+  return /^(patterns|resources)\//.test(file) ? 'reload' : null
 }
 
 const messages = {
@@ -38,7 +39,9 @@ export function watchLabsPlugin(root: string): Plugin {
       ],
     },
     configureServer({ watcher, ws, config: { logger } }) {
-      watcher.add(['app', 'main', 'workers', 'patterns'].map((name) => path.join(root, name)))
+      watcher.add(
+        ['app', 'main', 'workers', 'patterns', 'resources'].map((name) => path.join(root, name)),
+      )
       const timers = new Map<string, NodeJS.Timeout>()
       const handleChange = (changed: string) => {
         const file = path.relative(root, changed).replaceAll(path.sep, '/')

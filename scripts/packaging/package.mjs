@@ -6,9 +6,9 @@
 import { spawnSync } from 'node:child_process'
 import { copyFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import path from 'node:path'
+import { exitWithUsageError, parseCommandLine, root } from '../test/test-steps.mjs'
 import { bundlePostgres } from './bundle-postgres.mjs'
 import { linuxPackageBuilders } from './linux-packages.mjs'
-import { exitWithUsageError, parseCommandLine, root } from '../test/test-steps.mjs'
 import { getUnpackedProgram } from './unpacked-app.mjs'
 import { writeReleasePage } from './write-release-page.mjs'
 

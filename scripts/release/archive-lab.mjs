@@ -9,7 +9,9 @@ import { importSource, root } from '../import-source.mjs'
 try {
   const { positionals } = parseArgs({ allowPositionals: true })
   /** @type {typeof import('./archive-from-git.ts')} */
-  const { archiveLab, listLabsToArchive } = await importSource('scripts/release/archive-from-git.ts')
+  const { archiveLab, listLabsToArchive } = await importSource(
+    'scripts/release/archive-from-git.ts',
+  )
   const ids = positionals.length > 0 ? positionals : listLabsToArchive(path.join(root, 'patterns'))
   if (ids.length === 0) console.log('Every changed lab is already archived.')
   for (const id of ids) console.log(await archiveLab(root, id))

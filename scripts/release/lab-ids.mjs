@@ -15,7 +15,8 @@ if (/^[a-z0-9]/.test(lab) && existsSync(path.join(patterns, lab, 'lab.ts')) && r
   const items = await tables.readLabItems(path.join(patterns, lab), importSource)
   const { lines, problems } = tables.describeReleasedIds(patterns, lab, items)
   process.stdout.write(`${lines.join('\n')}\n`)
-  for (const problem of problems) process.stderr.write(`patterns/_ids/${lab}.json: ${problem}\n`)
+  for (const problem of problems)
+    process.stderr.write(`resources/released-ids/${lab}.json: ${problem}\n`)
   process.exitCode = problems.length === 0 ? 0 : 1
 } else {
   process.stderr.write('Name one shipped lab. Usage: npm run ids -- LAB\n')

@@ -1,12 +1,12 @@
 /** The manifest of released labs, which lets a test detect a changed lab that has no archive. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
 import { fnv1a } from '../../app/analysis/formats/fnv1a.ts'
 import { computeLabDigest } from '../../app/analysis/replay/lab-digest.ts'
 import type { ArchivedRevision } from '../../app/content/revisions/lab-revision.ts'
 import { listVariantNames } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
-import { archiveFolderName } from '../../workers/lab-archive.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 
 export interface Release {
   readonly commit: string
@@ -17,7 +17,7 @@ export interface Release {
 }
 
 function getManifestPath(patternsFolder: string): string {
-  return path.join(patternsFolder, archiveFolderName, 'releases.json')
+  return getResourcePath(patternsFolder, 'archives', 'releases.json')
 }
 
 /** Returns the releases, oldest first. */

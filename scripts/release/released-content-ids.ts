@@ -1,12 +1,12 @@
 /** Records the IDs under which progress in courses, guides, interviews, and debriefs is stored. */
+
 import { readFileSync, writeFileSync } from 'node:fs'
-import path from 'node:path'
 import type { Question } from '../../app/content/guide/question-types.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { deriveFollowUpId } from '../../app/progress/ids/follow-up-answers.ts'
-import { releasedIdsFolder } from '../../app/progress/ids/released-ids.ts'
 import { getInterviewPath, parseInterview } from '../../app/progress/interview/parse-interview.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { readCourseChapters } from '../../workers/read-courses.ts'
 
@@ -16,7 +16,8 @@ interface ContentIdTable {
   readonly released: readonly string[]
 }
 
-const getTablePath = (patterns: string) => path.join(patterns, releasedIdsFolder, '_content.json')
+const getTablePath = (patterns: string) =>
+  getResourcePath(patterns, 'released-ids', '_content.json')
 
 export const readContentIdTable = (patterns: string): ContentIdTable =>
   JSON.parse(readFileSync(getTablePath(patterns), 'utf8'))

@@ -1,4 +1,5 @@
-/** Maintains and verifies the tables in `patterns/_ids`, which map released text to stable IDs. */
+/** Maintains and verifies the tables in `resources/released-ids`, which map released text to stable IDs. */
+
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { fnv1a } from '../../app/analysis/formats/fnv1a.ts'
@@ -15,10 +16,10 @@ import {
   labItemKinds,
   type ReleasedIdTable,
   type ReleasedItem,
-  releasedIdsFolder,
 } from '../../app/progress/ids/released-ids.ts'
 import { listPredictionItems } from '../../app/progress/ids/saved-answers.ts'
 import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 
 type LabItems = Readonly<Record<LabItemKind, readonly LabItem[]>>
 type ImportChecks = (file: string) => Promise<{ default: readonly NamedCheck[] }>
@@ -127,7 +128,7 @@ export function recordReleasedItems(labsFolder: string, lab: string, items: LabI
     predictions: extend('predictions'),
     checks: extend('checks'),
   }
-  const folder = path.join(labsFolder, releasedIdsFolder)
+  const folder = getResourcePath(labsFolder, 'released-ids')
   mkdirSync(folder, { recursive: true })
   const json = JSON.stringify({ checksum: computeChecksum(table), ...table }, null, 2)
   writeFileSync(path.join(folder, `${lab}.json`), `${json}\n`)

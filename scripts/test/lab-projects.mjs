@@ -77,7 +77,7 @@ export function writeLabProjects(labsFolder, outputFolder, ids = [], otherLabs =
   const files = variants.flatMap((variant) =>
     copyVariant(variant, path.join(copies, path.relative(path.dirname(labsFolder), variant))),
   )
-  const challenges = path.join(labsFolder, '_challenges')
+  const challenges = path.join(root, 'resources', 'challenges')
   const designFolders = (labs.includes(challenges) ? listSubfolders(challenges) : [])
     .map((challenge) => path.join(challenge, 'designs'))
     .filter((folder) => existsSync(folder))

@@ -1,8 +1,8 @@
 /** The steps of `test:full` that build the packaged app and test it. */
 import { existsSync } from 'node:fs'
 import path from 'node:path'
-import { createBrowserStep, createProgramStep, root } from './test-steps.mjs'
 import { getUnpackedProgram } from '../packaging/unpacked-app.mjs'
+import { createBrowserStep, createProgramStep, root } from './test-steps.mjs'
 
 export const packagedAppSpec = 'tests/e2e/packaged.spec.ts'
 
@@ -40,7 +40,12 @@ export function listPackagedAppSteps(environment) {
     ]
   }
   return [
-    createProgramStep('packaging', ['scripts/packaging/package.mjs', '--dir', '--electron-dist', electron]),
+    createProgramStep('packaging', [
+      'scripts/packaging/package.mjs',
+      '--dir',
+      '--electron-dist',
+      electron,
+    ]),
     createTestStep(getUnpackedProgram()),
   ]
 }

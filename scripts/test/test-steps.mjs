@@ -198,7 +198,10 @@ const biome = 'node_modules/@biomejs/biome/bin/biome'
 
 /** @param {readonly string[]} labs Restricts the checks, unless it is empty. */
 export function listStaticSteps(labs = []) {
-  const folders = labs.length === 0 ? ['.'] : labs.map((id) => `patterns/${id}`)
+  const folders =
+    labs.length === 0
+      ? ['.']
+      : labs.map((id) => (id === '_template' ? 'resources/templates' : `patterns/${id}`))
   return [
     createProgramStep('lint', [biome, 'ci', ...folders]),
     createProgramStep('type check', ['scripts/test/typecheck.mjs', ...labs]),
@@ -242,10 +245,12 @@ export function exitWithUsageError(message) {
 }
 
 /** Returns the IDs of the shipped labs and the template. */
-export const listLabs = () =>
-  readdirSync(path.join(root, 'patterns'))
+export const listLabs = () => [
+  '_template',
+  ...readdirSync(path.join(root, 'patterns'))
     .filter((name) => existsSync(path.join(root, 'patterns', name, 'note.md')))
-    .sort()
+    .sort(),
+]
 
 /** @param {readonly string[]} ids */
 export function requireLabs(ids) {

@@ -3,8 +3,9 @@
  * that `test-plan.mjs` names, and the window test that is tagged `@smoke`. `--ci` adds Knip, the
  * cheap files, and a selection of the others. Only with `--bail` does a failure stop later steps.
  */
-import { cheapFiles, getSampleSeed } from './test-plan.mjs'
+
 import { selectionOptions, selectionUsage, selectSteps } from './selection/selected-steps.mjs'
+import { cheapFiles, getSampleSeed } from './test-plan.mjs'
 import {
   createBrowserStep,
   createVitestStep,

@@ -21,7 +21,12 @@ const folders = readdirSync(root, { withFileTypes: true })
 const cacheFolder = path.join(root, 'out', 'types')
 const sdkLab = path.join(root, 'tests', 'fixtures', 'sdk-lab')
 const labsFolder = path.join(root, 'patterns')
-const labs = process.argv.slice(2)
+const resources = ['challenges', 'courses', 'guides']
+  .concat(['lab', 'starter', 'starter-http'].map((name) => `templates/${name}`))
+  .map((name) => path.join(root, 'resources', name))
+const labs = process.argv
+  .slice(2)
+  .map((id) => id.replace('_template', '../resources/templates/lab'))
 const unknownLab = labs.find((id) => !existsSync(path.join(labsFolder, id, 'lab.ts')))
 if (unknownLab !== undefined) {
   process.stderr.write(`There is no lab "${unknownLab}". Use the name of a folder in patterns.\n`)
@@ -33,7 +38,7 @@ const projects = new Map([
   ...(labs.length === 0 ? folders : []).map(
     (name) => /** @type {const} */ ([name, path.join(name, 'tsconfig.json')]),
   ),
-  ...writeLabProjects(labsFolder, cacheFolder, labs, [sdkLab]),
+  ...writeLabProjects(labsFolder, cacheFolder, labs, [sdkLab, ...resources]),
 ])
 
 /**

@@ -36,13 +36,19 @@ function openExtendedLab(data: DataFiles, changes: DataFiles = {}) {
     'added/shop.ts': released['services/shop.ts']!,
     ...changes,
   }
-  const patterns = writeDataFolder(
-    Object.fromEntries(Object.entries(files).map(([name, text]) => [`${lab}/${name}`, text])),
+  const root = writeDataFolder(
+    Object.fromEntries(
+      Object.entries(files).map(([name, text]) => [`patterns/${lab}/${name}`, text]),
+    ),
   )
-  onTestFinished(() => rmSync(patterns, { recursive: true, force: true }))
-  mkdirSync(path.dirname(getLabArchivePath(patterns, lab)))
+  const patterns = path.join(root, 'patterns')
+  onTestFinished(() => rmSync(root, { recursive: true, force: true }))
+  mkdirSync(path.dirname(getLabArchivePath(patterns, lab)), { recursive: true })
   writeFileSync(getLabArchivePath(patterns, lab), encodeLabArchive(archive))
-  cpSync(path.join(shipped, 'glossary.md'), path.join(patterns, 'glossary.md'))
+  cpSync(
+    path.join(shipped, '../resources/glossary.md'),
+    path.join(patterns, '../resources/glossary.md'),
+  )
   return openDataFolder(data, patterns)
 }
 

@@ -51,7 +51,7 @@ export default [
     'exercises.ts': 'export default []',
   }
   for (const lab of ['retry', outbox]) {
-    for (const name of [lab, `_ids/${lab}.json`])
+    for (const name of [lab, `../resources/released-ids/${lab}.json`])
       cpSync(path.join(patterns, name), path.join(patternsFolder, name), { recursive: true })
     for (const [name, text] of Object.entries(files))
       writeFile(path.join(patternsFolder, lab, name), text)

@@ -24,7 +24,7 @@ describe.each([
   {
     name: 'brief',
     code: `${sdk}await db.migrate('create table users (id int primary key, name text)')
-${readExample('patterns/_challenges/platform.md', 'createClient')}`,
+${readExample('resources/challenges/platform.md', 'createClient')}`,
     request: read,
     api: 'database: true',
     options: 'database: { readReplicas: { api: 1 } }, topics: { clicks: { partitions: 1 } },',

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { challengePlatform } from '../../app/design/challenge/platform.ts'
-import challenge from '../../patterns/_challenges/url-shortener/challenge.ts'
+import challenge from '../../resources/challenges/url-shortener/challenge.ts'
 import { findAxeViolations } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { AppPageObject } from './panes.ts'

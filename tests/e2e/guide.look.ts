@@ -96,7 +96,7 @@ test('the three layouts and the shop', async ({ orrery }) => {
 })
 
 test('the diagram of a design', async ({ orrery }) => {
-  const board = 'patterns/_challenges/url-shortener/whiteboard/stage-4.json'
+  const board = 'resources/challenges/url-shortener/whiteboard/stage-4.json'
   cpSync(
     path.join(e2eRepositoryRoot, board),
     path.join(orrery.dataFolder, 'boards/url-shortener/board.json'),
@@ -119,7 +119,7 @@ test('the kinds of figures', async () => {
   // The manual lists each kind with its labs, and the first lab's thumbnail shows that kind.
   const kinds = [...read('docs/figures.md', 'utf8').matchAll(/^- `(\w+)`: `([\w-]+)`/gm)]
   const cells = kinds.map(([, kind, lab]) => {
-    const image = read(`renderer/panes/figure/thumbnails/${lab}.light.webp`, 'base64')
+    const image = read(`patterns/${lab}/thumbnail.light.webp`, 'base64')
     return `<div style="padding: 12px; outline: 1px solid #ddd">${kind}<br><img src="data:image/webp;base64,${image}"></div>`
   })
   expect(cells).not.toEqual([])

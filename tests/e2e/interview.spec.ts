@@ -9,7 +9,7 @@ test.use({ viewport: { width: 1280, height: 720 } })
 test('an interview survives a restart and its clock, and reports mistakes', async ({ orrery }) => {
   test.slow()
   const ownBoard = path.join(orrery.dataFolder, 'boards/url-shortener/board.json')
-  cpSync('patterns/_challenges/url-shortener/whiteboard/stage-3.json', ownBoard)
+  cpSync('resources/challenges/url-shortener/whiteboard/stage-3.json', ownBoard)
   const ownText = readFileSync(ownBoard, 'utf8')
   let page = await orrery.open('#/design')
   const click = (name: string | RegExp, role: 'button' | 'link' | 'menuitem' = 'button') =>

@@ -179,7 +179,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
   await test.step('a board can be imported', async () => {
     await button('Export and other actions').click()
     await new AppPageObject(page).chooseFile(
-      path.resolve('patterns/_challenges/url-shortener/whiteboard/stage-3.json'),
+      path.resolve('resources/challenges/url-shortener/whiteboard/stage-3.json'),
       () => page.getByRole('menuitem', { name: 'Import a board' }).click(),
     )
     await expect(cache).toBeVisible()
@@ -187,7 +187,7 @@ test('the user draws a design, reads its failure, and passes a stage', async ({ 
 
   await test.step('the most crowded reference board fits a small window', async () => {
     cpSync(
-      'patterns/_challenges/video-processing/whiteboard/stage-4.json',
+      'resources/challenges/video-processing/whiteboard/stage-4.json',
       getFile('video-processing'),
     )
     await page.evaluate(() => location.assign('#challenge-video-processing'))

@@ -1,5 +1,5 @@
 /** Saves the catalog's thumbnails for `npm run thumbnails`. */
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { listLabIds } from '../../workers/read-labs.ts'
 import { drawFigures } from './draw-figures.tsx'
@@ -10,8 +10,6 @@ const widthPx = 400
 
 export async function saveThumbnails(root: string): Promise<void> {
   const chosen = process.argv.slice(2)
-  const folder = path.join(root, 'renderer', 'panes', 'figure', 'thumbnails')
-  mkdirSync(folder, { recursive: true })
   const browser = await launchSheetBrowser()
   const page = await browser.newPage()
   const session = await page.context().newCDPSession(page)
@@ -32,7 +30,7 @@ export async function saveThumbnails(root: string): Promise<void> {
         quality: 70,
         clip,
       })
-      writeFileSync(path.join(folder, `${lab}.${scheme}.webp`), data, 'base64')
+      writeFileSync(path.join(root, 'patterns', lab, `thumbnail.${scheme}.webp`), data, 'base64')
     }
     console.log(`${lab}: ${figure.name}`)
   }

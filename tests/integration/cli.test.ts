@@ -226,7 +226,7 @@ describe('note', () => {
     expect(out).toMatch(/\[5\]\(=failures\) {2}outage, pattern, seed 1\n/)
     expect(out).toMatch(/\n\d+ links in circuit-breaker\/note.md, 0 wrong\.\n/)
     expect(out).toMatch(/\n\d+ links in circuit-breaker\/cards.md, 0 wrong\.\n/)
-    expect(out).toMatch(/\n\d+ links in _courses\/large-scale-systems\/\S+, 0 wrong\.\n$/)
+    expect(out).toMatch(/\n\d+ links in resources\/courses\/large-scale-systems\/\S+, 0 wrong\.\n$/)
   })
 })
 

@@ -16,7 +16,7 @@ test.each([
   ['patterns/caching/services/shop.ts', 'reload'],
   ['patterns/caching/exercises/fill/solution.patch', 'reload'],
   ['patterns/caching/.note.md.swp', null],
-  ['patterns/_challenges/chat/challenge.ts', 'restart'],
+  ['resources/challenges/chat/challenge.ts', 'restart'],
   ['main/start-backend.ts', 'restart'],
   ['main/static-assets.test.ts', null],
   ['renderer/main.tsx', null],

@@ -25,10 +25,9 @@ let root: string
 beforeAll(() => {
   root = mkdtempSync(path.join(os.tmpdir(), 'orrery-answers-'))
   for (const installation of ['released', 'rebuilt']) {
-    writeFiles(path.join(root, installation), { 'glossary.md': '' })
-    writeFiles(path.join(root, installation, lab), createPaymentLabFolder())
+    writeFiles(path.join(root, installation, 'patterns', lab), createPaymentLabFolder())
   }
-  const archive = getLabArchivePath(path.join(root, 'rebuilt'), lab)
+  const archive = getLabArchivePath(path.join(root, 'rebuilt', 'patterns'), lab)
   mkdirSync(path.dirname(archive), { recursive: true })
   // An answer is carried over unless its starting code has changed.
   const files = Object.entries(createPaymentLabFolder()).map(([name, text]) => [
@@ -54,7 +53,7 @@ function openApp(files: Readonly<Record<string, string>> = {}, installation = 'r
     version: '0.0.0',
     host: 'node',
     dataFolder,
-    patternsFolder: path.join(root, installation),
+    patternsFolder: path.join(root, installation, 'patterns'),
     fork: createLabProcessForker(path.join(repositoryRoot, 'out/workers/lab.process.js'), 'cold'),
   })
   onTestFinished(() => app.close())

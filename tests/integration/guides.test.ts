@@ -10,8 +10,8 @@ import { connectInMemory } from '../../app/contract/memory-transport.ts'
 import { selectScheduledCards } from '../../app/progress/study/study-progress.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
 import { startBackend } from '../../main/start-backend.ts'
-import { countRowsRead } from '../../patterns/_guides/data-modeling/keys.ts'
-import { worksheets } from '../../patterns/_guides/worksheets.ts'
+import { countRowsRead } from '../../resources/guides/data-modeling/keys.ts'
+import { worksheets } from '../../resources/guides/worksheets.ts'
 import { createLabProcessForker } from '../../workers/fork-lab-process.ts'
 
 const root = path.join(import.meta.dirname, '../..')

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { courses, parseCourseOutline } from '../../patterns/courses.ts'
+import { courses, parseCourseOutline } from '../../resources/courses/courses.ts'
 
 test('defines five courses with distinct IDs', () => {
   expect(new Set(courses.map(({ id }) => id)).size).toBe(5)

@@ -6,18 +6,22 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 
-const patterns = fileURLToPath(new URL('../../patterns/', import.meta.url))
+const repository = fileURLToPath(new URL('../..', import.meta.url))
+const script = 'scripts/content/new-lab.mjs'
+const template = 'resources/templates/lab'
+let root = ''
 let folder = ''
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'orrery-new-'))
-  cpSync(join(patterns, 'new.mjs'), join(folder, 'new.mjs'))
-  cpSync(join(patterns, '_template'), join(folder, '_template'), { recursive: true })
+  root = mkdtempSync(join(tmpdir(), 'orrery-new-'))
+  folder = join(root, 'patterns')
+  for (const name of [script, template])
+    cpSync(join(repository, name), join(root, name), { recursive: true })
 })
-afterAll(() => rmSync(folder, { recursive: true }))
+afterAll(() => rmSync(root, { recursive: true }))
 
 const run = (...ids: string[]) =>
-  spawnSync(process.execPath, [join(folder, 'new.mjs'), ...ids], { encoding: 'utf8' })
+  spawnSync(process.execPath, [join(root, script), ...ids], { encoding: 'utf8' })
 
 test("copies the template and sets the new lab's ID and title", () => {
   const { status, stdout } = run('message-queue')
@@ -26,7 +30,7 @@ test("copies the template and sets the new lab's ID and title", () => {
   const note = parseNote(readFileSync(join(folder, 'message-queue/note.md'), 'utf8'))
   expect(note.ok && note.value.title).toBe('Message queue')
   expect(readFileSync(join(folder, 'message-queue/lab.ts'), 'utf8')).toBe(
-    readFileSync(join(patterns, '_template/lab.ts'), 'utf8'),
+    readFileSync(join(repository, template, 'lab.ts'), 'utf8'),
   )
 })
 

@@ -1,7 +1,7 @@
 /** Every lab must have passed its verification with the files that it has now. */
 import { describe, expect, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
-import { allLabIds, labsFolder } from '../support/test-scope.ts'
+import { labsFolder } from '../support/test-scope.ts'
 import { readLabRecords } from './verification/lab-records.mjs'
 import { hashStageInputs, listStaleLabs, listStaleStages } from './verification/stage-inputs.ts'
 
@@ -21,11 +21,6 @@ test('the labs have at most 1,200 wrong answers, each of which is recorded as fa
     .filter(({ answer }) => answer.startsWith('wrong answer'))
   expect(wrong.length, 'Keep about one for each requirement.').toBeLessThanOrEqual(1_200)
   expect(new Set(wrong.map(({ verdict }) => verdict))).toEqual(new Set(['failed']))
-})
-
-test('every record belongs to a lab', () => {
-  const orphans = Object.keys(readLabRecords()).filter((id) => !allLabIds.includes(id))
-  expect(orphans, 'Delete these files from tests/labs/records.').toEqual([])
 })
 
 describe('a record becomes stale', () => {

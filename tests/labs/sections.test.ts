@@ -2,7 +2,7 @@
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
-import { type CourseSection, courses } from '../../patterns/courses.ts'
+import { type CourseSection, courses } from '../../resources/courses/courses.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -52,7 +52,7 @@ test('lists a lab under every section that its lesson cites', () => {
   )
   const cited = [...sources].flatMap(([lab, named]) => named.map((source) => `${source} > ${lab}`))
   const missing = cited.filter((line) => !listed.has(line))
-  expect(missing, 'Add these labs to patterns/outlines.ts').toEqual([])
+  expect(missing, 'Add these labs to resources/courses/outlines.ts').toEqual([])
 })
 
 test('cites each covered section in at least one of its labs', () => {

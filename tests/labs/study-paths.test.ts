@@ -10,9 +10,9 @@ import { LabFolderReader } from '../../main/labs/lab-folders.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
 
 const folder = path.join(import.meta.dirname, '..', '..', 'patterns')
-const read = (file: string) => readFileSync(path.join(folder, file), 'utf8')
+const read = (file: string) => readFileSync(path.join(folder, '../resources', file), 'utf8')
 const labs = new Map(new LabFolderReader(folder, null).readAll().map((lab) => [lab.id, lab]))
-const steps = parseStudyPath(read('interview-path.md')).flatMap((group) => group.steps)
+const steps = parseStudyPath(read('courses/interview-path.md')).flatMap((group) => group.steps)
 const ids = steps.flatMap((step) => ('lab' in step ? step.lab : []))
 
 test('the interview path lists existing labs, each with one sentence', () => {
@@ -22,7 +22,9 @@ test('the interview path lists existing labs, each with one sentence', () => {
 })
 
 test('the core plan recommends an extension for each lab', async () => {
-  const core = parseStudyPath(read('interview-path.md')).filter(({ isBeyondCore }) => !isBeyondCore)
+  const core = parseStudyPath(read('courses/interview-path.md')).filter(
+    ({ isBeyondCore }) => !isBeyondCore,
+  )
   for (const step of core.flatMap((group) => group.steps)) {
     if (!('lab' in step)) continue
     const { default: exercises } = await import(path.join(folder, step.lab, 'exercises.ts'))

@@ -1,5 +1,5 @@
 /** Checks that the links and commands in the documentation exist. */
-import { existsSync, readdirSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { scripts } from '../../package.json' with { type: 'json' }
@@ -19,14 +19,10 @@ test.each(pages)('%s refers only to existing files and commands', (page) => {
   expect(commands.filter((name) => !(name in scripts))).toEqual([])
 })
 
-test('the catalog has two thumbnails of each lab, and no others', () => {
-  const labs = listLabIds(path.join(repositoryRoot, 'patterns'))
-  const expected = labs.flatMap((id) => [`${id}.dark.webp`, `${id}.light.webp`])
-  const found = readdirSync(path.join(repositoryRoot, 'renderer/panes/figure/thumbnails'))
-  expect(found.sort(), 'Run npm run thumbnails -- LAB').toEqual(expected.sort())
-})
-
-test('the README states the correct number of labs', () => {
-  const labs = listLabIds(path.join(repositoryRoot, 'patterns')).length
-  expect(readRepositoryFile('README.md')).toContain(`There are ${labs} labs`)
+test('each lab has two thumbnails', () => {
+  const patterns = path.join(repositoryRoot, 'patterns')
+  const missing = listLabIds(patterns).filter((id) =>
+    ['dark', 'light'].some((scheme) => !existsSync(`${patterns}/${id}/thumbnail.${scheme}.webp`)),
+  )
+  expect(missing, 'Run npm run thumbnails -- LAB').toEqual([])
 })

@@ -13,9 +13,9 @@ import { parseGuideUrlHash } from '../../app/content/guide/guide-url.ts'
 import { findGuideHeading, parseGuide } from '../../app/content/guide/parse-guide.ts'
 import type { Attempts, Question } from '../../app/content/guide/question-types.ts'
 import { readGuides } from '../../main/labs/read-guides.ts'
-import { listAffectedModules } from '../../patterns/_guides/architectural-styles/shop.ts'
-import { incidents } from '../../patterns/_guides/architectural-styles/worksheet.ts'
-import { worksheets } from '../../patterns/_guides/worksheets.ts'
+import { listAffectedModules } from '../../resources/guides/architectural-styles/shop.ts'
+import { incidents } from '../../resources/guides/architectural-styles/worksheet.ts'
+import { worksheets } from '../../resources/guides/worksheets.ts'
 
 const patternsFolder = path.join(import.meta.dirname, '../../patterns')
 const guides = readGuides(patternsFolder)

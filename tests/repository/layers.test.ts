@@ -62,7 +62,9 @@ const layers: readonly Layer[] = [
       'package.json',
       'workers/count-judging-processes.ts',
       'workers/fork-lab-process.ts',
+      'workers/content-paths.ts',
       'workers/lab-archive.ts',
+      'workers/read-labs.ts',
       'workers/read-challenges.ts',
       'workers/read-courses.ts',
       'workers/retry-rename.ts',
@@ -122,9 +124,9 @@ const layers: readonly Layer[] = [
       'app/analysis/replay/rows-codec.ts',
       'app/analysis/replay/verify-replay.ts',
       // This file contains only data that maps course sections to labs.
-      'patterns/courses.ts',
-      'patterns/interview-path.md',
-      'patterns/_guides/worksheets.ts',
+      'resources/courses/courses.ts',
+      'resources/courses/interview-path.md',
+      'resources/guides/worksheets.ts',
     ],
     packages: [
       'react',
@@ -142,8 +144,7 @@ const layers: readonly Layer[] = [
       'virtual:sdk-reference',
     ],
   },
-  // The files next to the labs are tools for authors.
-  { files: 'patterns/', from: ['patterns/'], packages: ['node:'] },
+  { files: 'resources/courses/', from: ['.'], packages: [] },
   // A lab imports its own files and what the simulation provides. The compiler decides which
   // Node.js modules are available.
   {
@@ -153,7 +154,7 @@ const layers: readonly Layer[] = [
   },
   // The challenges import only types from the core.
   {
-    files: 'patterns/_challenges/',
+    files: 'resources/challenges/',
     from: [
       '.',
       'app/design/challenge/challenge-types.ts',
@@ -163,7 +164,7 @@ const layers: readonly Layer[] = [
     ],
     packages: ['orrery', 'orrery:effects', 'redis', 'ws'],
   },
-  { files: 'patterns/_guides/', from: ['.', 'app/content/guide/'], packages: [] },
+  { files: 'resources/guides/', from: ['.', 'app/content/guide/'], packages: [] },
   // Tests, benchmarks, and build scripts can import anything.
   { files: 'tests/', from: [''], packages: ['*'] },
   { files: 'bench/', from: [''], packages: ['*'] },
@@ -178,7 +179,7 @@ const layers: readonly Layer[] = [
  */
 function findLayer(file: string): Layer | undefined {
   if (/\.test\.tsx?$/.test(file)) return layers.find((layer) => layer.files === 'tests/')
-  const general = file.replace(/^patterns\/(?!_guides\/|_challenges\/)[^/]+\//, 'patterns/*/')
+  const general = file.replace(/^patterns\/[^/]+\/|^resources\/templates\/[^/]+\//, 'patterns/*/')
   const covering = layers.filter(({ files }) => general.startsWith(files) || file === files)
   return covering.sort((a, b) => b.files.length - a.files.length)[0]
 }

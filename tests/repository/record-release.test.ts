@@ -18,12 +18,12 @@ test('records versions, IDs, and archives, and refuses to lose released code', a
     'package-lock.json': '{ "packages": { "": {} } }',
     'app/replay/replay-format.ts': '',
     'app/challenge/platform.ts': '',
-    'patterns/_revisions/releases.json': '[]',
-    'patterns/_ids/_content.json': '{ "retired": {}, "released": [] }',
+    'resources/archives/releases.json': '[]',
+    'resources/released-ids/_content.json': '{ "retired": {}, "released": [] }',
   })
   onTestFinished(() => rmSync(root, { recursive: true, force: true }))
   const patterns = path.join(root, 'patterns')
-  for (const name of ['retry', '_challenges/bank'])
+  for (const name of ['retry', '../resources/challenges/bank'])
     cpSync(path.join(repositoryRoot, 'patterns', name), path.join(patterns, name), {
       recursive: true,
     })
@@ -44,10 +44,12 @@ test('records versions, IDs, and archives, and refuses to lose released code', a
   await expect(release('0.8.0')).rejects.toThrow('later than 0.9.0')
   await release('0.10.0')
   expect(readContentIdTable(patterns).released).toContain('interview/bank/clarify')
-  expect(readFileSync(path.join(patterns, '_ids/retry.json'), 'utf8')).toContain('"id"')
+  expect(
+    readFileSync(path.join(patterns, '../resources/released-ids/retry.json'), 'utf8'),
+  ).toContain('"id"')
   expect(listLabsToArchive(patterns)).toEqual([])
 
-  for (const name of ['retry/lab.ts', '_challenges/bank/client.ts'])
+  for (const name of ['retry/lab.ts', '../resources/challenges/bank/client.ts'])
     appendFileSync(path.join(patterns, name), '// Changed.\n')
   await expect(release('1.0.0')).rejects.toThrow('npm run pattern:archive')
   for (const id of listLabsToArchive(patterns)) await archiveLab(root, id)
@@ -63,6 +65,6 @@ test('records versions, IDs, and archives, and refuses to lose released code', a
     readRepositoryFile('patterns/retry/lab.ts'),
   )
   expect(readArchivedChallenges(patterns, 1)[0]!.library['bank/client.ts']).toBe(
-    readRepositoryFile('patterns/_challenges/bank/client.ts'),
+    readRepositoryFile('resources/challenges/bank/client.ts'),
   )
 })

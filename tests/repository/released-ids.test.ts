@@ -4,7 +4,6 @@ import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { expect, test } from 'vitest'
 import { parseChapter } from '../../app/content/course/parse-chapter.ts'
-import { releasedIdsFolder } from '../../app/progress/ids/released-ids.ts'
 import { listPredictionItems, SavedAnswerResolver } from '../../app/progress/ids/saved-answers.ts'
 import { readReleasedIdTable } from '../../main/labs/released-id-tables.ts'
 import {
@@ -13,10 +12,11 @@ import {
   readContentIdTable,
 } from '../../scripts/release/released-content-ids.ts'
 import { findReleasedIdProblems, readLabItems } from '../../scripts/release/released-items.ts'
+import { getResourcePath } from '../../workers/content-paths.ts'
 import { readRepositoryFile, repositoryRoot } from '../support/source-files.ts'
 
 const patterns = path.join(repositoryRoot, 'patterns')
-const labs = readdirSync(path.join(patterns, releasedIdsFolder))
+const labs = readdirSync(getResourcePath(patterns, 'released-ids'))
   .filter((file) => !file.startsWith('_'))
   .map((file) => path.basename(file, '.json'))
 
@@ -28,7 +28,7 @@ test('every released course note, question, and item exists or is retired', () =
   const table = readContentIdTable(patterns)
   expect(table.released.length).toBeGreaterThan(600)
   const problems = findContentIdProblems(table, listContentIds(patterns))
-  expect(problems, 'patterns/_ids/_content.json').toEqual([])
+  expect(problems, 'resources/released-ids/_content.json').toEqual([])
 })
 
 test('reports an ID that is lost, repeated, or used after it was retired', () => {
@@ -48,7 +48,9 @@ test.each(labs)(
   async (lab) => {
     const current = await readLabItems(path.join(patterns, lab), (file) => import(file))
     const problems = findReleasedIdProblems(readReleasedIdTable(patterns, lab), current)
-    expect(problems, `patterns/_ids/${lab}.json (run \`npm run ids -- ${lab}\`)`).toEqual([])
+    expect(problems, `resources/released-ids/${lab}.json (run \`npm run ids -- ${lab}\`)`).toEqual(
+      [],
+    )
   },
 )
 

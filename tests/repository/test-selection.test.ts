@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
 import { createAffectedUnitFinder } from '../../scripts/test/selection/affected-units.mjs'
 import {
   addRotation,
@@ -13,6 +12,7 @@ import {
 } from '../../scripts/test/selection/order-units.mjs'
 import { readChanges } from '../../scripts/test/selection/recent-changes.mjs'
 import { estimateSeconds, scheduleBatches } from '../../scripts/test/selection/schedule.mjs'
+import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
 
 const units = shuffleUnits(listSelectableUnits(false), 1)
 const findAffected = createAffectedUnitFinder(units)
@@ -27,10 +27,10 @@ test.each([
   [boardHistory, 'files', 'tests/challenges/whiteboard-screen.test.ts'],
   [boardHistory, 'specs', 'tests/e2e/whiteboard.spec.ts'],
   [redisClient, 'files', 'tests/components/redis-differential.test.ts'],
-  ['patterns/_courses/cloud-patterns/deleted.md', 'files', 'tests/repository/course-notes.test.ts'],
+  ['resources/courses/cloud-patterns/deleted.md', 'files', 'tests/repository/course-notes.test.ts'],
   ['docs/components.md', 'files', 'tests/components/examples.test.ts'],
   ['workers/sql.worker.ts', 'files', 'tests/integration/sql-queries.test.ts'],
-  ['patterns/_challenges/chat/challenge.ts', 'designs', 'chat/stage-1'],
+  ['resources/challenges/chat/challenge.ts', 'designs', 'chat/stage-1'],
   ['patterns/sharding/checks.ts', 'answers', 'sharding/find-the-owner'],
   ['electron-builder.yml', 'specs', 'tests/e2e/packaged.spec.ts'],
 ])('after a change to %s, the nearest %s include %s', (file, kind, name) => {

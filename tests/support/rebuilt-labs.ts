@@ -55,7 +55,7 @@ export function installWithRebuiltLabs(root: string): void {
       writeFile(path.join(patterns, id, rename(name)), content)
     }
   }
-  for (const name of ['package.json', 'patterns/glossary.md'])
+  for (const name of ['package.json', 'resources/glossary.md'])
     cpSync(path.join(repository, name), path.join(root, name))
   mkdirSync(path.join(root, 'out'))
   symlinkSync(path.join(repository, 'node_modules'), path.join(root, 'node_modules'), 'junction')

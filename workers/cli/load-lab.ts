@@ -1,8 +1,10 @@
 /** Loads the lab that a command-line argument names, which is either a lab ID or a folder. */
+
 import { existsSync, realpathSync } from 'node:fs'
 import path from 'node:path'
 import { suggestAlternatives } from '../../app/model/lab/name-suggestions.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
+import { getLabFolder } from '../content-paths.ts'
 import { getLabArchivePath, readLabArchive } from '../lab-archive.ts'
 import { listLabIds, readLabFiles } from '../read-labs.ts'
 import { UsageError } from './args/usage-error.ts'
@@ -23,7 +25,8 @@ interface LabLocations {
 export const isShippedLab = (folder: string, id: string): boolean =>
   /^[\w-]+$/.test(id) && (hasLabFolder(folder, id) || existsSync(getLabArchivePath(folder, id)))
 
-const hasLabFolder = (folder: string, id: string) => existsSync(path.join(folder, id, 'lab.ts'))
+const hasLabFolder = (folder: string, id: string) =>
+  existsSync(path.join(getLabFolder(folder, id), 'lab.ts'))
 
 /** If a lab is no longer shipped, its newest archived revision is used. */
 function readShippedLab(folder: string, id: string): LabFiles {
@@ -80,5 +83,5 @@ export function loadReplayLab(locations: LabLocations, id: string, argument?: st
 function isShadowed(folder: string, id: string): boolean {
   const local = path.basename(process.cwd()) === id && existsSync('lab.ts') ? '.' : id
   if (!existsSync(path.join(local, 'lab.ts'))) return false
-  return !hasLabFolder(folder, id) || realpathSync(local) !== realpathSync(path.join(folder, id))
+  return !hasLabFolder(folder, id) || realpathSync(local) !== realpathSync(getLabFolder(folder, id))
 }

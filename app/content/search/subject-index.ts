@@ -5,7 +5,7 @@ import { isSignificant, type SearchDocument, type SearchHit } from './search-ind
 import { extractSearchSnippet } from './snippet.ts'
 import { splitIntoWords, toUsSpelling } from './word-forms.ts'
 
-/** `id` is the subject's heading in `patterns/search-phrases.md`. */
+/** `id` is the heading of the subject's search phrases. */
 export interface Subject extends SearchDocument<SearchHitLocation> {
   readonly id: string
 }

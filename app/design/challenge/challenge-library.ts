@@ -1,11 +1,9 @@
-/** Finds the challenges, their designs, and the building blocks in `patterns/_challenges`. */
+/** Finds the challenges, their designs, and the building blocks in `resources/challenges`. */
 import type { LabFileMap } from '../../model/lab/lab-files.ts'
 import { resolveRelativePath } from '../../model/lab/support-files.ts'
 import type { ChallengePlatform, ChallengeSpec, SystemDeclaration } from './challenge-types.ts'
 import { parseDefaultExport } from './parse-literal.ts'
 import { systemFile } from './parse-system.ts'
-
-export const challengesFolder = '_challenges'
 
 /** A design's files by path: `system.ts`, one file for each service, and modules. */
 export type DesignFiles = LabFileMap
@@ -13,7 +11,7 @@ export type DesignFiles = LabFileMap
 export interface Challenge {
   readonly id: string
   readonly spec: ChallengeSpec
-  /** The files of all challenges, by their path within `patterns/_challenges`. */
+  /** The files of all challenges, by their path within `resources/challenges`. */
   readonly library: LabFileMap
   /** The learner's own words for the items of a compiled kit, by their names. */
   readonly labels?: ReadonlyMap<string, string>

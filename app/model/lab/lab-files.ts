@@ -19,6 +19,13 @@ export const labDefinitionFiles = ['lab.ts', 'checks.ts', 'exercises.ts', 'views
 /** The files that every lab has in addition to its services and variants. */
 const requiredLabFiles = ['note.md', 'lab.ts', 'checks.ts', 'exercises.ts', 'cards.md'] as const
 
+/**
+ * Matches the files that present or verify a shipped lab. They are not an input of a run or part of
+ * a revision, and a copy of the lab does not have them.
+ */
+export const isCatalogFile = (path: string): boolean =>
+  /^(?:charts\.json|record\.json|search-phrases\.md|thumbnail\.\w+\.webp)$/.test(path)
+
 const getTopFolder = (path: string) => (path.includes('/') ? path.slice(0, path.indexOf('/')) : '')
 const stripTopFolder = (path: string) => path.slice(path.indexOf('/') + 1)
 /** Matches a service file such as `order.ts`, or a version of it such as `order@v2.ts`. */

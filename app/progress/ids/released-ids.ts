@@ -4,9 +4,6 @@
  */
 import { slugify } from '../../model/lab/slugify.ts'
 
-/** The subfolder of the shipped labs' folder that contains a `<lab>.json` table for each lab. */
-export const releasedIdsFolder = '_ids'
-
 export const labItemKinds = ['cards', 'predictions', 'checks'] as const
 export type LabItemKind = (typeof labItemKinds)[number]
 

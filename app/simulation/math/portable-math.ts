@@ -2,7 +2,7 @@
  * The `Math` functions that ECMAScript leaves approximate, with the results of Node.js 20 on x64.
  * That version uses the algorithms and coefficients of Sun's fdlibm. Other ports, such as stdlib,
  * round differently. The order of the operations and the exact limits between the cases determine
- * the last bit, so do not simplify the expressions in this folder.
+ * the last bit, so do not simplify the expressions in this folder. `LICENSE` has fdlibm's notice.
  */
 import { exp, expm1 } from './exponential.ts'
 import { acosh, asinh, atanh, cosh, sinh, tanh } from './hyperbolic.ts'

@@ -3,12 +3,15 @@ import type { LabSummary } from '../../../app/contract/api.ts'
 import './lab-thumbnail.css'
 
 /** `npm run thumbnails` draws these pictures from the runs of the shipped labs. */
-const urls = import.meta.glob<string>('./thumbnails/*.webp', { eager: true, import: 'default' })
+const urls = import.meta.glob<string>('../../../patterns/*/thumbnail.*.webp', {
+  eager: true,
+  import: 'default',
+})
 
 /** A custom lab has an empty frame. */
 export function LabThumbnail({ lab }: { lab: LabSummary }) {
   const getImage = (scheme: string): string => {
-    const url = lab.own ? undefined : urls[`./thumbnails/${lab.id}.${scheme}.webp`]
+    const url = lab.own ? undefined : urls[`../../../patterns/${lab.id}/thumbnail.${scheme}.webp`]
     return url === undefined ? 'none' : `url("${url}")`
   }
   const style = { '--light': getImage('light'), '--dark': getImage('dark') } as CSSProperties

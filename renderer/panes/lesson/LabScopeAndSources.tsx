@@ -1,6 +1,6 @@
 import type { LabContents } from '../../../app/contract/api.ts'
 import type { UntoleratedFault } from '../../../app/model/sdk/orrery.d.ts'
-import { getCourseTitle } from '../../../patterns/courses.ts'
+import { getCourseTitle } from '../../../resources/courses/courses.ts'
 import { runCommand } from '../../base/commands/command-registry.ts'
 import { t } from '../../base/i18n/translate.ts'
 

@@ -1,5 +1,5 @@
 import { gradeQuestion, listCorrectAttempts } from '../../../app/content/guide/grade-question.ts'
-import { worksheets } from '../../../patterns/_guides/worksheets.ts'
+import { worksheets } from '../../../resources/guides/worksheets.ts'
 import { useGuideSession } from './guide-session.ts'
 import { ShapeDrawing } from './ShapeDrawing.tsx'
 import './worksheet.css'

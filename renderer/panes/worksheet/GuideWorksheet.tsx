@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { findSectionQuestion } from '../../../app/content/guide/parse-guide.ts'
 import type { Question } from '../../../app/content/guide/question-types.ts'
-import { worksheets } from '../../../patterns/_guides/worksheets.ts'
+import { worksheets } from '../../../resources/guides/worksheets.ts'
 import { useGuideSession } from './guide-session.ts'
 import { WorksheetPane } from './WorksheetPane.tsx'
 

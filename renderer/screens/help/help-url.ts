@@ -10,6 +10,12 @@ export interface HelpAddress {
 export const manualStartPage = 'docs/README'
 export const licensesPage = 'licenses'
 
+/** Links to the earlier addresses of these pages keep working. */
+const movedPages = new Map([
+  ['patterns/README', 'docs/writing-labs'],
+  ['patterns/simulation', 'docs/simulation'],
+])
+
 export function formatHelpUrlHash({ page, section }: HelpAddress): string {
   return `#/help/${page}${section ? `?section=${section}` : ''}`
 }
@@ -17,5 +23,5 @@ export function formatHelpUrlHash({ page, section }: HelpAddress): string {
 /** Returns null if the hash belongs to another page. */
 export function parseHelpUrlHash(hash: string): HelpAddress | null {
   const [, page, section] = /^#\/help\/([^?]+)(?:\?section=(.*))?/.exec(hash) ?? []
-  return page === undefined ? null : { page, section }
+  return page === undefined ? null : { page: movedPages.get(page) ?? page, section }
 }

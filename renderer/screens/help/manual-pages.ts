@@ -10,11 +10,7 @@ export interface ManualPage {
 }
 
 const files = import.meta.glob<string>(
-  [
-    '../../../{README,ARCHITECTURE,CHANGELOG}.md',
-    '../../../docs/*.md',
-    '../../../patterns/{README,simulation}.md',
-  ],
+  ['../../../{README,ARCHITECTURE,CHANGELOG}.md', '../../../docs/*.md'],
   { query: '?raw', import: 'default', eager: true },
 )
 const sources = new Map(

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { formatCourseUrlHash } from '../../../app/content/course/course-url.ts'
 import type { CourseSummary } from '../../../app/contract/courses.ts'
-import { getCourseTitle } from '../../../patterns/courses.ts'
+import { getCourseTitle } from '../../../resources/courses/courses.ts'
 import { Icon } from '../../base/controls/Icon.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { Banner, PathComplete, PrimaryLink } from './HomeBanner.tsx'

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { LabCatalogue } from '../../../app/contract/api.ts'
-import { courses } from '../../../patterns/courses.ts'
+import { courses } from '../../../resources/courses/courses.ts'
 import { printCommandId } from '../../base/commands/application-commands.ts'
 import { formatShortcut, useCommandHandlers } from '../../base/commands/command-registry.ts'
 import { Button } from '../../base/controls/Button.tsx'

@@ -3,7 +3,7 @@
 import { formatCourseUrlHash } from '../../../app/content/course/course-url.ts'
 import type { CourseSummary } from '../../../app/contract/courses.ts'
 import { findNextStep } from '../../../app/progress/study/study-plan.ts'
-import { getCourseTitle } from '../../../patterns/courses.ts'
+import { getCourseTitle } from '../../../resources/courses/courses.ts'
 import { catalogueStore } from '../../base/store/catalogue.ts'
 import { usePreference } from '../../base/store/preferences.ts'
 import { useStore } from '../../create-store.ts'

@@ -8,7 +8,7 @@ import {
   type SearchHit,
   SearchIndex,
 } from '../../../app/content/search/search-index.ts'
-import { getCourseTitle } from '../../../patterns/courses.ts'
+import { getCourseTitle } from '../../../resources/courses/courses.ts'
 import { commandHandlersStore, formatShortcut } from '../../base/commands/command-registry.ts'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'

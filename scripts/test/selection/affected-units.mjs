@@ -14,10 +14,17 @@ const toolchainPattern =
   /^(package|vitest\.|scripts\/(build|bundle|patch)|tests\/support\/(global-setup|seed-))/
 /** @type {Inputs} */
 const builtApp = [
-  ['renderer', 'renderer/main.tsx', 'electron.vite.config.ts', 'playwright.config.ts', 'patterns'],
+  [
+    'renderer',
+    'renderer/main.tsx',
+    'electron.vite.config.ts',
+    'playwright.config.ts',
+    'patterns',
+    'resources',
+  ],
   2 * programDistance,
 ]
-const packaging = ['scripts/packaging/package.mjs', 'scripts/packaging', 'electron-builder.yml', 'resources']
+const packaging = ['scripts/packaging', 'electron-builder.yml', 'resources/linux']
 
 /** These files test every lab or challenge, but one unit reads only its own content. */
 const sharedTestFiles = {
@@ -27,8 +34,7 @@ const sharedTestFiles = {
   answers: [answersFile],
   designs: [designsFile],
 }
-const contentPattern =
-  /^(patterns\/[^/]+|tests\/labs\/records|tests\/challenges\/(designs|boards))\//
+const contentPattern = /^((patterns|resources)\/[^/]+|tests\/challenges\/(designs|boards))\//
 
 /**
  * @param {TestUnit} unit
@@ -36,7 +42,7 @@ const contentPattern =
  */
 function listOwnInputs({ kind, name }) {
   const [id, part = ''] = name.split('/')
-  const lab = [`patterns/${id}`, `tests/labs/records/${id}.json`]
+  const lab = [id === '_template' ? 'resources/templates/lab' : `patterns/${id}`]
   switch (kind) {
     case 'files':
       return [[[name], 0]]
@@ -52,8 +58,8 @@ function listOwnInputs({ kind, name }) {
     case 'designs': {
       const distance = part.startsWith('stage-') ? 1 : 3
       return [
-        [[`patterns/_challenges/${id}`], distance],
-        [['patterns/_challenges/blocks', 'patterns/_challenges/judge'], distance + 1],
+        [[`resources/challenges/${id}`], distance],
+        [['resources/challenges/blocks', 'resources/challenges/judge'], distance + 1],
         [[`tests/challenges/designs/${id}.ts`, `tests/challenges/boards/${id}.ts`], 2],
       ]
     }
@@ -103,7 +109,7 @@ export function createAffectedUnitFinder(units) {
     // as "redis", shows which of them are about the changed file.
     /** @type {Map<string, Impact>} */
     const subjects = new Map()
-    for (const file of changedFiles.filter((name) => !/^(tests\/|patterns\/[^_])/.test(name)))
+    for (const file of changedFiles.filter((name) => !/^(tests\/|patterns\/)/.test(name)))
       for (const word of listWords(contentPattern.exec(file)?.[0] ?? file))
         subjects.set(word, { file, distance: 1 + Math.log10(wordCounts.get(word) ?? 1) })
     return candidates

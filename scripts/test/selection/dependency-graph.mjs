@@ -34,6 +34,8 @@ const listFiles = (folder) =>
 const listFolders = (file) => [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index))
 
 /** @param {string} file */
+const isContent = (file) => /^(patterns|resources)\//.test(file)
+/** @param {string} file */
 const isBuildCode = (file) => /^scripts\/(?!test)|^electron\.vite/.test(file)
 /** @param {string} file */
 const isTestCode = (file) => /^tests\/|\.test\.tsx?$/.test(file)
@@ -48,15 +50,16 @@ function listCandidates(file, literal) {
   const name = literal.replace(/^[#/]+|\/$/g, '')
   const sibling = path.join(path.dirname(file), name)
   if (/^\.\.?\//.test(name)) return [sibling]
-  if (file.startsWith('patterns/')) return []
-  if (name.startsWith('_')) return [`patterns/${name}`]
+  if (isContent(file)) return []
+  if (/^_(template|starter)/.test(name)) return ['resources/templates']
+  if (/^(archives|challenges|courses|guides|released-ids)$/.test(name)) return [`resources/${name}`]
   if (isBuildCode(file)) return /\.\w+$/.test(name) ? [name] : []
   if (!isTestCode(file)) return []
   // These words are usually parts of a path in `out`.
   if (/^(app|main|renderer|workers|tests)$/.test(name)) return []
   const [id] = name.split('/')
-  const content = ['', '_challenges/', '_guides/', '_courses/'].map(
-    (kind) => `patterns/${kind}${id}`,
+  const content = ['patterns', 'resources/challenges', 'resources/guides', 'resources/courses'].map(
+    (kind) => `${kind}/${id}`,
   )
   return [name, sibling, ...content]
 }
@@ -94,7 +97,7 @@ export function readDependencyGraph() {
       for (const source of programs.get(path.basename(literal)) ?? [])
         add(file, source, programDistance)
     }
-    if (!/^(patterns|tests)\//.test(file)) continue
+    if (!/^(patterns|resources|tests)\//.test(file)) continue
     // Services receive Orrery's implementation of a module such as `redis`.
     for (const [, name] of text.matchAll(/from '(\w+)'/g))
       add(file, `app/simulation/runtime/modules/${name === 'ws' ? 'websocket' : name}`)
@@ -114,8 +117,7 @@ export function readDependencyGraph() {
         if (impacts.has(name)) continue
         impacts.set(name, { distance, file })
         // A folder stands for the text of its files. Only content is also executed by folder.
-        if (distance === 0 || name.startsWith('patterns/'))
-          bucket.push({ name: path.dirname(name), file })
+        if (distance === 0 || isContent(name)) bucket.push({ name: path.dirname(name), file })
         for (const [dependent, length] of dependents.get(name) ?? []) {
           const later = buckets[distance + length] ?? []
           later.push({ name: dependent, file })

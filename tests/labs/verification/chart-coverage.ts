@@ -31,7 +31,7 @@ export class ChartCoverage {
       if ('knob' in contrast && !knobs.some(({ id }) => id === contrast.knob))
         unknown.push(contrast.knob)
     }
-    return unknown.map((name) => `patterns/_charts/${lab}.json names ${name}, which the lab lacks.`)
+    return unknown.map((name) => `patterns/${lab}/charts.json names ${name}, which the lab lacks.`)
   }
 
   #listEmpty(scenario: string): ChartDefinition[] {
@@ -63,7 +63,7 @@ export class ChartCoverage {
     }
     return this.#empty.map(
       ({ id }) =>
-        `The chart ${id} has no data in any run. Correct it in patterns/_charts/${session.lab.id}.json.`,
+        `The chart ${id} has no data in any run. Correct it in patterns/${session.lab.id}/charts.json.`,
     )
   }
 }

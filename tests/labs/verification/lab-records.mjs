@@ -1,8 +1,8 @@
 /**
- * Reads and writes the verification records in `tests/labs/records`. A record holds a lab's golden
+ * Reads and writes each lab's `record.json`. A record holds a lab's golden
  * fingerprints, the result of each answer, and the hash of the inputs of each stage that passed.
  */
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 
 /**
  * @typedef {object} AnswerResult
@@ -20,15 +20,18 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
  * }} LabRecord
  */
 
-const folder = new URL('../records/', import.meta.url)
+const root = new URL('../../../', import.meta.url)
+
+/** @param {string} id */
+const getRecordFile = (id) =>
+  new URL(`${id === '_template' ? 'resources/templates/lab' : `patterns/${id}`}/record.json`, root)
 
 /** @returns {Readonly<Record<string, LabRecord>>} The records by lab ID. */
 export function readLabRecords() {
   return Object.fromEntries(
-    readdirSync(folder)
-      .filter((name) => name.endsWith('.json'))
-      .sort()
-      .map((name) => [name.slice(0, -5), JSON.parse(readFileSync(new URL(name, folder), 'utf8'))]),
+    ['_template', ...readdirSync(new URL('patterns', root)).sort()]
+      .filter((id) => existsSync(getRecordFile(id)))
+      .map((id) => [id, JSON.parse(readFileSync(getRecordFile(id), 'utf8'))]),
   )
 }
 
@@ -41,5 +44,5 @@ export function writeLabRecord(id, record) {
   const text = JSON.stringify(record, null, 2).replace(/\{\n +"answer":.*?\n +\}/gs, (answer) =>
     answer.replace(/\n +/g, ' '),
   )
-  writeFileSync(new URL(`${id}.json`, folder), `${text}\n`)
+  writeFileSync(getRecordFile(id), `${text}\n`)
 }

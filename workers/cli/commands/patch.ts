@@ -1,4 +1,5 @@
 /** The `patch` command converts between a patch of an exercise and a folder of service files. */
+
 import { readdirSync } from 'node:fs'
 import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
@@ -21,6 +22,7 @@ import {
 import { formatPatch } from '../../../app/simulation/exercise/format-patch.ts'
 import { parsePatch } from '../../../app/simulation/exercise/parse-patch.ts'
 import { planAnswerUpdate } from '../../../app/simulation/exercise/plan-answer-update.ts'
+import { getLabFolder } from '../../content-paths.ts'
 import type { PatchArgs } from '../args/patch.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { joinFolderPath, statIfPresent } from '../lab-folder/paths.ts'
@@ -155,7 +157,7 @@ function writePatch(
     isFound && name !== startPatchName
       ? planAnswerUpdate(lab.files, id, base, { name, title, told, code: { ...base, ...edited } })
       : { files: { [patch]: text }, warnings: [] }
-  const labFolder = lab.folder?.path ?? path.join(shippedLabs, lab.id)
+  const labFolder = lab.folder?.path ?? getLabFolder(shippedLabs, lab.id)
   writeFolderFiles(labFolder, files, 'w')
   for (const warning of warnings) terminal.warnOnce(warning)
   if (!isFound && !isImportedPatch(lab.files, patch)) {

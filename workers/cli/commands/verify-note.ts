@@ -1,6 +1,6 @@
 /** The `note` command verifies the links, numbers, and code in a lab's texts and course notes. */
+
 import { writeFileSync } from 'node:fs'
-import path from 'node:path'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { verifyChapterLinks } from '../../../app/content/course/verify-chapter.ts'
 import { formatResolvedRunReference } from '../../../app/content/lesson/resolve-run-reference.ts'
@@ -27,6 +27,7 @@ import { parseNote } from '../../../app/model/lab/parse-note.ts'
 import type { LabDescription } from '../../../app/model/protocol/lab-description.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
 import { pluralize } from '../../../app/model/trace/text/format-value.ts'
+import { getLabFolder } from '../../content-paths.ts'
 import { readCourseChapters } from '../../read-courses.ts'
 import { listLabIds } from '../../read-labs.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
@@ -58,7 +59,7 @@ export async function executeVerifyNoteCommand(
   if (lab.revision !== undefined && write)
     throw new UsageError(`${lab.id} is archived, so --write cannot change its lesson.`)
   const id = lab.folder?.path ?? lab.id
-  const labFolder = lab.folder?.path ?? path.join(folder, id)
+  const labFolder = lab.folder?.path ?? getLabFolder(folder, id)
   const problems = findParseErrors(lab)
   for (const problem of problems) terminal.printError(`${id}/${problem}`)
   if (problems.length > 0) return 1

@@ -18,9 +18,10 @@ const oldAnswer = { 'shop.ts': writeCode(1) }
 
 /** The answer passes revision 1, and fails the current revision with `error` or else by a check. */
 function grade(code: LabFileMap, { error = '', isChanged = false, isPinned = false } = {}) {
-  const folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-revisions-'))
-  onTestFinished(() => rmSync(folder, { recursive: true }))
-  mkdirSync(path.join(folder, '_revisions'))
+  const root = mkdtempSync(path.join(os.tmpdir(), 'orrery-revisions-'))
+  const folder = path.join(root, 'patterns')
+  onTestFinished(() => rmSync(root, { recursive: true }))
+  mkdirSync(path.join(root, 'resources/archives'), { recursive: true })
   const archive = encodeLabArchive([{ revision: 1, simulation: 1, files: createFiles(1) }])
   writeFileSync(getLabArchivePath(folder, 'retry'), archive)
   const changes = [
@@ -31,7 +32,10 @@ function grade(code: LabFileMap, { error = '', isChanged = false, isPinned = fal
       reason: 'the cap is lower',
     },
   ]
-  writeFileSync(path.join(folder, '_revisions/changed-exercises.json'), JSON.stringify(changes))
+  writeFileSync(
+    path.join(root, 'resources/archives/changed-exercises.json'),
+    JSON.stringify(changes),
+  )
   const exercise = { id: 'cap', editable: ['shop.ts'] }
   const supervisor = { describe: async () => ({ lab: { exercises: [exercise] } }) }
   const context = { folder, supervisor } as unknown as CliCommandContext

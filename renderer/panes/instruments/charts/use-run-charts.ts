@@ -20,7 +20,7 @@ import { buildOpeningCharts, findChart, listMetricCharts } from './list-charts.t
 import { type Overlay, useOverlay } from './use-overlay.ts'
 
 /** `tests/labs/runs.test.ts` validates these files. */
-const chartFiles = import.meta.glob<LabCharts>('../../../../patterns/_charts/*.json', {
+const chartFiles = import.meta.glob<LabCharts>('../../../../patterns/*/charts.json', {
   eager: true,
   import: 'default',
 })
@@ -88,7 +88,7 @@ export function useRunCharts(requestedName: string | undefined, showsAll = false
   )
   // The names in an archived revision can mean something else.
   const file = !contents?.revisions?.archived
-    ? chartFiles[`../../../../patterns/_charts/${spec?.lab}.json`]
+    ? chartFiles[`../../../../patterns/${spec?.lab}/charts.json`]
     : undefined
   const choice = useContext(ChartChoiceContext)
   const overlay = useOverlay(contents, file, choice)

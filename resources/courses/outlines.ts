@@ -1,7 +1,7 @@
 /**
  * The headings of the source courses, each followed by ` > ` and the labs that cover it. Headings
  * that recur in every pattern, such as objective, overview, and summary, are omitted. A heading
- * that spans many topics is divided into them. Every line needs a note in `_courses`.
+ * that spans many topics is divided into them. Every line needs a note in this folder.
  */
 
 const cloudPatterns = `
