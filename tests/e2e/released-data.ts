@@ -15,9 +15,10 @@ const sampleFolders = {
   '2c0eb50f': '2c0eb50f',
   '84fae8aa': '84fae8aa',
   '3ea13a43': '3ea13a43',
+  dce8cdc63: 'dce8cdc63',
 }
 /** Opening a lab or repeating a run rewrites these files. */
-const rewrittenFiles = /^(cache\/|consent\/|(preferences|progress|revisions)\.json)/
+const rewrittenFiles = /^(cache\/|consent\/|(history|preferences|progress|revisions)\.json)/
 
 /** Calls the backend through the page, and leaves its events to the page. */
 const connect = (page: Page): ApiClient =>
@@ -43,8 +44,9 @@ async function expectRecordsAndCode(client: ApiClient, stored: DataFiles): Promi
   for (const [name, text] of Object.entries(stored)) {
     const lab = /^(?:workspace|answers)\/([^/@]+)/.exec(name)?.[1]
     if (lab === undefined) continue
-    const { edits, exerciseCode = [] } = await client.openLab({ lab })
-    const workspaces = [edits, ...exerciseCode.map((answer) => answer.edits)]
+    const { edits, variantEdits = {}, exerciseCode = [] } = await client.openLab({ lab })
+    const answers = exerciseCode.map((answer) => answer.edits)
+    const workspaces = [edits, ...Object.values(variantEdits), ...answers]
     expect(workspaces.flatMap(Object.values), name).toContain(text)
   }
 }
@@ -60,7 +62,11 @@ async function expectProgress(client: ApiClient, stored: DataFiles): Promise<voi
   for (const [name, text] of Object.entries(stored)) {
     const challenge = /^boards\/(.+)\/board\.json$/.exec(name)?.[1]
     if (challenge === undefined) continue
-    expect((await client.openBoard({ challenge })).board).toMatchObject(JSON.parse(text))
+    const { board } = await client.openBoard({ challenge })
+    const { model, ...parts } = JSON.parse(text)
+    // The file of an own design names its tables and steps by other keys than the opened board.
+    expect(board).toMatchObject(model ? { model, system: parts.system } : parts)
+    if (model) continue
     expect((await client.challengeProgress({ challenge })).passedStages).toBeGreaterThan(0)
     const { records } = await client.openInterviews({ challenge })
     expect(records).toMatchObject(parseLines('interviews.jsonl'))
@@ -79,7 +85,7 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await visit(`${lab}?layout=read`)
       await panes.chooseInLabMenu('My note')
       await expect(page.locator('.own-note')).toContainText(text.match(/\p{L}{4,}/gu)!.at(-1)!)
-    } else if (folder === 'answers') {
+    } else if (folder === 'answers' && !exercise!.startsWith('variant--')) {
       await visit(`${lab}?exercise=${exercise}`)
       await expect(page.locator('[data-exercise]')).toContainText('Solved')
     } else if (folder === 'labs' && name.endsWith('/lab.ts')) {
@@ -87,7 +93,8 @@ async function expectPages(panes: AppPageObject, stored: DataFiles): Promise<voi
       await expect(page.locator('figure[data-run]')).toBeVisible()
     } else if (/^(workspace.*system\.ts|boards.*board\.json)$/.test(name)) {
       await visit(folder === 'boards' ? `challenge-${lab}` : lab!)
-      await expect(page.getByRole('button', { name: /^Stage [24] of 4/ })).toBeVisible()
+      const control = lab!.includes('own-') ? /^Test$/ : /^Stage [24] of 4/
+      await expect(page.getByRole('button', { name: control })).toBeVisible()
       await expect(page.getByRole('region', { name: 'Architecture' })).toContainText('main')
     }
   }
