@@ -6,6 +6,7 @@ export const { crash, restart, start, stop, pause, slow, partition } = labDefini
 export const { drop, duplicate, delay, deliver, overtake, skew } = labDefinitionBuilders as Sdk
 export const { lab, scenario, exercise } = labDefinitionBuilders as Sdk
 export const { always, sometimes, eventually, compare, sql } = labDefinitionBuilders as Sdk
-export const { atMost, evidence, formatMs, checkLinearizability } = labDefinitionBuilders as Sdk
+export const { atMost, evidence, formatMs, forRequirement, checkLinearizability } =
+  labDefinitionBuilders as Sdk
 
 type Sdk = typeof import('../../app/model/sdk/orrery.d.ts')

@@ -61,6 +61,17 @@ test('groups faults on one link, and omits those that came later or never', asyn
   expect(failure?.injected?.faults).toEqual([{ fault: drop(1), count: 2 }])
 })
 
+test.each([
+  ["'b'", ['untested', 'failed', 'untested']],
+  ["['b', 'c']", ['untested', 'failed', 'failed']],
+  ["'of-another-exercise'", ['failed', 'untested', 'untested']],
+  ['undefined', ['failed', 'untested', 'untested']],
+])('attributes a failure to the requirement %s', async (requirement, expected) => {
+  const fields = `checklist: [{ text: 'A.' }, { id: 'b', text: 'B.' }, { id: 'c', text: 'C.' }],
+    check: always('it fails', () => ({ because: 'C.', requirement: ${requirement} }))`
+  expect((await report('', fields)).states).toEqual(expected)
+})
+
 test('attributes a failure by its message, to a constraint, or else to its check', async () => {
   const byMessage = `checklist: [{ text: 'A.' }, { text: 'B.', told: ['not charged'] }]`
   expect((await report('', byMessage)).states).toEqual(['untested', 'failed'])
@@ -113,6 +124,7 @@ test.each([
   ["checklist: [{ text: 'A.', check: 'x' }]", /"A\.", which has the unknown key 'check'/],
   ["checklist: [{ text: 'A.', checks: ['x'] }]", /names the check 'x'.*failed-requests/],
   ["checklist: [{ text: 'A.', trials: ['x'] }]", /unknown trial 'x'. Available trials: main, /],
+  ["checklist: [{ id: 'Not an ID', text: 'A.' }]", /has the invalid id 'Not an ID'/],
   ["checklist: [{ text: 'A.' }, { text: 'B.' }]", /a failure would mark both/],
 ])('rejects an exercise with %s', async (fields, message) => {
   expect((await supervisor.describe(createPaymentLab(fields))).error?.message).toMatch(message)

@@ -148,6 +148,26 @@ test('a curve shows what the check has counted, whatever its message says', asyn
   expect(tellStory(done, { event: witness.event, because }).curve).toBeNull()
 })
 
+test('a lab with explicit subjects has the same history for any message', async () => {
+  const { id, files } = readLabFiles(labsFolder, 'transactional-outbox')
+  const checks = `import { always } from 'orrery'
+export const explicitSubjects = true
+export default [
+  always('a', () => ({ because: 'o-502 is wrong', subject: 'o-505' })),
+  always('b', () => ({ because: 'o-502 is wrong', subject: ['o-505', undefined, 'o-504'] })),
+  always('c', () => ({ because: 'o-502 is wrong' })),
+]`
+  const lab = { id, files: { ...files, 'checks.ts': checks, 'exercises.ts': 'export default []' } }
+  const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
+  const names = done.result.checks.map(toStoryWitness).map((witness) => {
+    const story = tellStory(done, witness)
+    const because = 'order#1 has lost "o-501"'
+    expect(tellStory(done, { ...witness, because })).toEqual({ ...story, message: because })
+    return story.names
+  })
+  expect(names).toEqual([['o-505'], ['o-505', 'o-504'], []])
+})
+
 test('without evidence, any sentence that cites the same values has the same history', async () => {
   const lab = readLabFiles(labsFolder, 'transactional-outbox')
   const done = await run({ lab, variant: 'naive', scenario: 'crash-between', seed: 1, knobs: {} })
@@ -158,7 +178,7 @@ test('without evidence, any sentence that cites the same values has the same his
     ['o-505 has no shipments; expected 1', 'Expected the broker to publish o-505 once.'],
     ['o-505 is missing after o-504', 'Although shipping has processed o-504, it lacks o-505.'],
   ]
-  for (const witness of [toStoryWitness(check), { event }, { event: 0 }])
+  for (const witness of [{ ...toStoryWitness(check), terms: undefined }, { event }, { event: 0 }])
     for (const [first, second] of wordings) {
       const story = tellStory(done, { ...witness, because: first! })
       expect(story.rows.length).toBeGreaterThan(1)

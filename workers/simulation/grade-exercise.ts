@@ -423,9 +423,10 @@ function findUnhandledError({ uncaught }: FinishedRunOutcome): Failure | null {
 function describeFailedRun(
   settings: GradingRunSettings,
   { error }: FinishedRunOutcome,
-  { check, checkId, because, event }: Failure,
+  { check, checkId, requirements, because, event }: Failure,
 ): FailedExerciseRun {
-  return { ...settings, check, checkId, because, event, problem: error }
+  const named = requirements && { requirements }
+  return { ...settings, check, checkId, ...named, because, event, problem: error }
 }
 
 function createFailedResult(

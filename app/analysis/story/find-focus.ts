@@ -91,9 +91,11 @@ export function findFocus(run: StoryRun, witness: StoryWitness, message: string)
     witness.curve ?? (run.client ? measureObjective(evidence, witness, run.client) : null)
   // A cited value that is missing identifies one write, whereas its key can have many.
   const missing = [...terms.keys, ...terms.literals].filter(
-    ({ label }) => label === witness.missing?.value,
+    ({ label }) => !witness.subject && label === witness.missing?.value,
   )
-  const declared = witness.subject ? [createTerm(steps, witness.subject)] : missing
+  // Declared terms already start with the subject.
+  const declared =
+    witness.subject && !witness.terms ? [createTerm(steps, witness.subject)] : missing
   const named = [...declared, ...terms.keys].filter((term) => term.steps.size > 0)
   const findSteps = (events: readonly number[] = []) => [
     ...new Set(events.flatMap((row) => index.findStep(row) ?? [])),

@@ -1,7 +1,8 @@
 /**
- * Finds the recorded keys, values, and instances that a witness cites. They form a set, so neither
- * their order nor the sentence around them affects a story.
+ * Finds the recorded keys, values, and instances that a witness cites. A witness declares them as
+ * data, or else they are taken from its message.
  */
+import type { WitnessTerms } from '../../model/protocol/run-types.ts'
 import type { TraceReader } from '../../model/trace/reader.ts'
 import type { Step, StepIndex } from './collect-steps.ts'
 import type { StoryWitness } from './story-input.ts'
@@ -96,12 +97,56 @@ function sortKeys(keys: Term[], index: StepIndex, witnessed: Step | undefined): 
   return keys.sort((a, b) => rate(b) - rate(a) || a.steps.size - b.steps.size)
 }
 
-export function findTerms(
+type CitedTerms = Omit<MessageTerms, 'countWords'>
+
+/** An ordinary word, such as a user's name, is a key only where it is a whole value. */
+const createWordTerm = (steps: readonly Step[], word: string): Term =>
+  createTerm(steps, word, new RegExp(`['"/:.]${word}(?![\\w-])`))
+
+function findLanes(trace: TraceReader, names: readonly string[], service?: string): number[] {
+  return trace.lanes.flatMap(({ name, kind }, lane) =>
+    kind !== 'load' && (name === service || (name.includes('#') && names.includes(name)))
+      ? lane
+      : [],
+  )
+}
+
+function findDeclaredTerms(
+  trace: TraceReader,
+  { steps }: StepIndex,
+  { keys, values }: WitnessTerms,
+  missing: StoryWitness['missing'],
+): CitedTerms {
+  const isRecorded = (term: Term) => term.steps.size > 0
+  const createKey = (key: string): Term => {
+    const word = /^[a-z-]+$/i.test(key) ? createWordTerm(steps, key) : undefined
+    return word && isRecorded(word) ? word : createTerm(steps, key)
+  }
+  const labels = keys.length === 0 && missing ? [String(missing.value)] : keys
+  // A single digit would occur in a payload by chance.
+  const shown = values
+    .filter((value) => value.length > 1)
+    .map((value) => createTerm(steps, value))
+    .filter(isRecorded)
+  return {
+    keys: labels
+      .filter((key) => trace.lanes.every(({ name }) => name !== key))
+      .map(createKey)
+      .filter(isRecorded),
+    values: shown,
+    literals: shown.filter(({ label }) => !/^(?:\w+ )?[\d.]+$/.test(label)),
+    numbers: new Set(values),
+    lanes: findLanes(trace, keys, missing?.service),
+  }
+}
+
+/** Archived labs, challenges, and some custom labs cite their keys and values only in a message. */
+function findTermsInMessage(
   trace: TraceReader,
   index: StepIndex,
-  { event, checkId = '', missing }: StoryWitness,
+  { event, missing }: StoryWitness,
   message: string,
-): MessageTerms {
+): CitedTerms {
   const { steps } = index
   const tokens = listMatches(message, /\/?\w(?:[\w#/:.@-]*\w)?/g)
     .slice(0, 200)
@@ -138,9 +183,7 @@ export function findTerms(
     .filter(
       (word) => strings.has(`'${word}'`) && !outcomes.test(word) && !trace.names.includes(word),
     )
-    .map((word) => createTerm(steps, word, new RegExp(`['"/:.]${word}(?![\\w-])`)))
-  const stems = new Set(listStems(`${checkId} ${missing?.table ?? ''}`))
-  const counts = new Map<string, number>()
+    .map((word) => createWordTerm(steps, word))
   const witnessed = event < trace.count ? index.findStep(event) : undefined
   const literals = find(listMatches(message, /"(\w[\w -]{2,40})"/g))
   return {
@@ -153,12 +196,24 @@ export function findTerms(
       ...numbered.filter((label) => ordinals.test(label)),
       ...listMatches(message, dataNumber),
     ]),
-    lanes: trace.lanes.flatMap(({ name, kind }, lane) =>
-      kind !== 'load' &&
-      (name === missing?.service || (name.includes('#') && tokens.includes(name)))
-        ? lane
-        : [],
-    ),
+    lanes: findLanes(trace, tokens, missing?.service),
+  }
+}
+
+/** Reads `message` only if the witness does not declare its terms. */
+export function findTerms(
+  trace: TraceReader,
+  index: StepIndex,
+  witness: StoryWitness,
+  message: string,
+): MessageTerms {
+  const { terms, checkId = '', missing } = witness
+  const stems = new Set(listStems(`${checkId} ${missing?.table ?? ''}`))
+  const counts = new Map<string, number>()
+  return {
+    ...(terms
+      ? findDeclaredTerms(trace, index, terms, missing)
+      : findTermsInMessage(trace, index, witness, message)),
     countWords(name) {
       if (!counts.has(name)) counts.set(name, listStems(name).filter((s) => stems.has(s)).length)
       return counts.get(name)!

@@ -1,5 +1,5 @@
 /** What a story is derived from. */
-import type { CheckResult } from '../../model/protocol/run-types.ts'
+import type { CheckResult, WitnessTerms } from '../../model/protocol/run-types.ts'
 import type { StoryCurve } from '../../model/protocol/story-types.ts'
 import type { MissingRow } from '../../model/sdk/orrery.d.ts'
 import type { TableDefinition, TableRowChange } from '../../model/trace/format.ts'
@@ -24,6 +24,7 @@ export interface StoryWitness {
   /** Omit the message for an event that is no failure. */
   readonly because?: string
   readonly subject?: string | undefined
+  readonly terms?: WitnessTerms | undefined
   readonly view?: string
   readonly related?: readonly number[]
   readonly counted?: readonly number[]

@@ -102,6 +102,8 @@ export interface FailedExerciseRun {
   readonly check: string | null
   /** The ID of that check, if it was evaluated. */
   readonly checkId?: string
+  /** The IDs of the checklist items that the check's witness names. */
+  readonly requirements?: readonly string[] | undefined
   /** The failure message. */
   readonly because: string
   /** The trace row that shows the failure. */

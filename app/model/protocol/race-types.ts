@@ -62,6 +62,7 @@ export interface RaceCandidate {
 export interface RaceFailure {
   readonly check: string
   readonly checkId?: string
+  readonly requirements?: readonly string[] | undefined
   readonly because: string
   readonly event: number
 }

@@ -126,6 +126,13 @@ export interface RunWarning {
   readonly isLimit?: true
 }
 
+/** What a witness declares that its history must show. */
+export interface WitnessTerms {
+  /** Keys and instances. The subject comes first. */
+  readonly keys: readonly string[]
+  readonly values: readonly string[]
+}
+
 /** The result of evaluating a check on a finished run. */
 export interface CheckResult {
   /** The check's declared ID, or the slug of its name. Every result of a finished run has one. */
@@ -145,7 +152,11 @@ export interface CheckResult {
   readonly witness: {
     readonly event: number
     readonly because: string
+    /** The IDs of the checklist items that are violated. */
+    readonly requirements?: readonly string[]
     readonly subject?: string
+    /** If it is absent, a history looks for keys and values in `because`. */
+    readonly terms?: WitnessTerms
     readonly view?: string
     readonly related?: readonly number[]
     readonly isFinal?: boolean

@@ -74,6 +74,7 @@ const moduleExports = {
   atMost: labExport,
   evidence: labExport,
   formatMs: labExport,
+  forRequirement: labExport,
   checkLinearizability: labExport,
   exercise: labExport,
 } as const satisfies Record<keyof typeof Sdk, ManifestEntry>

@@ -1349,11 +1349,15 @@ export interface Witness extends WitnessEvidence {
   because: string
   /** A row that should exist but does not. The map displays a placeholder for it. */
   missing?: MissingRow
+  /** The `id` of the checklist item that is violated, or the IDs of several items. */
+  requirement?: string | readonly string[]
   /**
-   * The key whose history explains the failure, such as `o-17` or `customer 3`. By default, it is
-   * a key in the payload at `event`, or one in `because` if the witness has no evidence.
+   * The key whose history explains the failure, such as `o-17` or `customer 3`. A list adds other
+   * keys, and instances such as `store#2`. By default, it is a key in the payload at `event`.
    */
-  subject?: string
+  subject?: string | readonly (string | undefined)[]
+  /** Values in payloads or rows that the history must keep visible, such as a wrong total. */
+  highlights?: readonly (string | number | null | undefined)[]
   /** The title of the view that shows the failure. The default is one that contains the subject. */
   view?: string
   /** Up to six other events that the history must show, such as an earlier write. */
@@ -1556,6 +1560,11 @@ export function atMost(
   limit: number,
   options?: LimitOptions,
 ): Witness[]
+/** Sets the `requirement` of the witnesses that a shared function returns. */
+export function forRequirement<Found extends Witness | readonly Witness[] | undefined>(
+  id: string | readonly string[],
+  witnesses: Found,
+): Found
 /** Formats a duration for a message, rounded to whole milliseconds, as in `1250 ms`. */
 export function formatMs(ms: number): string
 
@@ -2027,6 +2036,11 @@ export interface Target {
 }
 /** An item of an exercise's checklist. It reports on grading, but does not change the verdict. */
 export interface Requirement {
+  /**
+   * Set an ID if one check tests several requirements in the same runs. The item then fails only if
+   * a witness names it as its `requirement`.
+   */
+  id?: string
   /** One sentence of Markdown. */
   text: string
   /**
@@ -2040,7 +2054,7 @@ export interface Requirement {
    * no other requirement lists for the same check.
    */
   trials?: readonly string[]
-  /** If a check tests several requirements, texts that occur only in the messages for this one. */
+  /** Texts that occur only in the failure messages for this item. New labs use `id` instead. */
   told?: readonly string[]
 }
 /** A task whose solution is verified by a check. */

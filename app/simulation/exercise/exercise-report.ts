@@ -101,6 +101,10 @@ export function createExerciseReport(
   }
 }
 
+/** Such an item fails only if a witness names it, either by its ID or by the text of its message. */
+const mustBeNamed = ({ id, told }: TaskRequirement): boolean =>
+  id !== undefined || told !== undefined
+
 /** A requirement without `trials` covers the trials that no other one lists for the same check. */
 function covers(
   item: TaskRequirement,
@@ -110,9 +114,9 @@ function covers(
 ): boolean {
   if (!item.checks.includes(check)) return false
   if (item.trials !== undefined) return item.trials.includes(trial)
-  const isClaimedBy = ({ checks, trials, told }: TaskRequirement) =>
-    told === undefined && checks.includes(check) && trials?.includes(trial)
-  return item.told !== undefined || !all.some(isClaimedBy)
+  const isClaimedBy = (other: TaskRequirement) =>
+    !mustBeNamed(other) && other.checks.includes(check) && other.trials?.includes(trial)
+  return mustBeNamed(item) || !all.some(isClaimedBy)
 }
 
 function findViolated(
@@ -121,12 +125,14 @@ function findViolated(
 ): TaskRequirement[] {
   const trial = trials.find(({ state }) => state === 'failed')
   if (failed?.checkId === undefined || trial === undefined) return []
-  const { checkId, because } = failed
+  const { checkId, because, requirements = [] } = failed
   const candidates = all.filter((item) => covers(item, all, checkId, trial.name))
   const isTold = (text: string) =>
     because.includes(text) || toStandardWording(because).includes(text)
-  const byMessage = candidates.filter(({ told }) => told?.some(isTold))
-  return byMessage.length > 0 ? byMessage : candidates.filter(({ told }) => told === undefined)
+  const named = candidates.filter(
+    ({ id, told }) => (id !== undefined && requirements.includes(id)) || told?.some(isTold),
+  )
+  return named.length > 0 ? named : candidates.filter((item) => !mustBeNamed(item))
 }
 
 /** Every trial that can test the requirement must have passed, and one must have tested it. */

@@ -8,6 +8,7 @@ import { isSingleRunExercise } from './plan-grading-runs.ts'
 export interface ExerciseFailure {
   readonly check: string
   readonly checkId?: string
+  readonly requirements?: readonly string[] | undefined
   readonly because: string
   /** The trace row that shows the failure, or 0 if there is none. */
   readonly event: number
@@ -86,7 +87,9 @@ export function listDefaultTrialFailures(
 
 function toFailure(result: CheckResult): ExerciseFailure {
   const { event = 0, because = 'The expected event was not observed.' } = result.witness ?? {}
-  return { check: result.name, checkId: result.id, because, event }
+  const requirements = result.witness?.requirements
+  const named = requirements && { requirements }
+  return { check: result.name, checkId: result.id, ...named, because, event }
 }
 
 /**

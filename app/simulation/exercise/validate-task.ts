@@ -7,7 +7,7 @@ import { isWarmUp, listDefaultFaultKinds, mainTrialName } from './plan-grading-r
 
 const levels = ['warm-up', 'rebuild', 'extension']
 const maxWarmUpWords = 50
-const requirementKeys = ['text', 'checks', 'trials', 'told']
+const requirementKeys = ['id', 'text', 'checks', 'trials', 'told']
 
 const isText = (value: unknown): value is string => typeof value === 'string' && value.trim() !== ''
 const isTextList = (value: unknown): boolean =>
@@ -68,15 +68,15 @@ function findRequirementsProblem(exercise: Exercise, labChecks: readonly Check[]
     if (!isText((item as Requirement | null)?.text))
       return "has a requirement without text. Write it as { text: 'No order is lost.' }."
     const requirement = item as Requirement
-    const { text, checks: named = [exercise.check.name], trials: only = [], told } = requirement
+    const { id, text, checks: named = [exercise.check.name], trials: only = [], told } = requirement
     const problem = findRequirementProblem(requirement, checks, trials)
     if (problem !== null) return `has the requirement "${text}", which ${problem}`
     const names = named.map((name) => findCheckByReference(checks, name)!.name)
-    const key = JSON.stringify([names.sort(), only.toSorted(), told])
+    const key = JSON.stringify([names.sort(), only.toSorted(), id, told])
     if (seen.has(key)) {
       return (
         `tests the requirements "${seen.get(key)}" and "${text}" in the same way, so a failure ` +
-        'would mark both. Give one of them other checks, trials, or told.'
+        'would mark both. Give one of them other checks, other trials, or its own id.'
       )
     }
     seen.set(key, text)
@@ -99,6 +99,8 @@ function findRequirementProblem(
 ): string | null {
   const key = Object.keys(requirement).find((name) => !requirementKeys.includes(name))
   if (key) return `has the unknown key '${key}'. Valid keys: ${requirementKeys.join(', ')}.`
+  if (requirement.id !== undefined && !isStableId(requirement.id))
+    return `has the invalid id '${requirement.id}'. ${stableIdRule}`
   for (const field of ['checks', 'trials', 'told'] as const) {
     if (requirement[field] === undefined || isTextList(requirement[field])) continue
     return `has an invalid value for ${field}. Use an array of one or more strings.`

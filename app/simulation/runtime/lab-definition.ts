@@ -45,6 +45,8 @@ export interface LabDefinition {
    * true.
    */
   readonly mayReadMetrics: boolean
+  /** Whether `checks.ts` exports `explicitSubjects`, so that histories ignore failure messages. */
+  readonly hasExplicitSubjects?: boolean
 }
 
 /** An error in a lab's definition. `file` is the file that contains the error. */

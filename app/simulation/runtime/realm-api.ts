@@ -105,7 +105,10 @@ export function defineLab(
     }
     // A check in exercises.ts can call functions of checks.ts, but patches contain no checks.
     const checkSources = ['checks.ts', 'exercises.ts'].map((file) => modules[file]?.code ?? '')
-    return Object.assign(definition, createLabDefinition(id, exports, checkSources.join('\n')))
+    const hasExplicitSubjects = evaluated['checks.ts']?.explicitSubjects === true
+    return Object.assign(definition, createLabDefinition(id, exports, checkSources.join('\n')), {
+      hasExplicitSubjects,
+    })
   } catch (error) {
     return convertLabErrorToProblem(error, currentFile)
   } finally {

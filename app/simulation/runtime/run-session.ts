@@ -32,6 +32,7 @@ import { tallyRequests } from '../exercise/failed-requests.ts'
 import { measureExerciseTargets } from '../exercise/metric-targets.ts'
 import {
   type CheckEvaluationContext,
+  declareWitnessTerms,
   evaluateCheck,
   evaluateRunMeasurement,
   formatTraceTruncationPoint,
@@ -406,7 +407,12 @@ export class RunSession {
       checks: checks.flatMap((check) => {
         onActivity?.({ what: `the check “${check.name}”`, file: 'checks.ts' })
         const result = evaluateCheck(check, judged)
-        return result === null ? [] : { id: getCheckId(check), ...result }
+        if (result === null) return []
+        const { hasExplicitSubjects } = this.#input.definition
+        return {
+          id: getCheckId(check),
+          ...(hasExplicitSubjects ? declareWitnessTerms(result) : result),
+        }
       }),
       metrics,
       series,

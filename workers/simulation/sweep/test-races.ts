@@ -87,8 +87,8 @@ export class RaceTester {
     return failed
       .filter(({ name }) => !excused.some((other) => other.name === name))
       .map(({ name, id, witness }) => {
-        const { because = '', event = 0 } = witness ?? {}
-        return { check: name, checkId: id, because, event }
+        const { because = '', event = 0, requirements } = witness ?? {}
+        return { check: name, checkId: id, ...(requirements && { requirements }), because, event }
       })
   }
 

@@ -135,14 +135,19 @@ function createResult(check: Check, found: readonly Witness[], lastEvent: number
 const maxRelatedEvents = 6
 
 function copyWitness(witness: Witness, lastEvent: number): CheckResult['witness'] {
-  const { subject, view, value, limit, unit } = witness
+  const { subject, highlights, view, value, limit, unit } = witness
+  const requirements = copyTexts(witness.requirement)
+  const keys = copyTexts(subject)
+  const hasTerms = Array.isArray(subject) || highlights !== undefined
   const curve = copyWitnessCurve(witness.curve)
   const related = copyEvents(witness.related, lastEvent).slice(0, maxRelatedEvents)
   const counted = copyEvents(witness.counted, lastEvent).sort((a, b) => a - b)
   return {
     event: resolveWitnessEvent(witness, lastEvent),
     because: addUnroundedValues(roundDecimals(witness.because), witness),
-    ...(subject && { subject: String(subject) }),
+    ...(requirements.length > 0 && { requirements }),
+    ...(keys.length > 0 && { subject: keys[0]! }),
+    ...(hasTerms && { terms: { keys, values: copyTexts(highlights) } }),
     ...(view && { view: String(view) }),
     ...(related.length > 0 && { related }),
     ...(witness.isFinal && { isFinal: true }),
@@ -152,6 +157,23 @@ function copyWitness(witness: Witness, lastEvent: number): CheckResult['witness'
     ...(unit && { unit: String(unit) }),
     ...(curve && { curve }),
   }
+}
+
+const maxTexts = 20
+
+/** A check can take a key from an answer's payload, so anything but a string or a number is ignored. */
+function copyTexts(texts: unknown): string[] {
+  const isUsable = (text: unknown) =>
+    (typeof text === 'string' && text !== '') || Number.isFinite(text)
+  return [...new Set([texts].flat().filter(isUsable).map(String))].slice(0, maxTexts)
+}
+
+/** Keeps a history from looking for keys and values in the message. */
+export function declareWitnessTerms(result: CheckResult): CheckResult {
+  const { witness } = result
+  if (witness === null || witness.terms !== undefined) return result
+  const keys = witness.subject === undefined ? [] : [witness.subject]
+  return { ...result, witness: { ...witness, terms: { keys, values: [] } } }
 }
 
 function copyEvents(events: unknown, lastEvent: number): number[] {

@@ -49,7 +49,7 @@ export function evaluateSqlCheck(
   const columnValues = columns.flatMap((column, i) =>
     column.name === 'event' ? [] : [`${column.name} = ${first[i] ?? 'null'}`],
   )
-  const [subject, view] = [getCell('subject'), getCell('view')]
+  const [requirement, subject, view] = ['requirement', 'subject', 'view'].map(getCell)
   const isRow = Number.isInteger(event) && event >= 1 && event <= lastEvent
   return {
     name,
@@ -59,6 +59,7 @@ export function evaluateSqlCheck(
     witness: {
       event: isRow ? event : lastEvent,
       because: getCell('because') ?? (columnValues.join(', ') || 'the query returned a row'),
+      ...(requirement && { requirements: [requirement] }),
       ...(subject && { subject }),
       ...(view && { view }),
     },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { atMost, formatMs } from './check-messages.ts'
+import { atMost, formatMs, forRequirement } from './check-messages.ts'
 
 test('formatMs rounds to whole milliseconds', () => {
   expect([0.4, 12.5, 1_500].map(formatMs)).toEqual(['0 ms', '13 ms', '1500 ms'])
@@ -10,6 +10,13 @@ test('atMost accepts the limit itself and names the event of a violation', () =>
   expect(atMost('the count', 4, 3, { event: 7 })).toEqual([
     { event: 7, because: 'the count is 4; expected at most 3', value: 4, limit: 3 },
   ])
+})
+
+test('forRequirement keeps the shape of its witnesses', () => {
+  const named = { because: 'b', requirement: 'a' }
+  expect(forRequirement('a', { because: 'b' })).toEqual(named)
+  expect(forRequirement('a', [{ because: 'b', requirement: 'other' }])).toEqual([named])
+  expect(forRequirement('a', undefined)).toBeUndefined()
 })
 
 test.each([

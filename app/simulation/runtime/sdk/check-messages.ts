@@ -14,3 +14,11 @@ export function atMost(
   const because = `${subject} is ${formatMeasurement(value, unit, limit)}; expected at most ${formatMeasurement(limit, unit, value)}`
   return [{ ...(event !== undefined && { event }), because, value, limit, ...(unit && { unit }) }]
 }
+
+export function forRequirement(
+  requirement: string | readonly string[],
+  found: Witness | readonly Witness[] | undefined,
+): Witness | Witness[] | undefined {
+  if (Array.isArray(found)) return found.map((witness) => ({ ...witness, requirement }))
+  return found && { ...(found as Witness), requirement }
+}

@@ -15,7 +15,7 @@ import type {
 } from '../../../model/sdk/orrery.d.ts'
 import { checkLinearizability } from '../linearizability/check-linearizability.ts'
 import { evidence } from './check-evidence.ts'
-import { atMost, formatMs } from './check-messages.ts'
+import { atMost, formatMs, forRequirement } from './check-messages.ts'
 import { faultBuilders } from './fault-builders.ts'
 import { createHttpLoadPayload } from './http-load.ts'
 
@@ -104,5 +104,6 @@ export const labDefinitionBuilders: Readonly<Record<string, unknown>> = Object.f
   atMost,
   evidence,
   formatMs,
+  forRequirement,
   checkLinearizability,
 } satisfies Record<SdkName<{ scope: 'lab' }>, unknown>)
