@@ -9,11 +9,13 @@ import type { CompiledLibrary } from '../../app/model/protocol/compiled-module.t
 import {
   type BundledPackage,
   bundledPackages,
+  getNpmPackageName,
   listPackageSpecifiers,
   supportPackages,
 } from '../../app/model/sdk/libraries.ts'
 import { compileLibrary } from '../../workers/compile/compile-library.ts'
 import { formatBundleLicences } from './licences.mjs'
+import { patchAmqplib } from './patch-amqplib.ts'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
 import { addIgnoredOptionWarnings } from './patch-events.ts'
 
@@ -35,10 +37,12 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
     name: 'library',
     resolveId(specifier, importer) {
       if (specifier === entryId) return entryId
-      const id = specifier.replace(/^node:/, '')
+      const id = specifier.replace(/^node:/, '').replace(/^process\/$/, 'process')
+      // The realm has the globals for which readable-stream would load this polyfill.
+      if (id === 'abort-controller') return { id, external: true }
       if (importer === entryId) {
         // The trailing slash selects the npm package instead of the Node.js module.
-        const request = isBuiltin(id) ? `${id}/` : id
+        const request = entry.source ?? (isBuiltin(id) ? `${id}/` : id)
         return this.resolve(request, entryId, { kind: 'import-statement' })
       }
       const isShared = allSpecifiers.has(id) && !specifiers.includes(id)
@@ -53,7 +57,9 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
     },
     transform(code, id) {
       if (/node_modules[\\/]events[\\/]events\.js$/.test(id)) return addIgnoredOptionWarnings(code)
-      return /node_modules[\\/]buffer[\\/]index\.js$/.test(id) ? addBase64UrlEncoding(code) : null
+      return /node_modules[\\/]buffer[\\/]index\.js$/.test(id)
+        ? addBase64UrlEncoding(code)
+        : patchAmqplib(code, id)
     },
   }
   const bundle = await rolldown({
@@ -75,7 +81,7 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
     minify: { compress: false, mangle: false, codegen: { removeWhitespace: true } },
   })
   await bundle.close()
-  const manifest = path.join(root, 'node_modules', entry.name, 'package.json')
+  const manifest = path.join(root, 'node_modules', getNpmPackageName(entry), 'package.json')
   const { version } = JSON.parse(readFileSync(manifest, 'utf8')) as { version: string }
   const description = { name: entry.name, version, specifiers, requires: [...requires] }
   const [{ code, moduleIds }] = output

@@ -3,7 +3,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { bundledPackages, supportPackages } from '../../app/model/sdk/libraries.ts'
+import {
+  bundledPackages,
+  getNpmPackageName,
+  supportPackages,
+} from '../../app/model/sdk/libraries.ts'
 import { appendLicences, formatBundleLicences } from '../../scripts/build/licences.mjs'
 import { repositoryRoot } from '../support/source-files.ts'
 
@@ -26,7 +30,7 @@ const findSections = (name: string) => sections.filter((section) => section.name
 
 test('lists each bundled package once, with its license text', () => {
   const dependencies = ['eventemitter3', 'ieee754', 'luxon', 'postgres-array', 'yocto-queue']
-  const names = [...bundledPackages, ...supportPackages].map(({ name }) => name)
+  const names = [...bundledPackages, ...supportPackages].map(getNpmPackageName)
   for (const name of [...names, ...dependencies, 'wasmoon-lua5.1', 'Lua']) {
     const texts = findSections(name).map(({ text }) => text)
     expect(texts, name).toEqual([expect.stringMatching(/permission|redistribution/i)])

@@ -124,7 +124,10 @@ export const unavailableModuleAdvice = createAdviceTable([
   ],
   ['socket.io socket.io-client @hono/node-ws', "Use 'ws' and the global `WebSocket`"],
   ['express fastify koa', "Use 'hono', or `handle` from 'orrery'"],
-  ['amqplib nats bullmq', "Use `publish`, `subscribe`, `enqueue`, and `consume` from 'orrery'"],
+  [
+    'nats bullmq',
+    "Use 'amqplib', or `publish`, `subscribe`, `enqueue`, and `consume` from 'orrery'",
+  ],
   ['kafkajs', "Use `publish` with a `key` and `subscribe` from 'orrery'"],
   ['timers', "Use `sleep` and `every` from 'orrery', or the global `setTimeout`"],
   ['perf_hooks', 'Use the global `performance.now()`'],

@@ -4,9 +4,12 @@ export interface BundledPackage {
   readonly name: string
   /** The entry points in addition to the main one. For example, `cookie` is `hono/cookie`. */
   readonly subpaths?: readonly string[]
+  /** The file of the npm package that implements a Node.js module, if their names differ. */
+  readonly source?: string
 }
 
 export const bundledPackages: readonly BundledPackage[] = [
+  { name: 'amqplib', subpaths: ['callback_api'] },
   { name: 'cockatiel' },
   { name: 'dataloader' },
   { name: 'drizzle-orm', subpaths: ['node-postgres', 'pg-core'] },
@@ -38,6 +41,7 @@ export const supportPackages: readonly BundledPackage[] = [
   { name: 'events' },
   { name: 'pg-pool' },
   { name: 'pg-types' },
+  { name: 'stream', source: 'readable-stream/lib/ours/browser.js' },
 ]
 
 /** The packages that Orrery implements itself, on the simulated network and database. */
@@ -48,6 +52,9 @@ export const simulatedPackages = [
   'redis',
   'ws',
 ] as const
+
+export const getNpmPackageName = ({ name, source }: BundledPackage): string =>
+  source?.split('/')[0] ?? name
 
 /** Returns the import specifiers of a package, starting with the main one. */
 export function listPackageSpecifiers({ name, subpaths = [] }: BundledPackage): readonly string[] {

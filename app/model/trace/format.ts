@@ -37,7 +37,10 @@ export const EventKind = {
    */
   reject: 8,
 
-  /** A message is sent to the broker. name = topic or queue; payload = message. */
+  /**
+   * A message is sent to the broker. name = topic or queue; payload = message; value = 1 if the
+   * publisher has not asked for a confirmation.
+   */
   publish: 10,
   /**
    * The broker accepts a message. value = number of queues that receive it; payload = { id, key,
@@ -54,15 +57,18 @@ export const EventKind = {
   /** The handler returns, which acknowledges the message. value = the deliver row. */
   ack: 14,
   /**
-   * The handler throws, so the message will be redelivered. payload = { name, message }; value =
-   * the deliver row.
+   * The consumer rejects a message. payload = the handler's { name, message }, or { requeue } from
+   * an AMQP client; value = the deliver row.
    */
   nack: 15,
   /**
    * The broker requeues a message because its consumer crashed or did not acknowledge it in time.
    */
   requeue: 16,
-  /** A message is dead-lettered after too many deliveries. name = queue. */
+  /**
+   * A queue gives up a message. name = queue; peer = its consumer, or 0 if it was waiting. It moves
+   * to `queue.dead` unless the payload has `exchange`, which is null if the message is discarded.
+   */
   deadLetter: 17,
   /**
    * The broker routes a message. name = the queue that an exchange chose, or a log partition such

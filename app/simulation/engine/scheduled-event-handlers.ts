@@ -34,6 +34,7 @@ import { onCallAborted, onCallTimeout, onResponseReceived } from './rpc/send-res
 import { ScheduledActionCode } from './scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from './scheduler/scheduled-event.ts'
 import type { SerializedError } from './simulation-context.ts'
+import type { SocketSegment } from './sockets/broker-sockets.ts'
 
 /** The parts of a simulation that event handlers use. */
 interface ActionContext extends FaultSchedulingContext {
@@ -115,6 +116,11 @@ const handlersByName: Readonly<Record<ActionName, ScheduledEventHandler>> = {
   },
   silence: handleNetworkPartitionTimeout,
   segment: onSegmentArrived,
+  packet: (_sim, event) => {
+    const segment = event.subject as SocketSegment
+    segment.direction.receive(segment)
+    return event.owner !== null
+  },
   lapse: onMessageLost,
   giveUp: (sim, event) => {
     sim.messaging.connections.disconnect(event.subject as BrokerConnection, event.span)

@@ -6,6 +6,7 @@
 import type { RunLimits } from '../../model/protocol/run-limits.ts'
 import type { RunProblem } from '../../model/protocol/run-types.ts'
 import type { Fault } from '../../model/sdk/orrery.d.ts'
+import { createAmqpServer } from './amqp/amqp-server.ts'
 import { setAsyncContext } from './async-context.ts'
 import { SimulatedBroker } from './broker/simulated-broker.ts'
 import type { SimulationDatabaseApi } from './database-interface.ts'
@@ -45,6 +46,17 @@ import {
   sharedProgressHeaderFields,
 } from './simulation-config.ts'
 import type { SerializedError, SimulationContext } from './simulation-context.ts'
+import { BrokerSockets } from './sockets/broker-sockets.ts'
+import type {
+  BrokerProtocol,
+  ClientSocket,
+  ClientSocketListener,
+  ProtocolServer,
+} from './sockets/socket-types.ts'
+
+const protocolServerFactories: Readonly<
+  Record<BrokerProtocol, (sim: SimulationContext, broker: SimulatedBroker) => ProtocolServer>
+> = { amqp: createAmqpServer }
 
 /**
  * Holds the state of a run and executes its events. See {@link SimulationContext} for shared
@@ -60,6 +72,8 @@ export class Simulation implements SimulationContext {
   readonly network: SimulatedNetwork
   readonly messaging: SimulatedBroker
   readonly databases: SimulationDatabaseApi | null
+  /** Each is created on first use, unless the host has set one that leads to a real server. */
+  readonly protocolServers: Partial<Record<BrokerProtocol, ProtocolServer>> = {}
   readonly deployment = new Deployment()
   readonly nativeThen: typeof Promise.prototype.then
   readonly calls: RpcCallObjectPool
@@ -196,6 +210,19 @@ export class Simulation implements SimulationContext {
     listener: CallConnectionListener,
   ): CallConnection {
     return openCallConnection(this, client, service, listener)
+  }
+
+  /** On a real-time host, an instance connects through the coordinator instead. */
+  openSocket(
+    client: ServiceInstance,
+    protocol: BrokerProtocol,
+    listener: ClientSocketListener,
+  ): ClientSocket {
+    const { messaging, protocolServers } = this
+    messaging.sockets ??= new BrokerSockets(this, messaging.lane)
+    protocolServers[protocol] ??= protocolServerFactories[protocol](this, messaging)
+    const server = protocolServers[protocol]
+    return messaging.sockets.open(client, () => (messaging.core.isDown ? null : server), listener)
   }
 
   /** Publishes the source line of a long-running loop in the progress header. */

@@ -10,6 +10,11 @@ import {
   type SimulationDependencies,
   sharedProgressHeaderFields,
 } from '../engine/simulation-config.ts'
+import type {
+  BrokerProtocol,
+  ClientSocket,
+  ClientSocketListener,
+} from '../engine/sockets/socket-types.ts'
 import { withSourceLocation } from '../engine/source-locations.ts'
 import { runLinkedProgram } from '../runtime/link-program.ts'
 import { loadServiceModule } from '../runtime/load-module.ts'
@@ -32,6 +37,7 @@ import {
   RealTimeSimulation,
 } from './real-time-simulation.ts'
 import { type ConnectionEvent, RemoteConnections } from './remote-connections.ts'
+import { RemoteSockets } from './remote-sockets.ts'
 import { ThreadCrashPoints, type ThreadCrashReport } from './sdk-call-crash-triggers.ts'
 import type { SharedFaultFlags } from './shared-fault-flags.ts'
 import type { SharedTraceRecorder } from './shared-recorder.ts'
@@ -78,6 +84,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   readonly waiting = new Map<number, PendingCoordinatorRequest>()
   readonly #options: InstanceRuntimeOptions
   readonly #connections = new RemoteConnections(this)
+  readonly #sockets = new RemoteSockets(this)
   #lastRequestId = 0
 
   constructor(parts: InstanceRuntimeOptions) {
@@ -183,6 +190,14 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     return this.#connections.open(service, listener)
   }
 
+  override openSocket(
+    _client: ServiceInstance,
+    protocol: BrokerProtocol,
+    listener: ClientSocketListener,
+  ): ClientSocket {
+    return this.#sockets.open(protocol, listener)
+  }
+
   /** Processes a batch of messages from the coordinator. */
   receive(bytes: Uint8Array): void {
     for (const message of decodeMessageBatch(bytes)) this.#dispatch(message)
@@ -220,6 +235,9 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         break
       case instanceMessageKinds.connection:
         this.#connections.receive(id as number, second as ConnectionEvent[])
+        break
+      case instanceMessageKinds.packet:
+        this.#sockets.receive(message)
         break
       case instanceMessageKinds.joined:
         this.#addReplica(id as string, second as string, third as string)

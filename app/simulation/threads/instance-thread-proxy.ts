@@ -33,6 +33,7 @@ import {
 } from './messages.ts'
 import type { RealTimeSimulation } from './real-time-simulation.ts'
 import { ConnectionRelay } from './remote-connections.ts'
+import { BrokerSocketRelay } from './remote-sockets.ts'
 import type { SharedFaultFlags } from './shared-fault-flags.ts'
 
 /** The part of the coordinator that a proxy uses. */
@@ -66,6 +67,7 @@ messageHandlers[coordinatorMessageKinds.take] = (proxy, [, spec, key]) =>
 messageHandlers[coordinatorMessageKinds.call] = (proxy, message) => proxy.call(message)
 messageHandlers[coordinatorMessageKinds.connection] = (proxy, message) =>
   proxy.connections.handle(message)
+messageHandlers[coordinatorMessageKinds.packet] = (proxy, message) => proxy.sockets.handle(message)
 messageHandlers[coordinatorMessageKinds.abort] = (proxy, [, id, isTimeout]) =>
   proxy.abort(id, isTimeout as boolean)
 messageHandlers[coordinatorMessageKinds.send] = (proxy, [, id, spec, span, request, row, time]) => {
@@ -149,6 +151,7 @@ export class InstanceThreadProxy {
   readonly coordinator: CoordinatorContext
   readonly instance: ServiceInstance
   readonly connections: ConnectionRelay
+  readonly sockets: BrokerSocketRelay
   readonly isLoaded = createDeferred()
   readonly isReady = createDeferred()
   post: PostToThread = () => {}
@@ -162,6 +165,7 @@ export class InstanceThreadProxy {
     this.coordinator = coordinator
     this.instance = instance
     this.connections = new ConnectionRelay(coordinator, instance)
+    this.sockets = new BrokerSocketRelay(coordinator, instance, (message) => this.notify(message))
   }
 
   /** Resolves when the thread has started. */

@@ -56,6 +56,8 @@ export const coordinatorMessageKinds = {
    * its row and time.
    */
   connection: 30,
+  /** Uses a socket to the broker. Fields: ID, operation, argument, span, request. */
+  packet: 32,
 } as const
 
 /** Messages from the coordinator to an instance. */
@@ -86,6 +88,8 @@ export const instanceMessageKinds = {
   connection: 30,
   /** Delivers the bytes of a real WebSocket to a process. Fields: ID, segment, cause. */
   socket: 31,
+  /** Reports an event of a socket to the broker. Fields: ID, event, argument, span, request. */
+  packet: 32,
 } as const
 
 /**

@@ -8,7 +8,7 @@ import { formatValue } from './format-value.ts'
 /** The payload of a `declare` event. */
 export interface BrokerDeclarationPayload {
   readonly exchange?: { readonly type: string }
-  readonly queue?: Readonly<Record<string, boolean>>
+  readonly queue?: Readonly<Record<string, unknown>>
   readonly bind?: string
   readonly unbind?: string
   readonly by?: { readonly key?: string; readonly headers?: object }

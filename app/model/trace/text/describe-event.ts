@@ -127,6 +127,8 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
     case EventKind.ack:
       return readReason(trace, row) || 'acknowledged'
     case EventKind.nack: {
+      const { requeue } = (trace.payload(row) ?? {}) as { requeue?: boolean }
+      if (requeue !== undefined) return requeue ? 'rejected, will be redelivered' : 'rejected'
       const text = formatError(trace.payload(row), maxLength)
       return text === '' ? 'rejected, will be redelivered' : `${text}, will be redelivered`
     }

@@ -33,7 +33,7 @@ export class BrokerCore extends ConsumerDispatcher {
     for (const queue of queues) this.put(queue, { ...message })
     for (const to of routed ?? []) {
       this.host.routed(message, to)
-      this.put(this.queue(to), { ...message, name: to })
+      this.put(this.queue(to), { ...message, name: to, exchange: name })
     }
     return queues.length + (routed?.size ?? 0)
   }

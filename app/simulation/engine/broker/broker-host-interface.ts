@@ -2,9 +2,21 @@ import type { TopicLog } from './partitioned-log.ts'
 import type {
   BrokerQueue,
   MessageDelivery,
+  QueueConsumer,
   QueuedMessage,
   QueueSubscription,
 } from './queue-types.ts'
+
+/** Replaces the plain behavior of queues, in a run in which an AMQP client has connected. */
+export interface QueueRules {
+  /** Adds a new message to the waiting ones. Returns false if the queue rejects it. */
+  add(queue: BrokerQueue, message: QueuedMessage): boolean
+  requeue(delivery: MessageDelivery, reason: string): void
+  /** Selects the consumer of the first waiting message. Returns null if either is missing. */
+  takeTurn(queue: BrokerQueue): QueueConsumer | null
+  /** Removes the messages that may not stay after a dispatch. */
+  enforceLimits(queue: BrokerQueue): void
+}
 
 /** The side effects that the broker core delegates to its host. */
 export interface BrokerHost {

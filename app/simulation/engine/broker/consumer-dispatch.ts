@@ -3,7 +3,7 @@
  * RabbitMQ, a requeued message returns to its original position, and a consumer that does not
  * acknowledge in time loses its channel and every delivery on that channel.
  */
-import type { BrokerHost } from './broker-host-interface.ts'
+import type { BrokerHost, QueueRules } from './broker-host-interface.ts'
 import { listOrphanedDeliveries, selectNextConsumer } from './consumer-selection.ts'
 import type {
   BrokerQueue,
@@ -25,15 +25,19 @@ export class ConsumerDispatcher extends BrokerRouter {
   protected readonly host: BrokerHost
   /** While the broker is down, it dispatches no messages. */
   isDown = false
+  rules: QueueRules | null = null
 
   constructor(host: BrokerHost) {
     super()
     this.host = host
   }
 
-  protected put(queue: BrokerQueue, message: QueuedMessage): void {
-    queue.waiting.push(message)
+  /** Returns false if the queue rejects the message. */
+  put(queue: BrokerQueue, message: QueuedMessage): boolean {
+    if (this.rules === null || queue.group !== null) queue.waiting.push(message)
+    else if (!this.rules.add(queue, message)) return false
     this.dispatch(queue)
+    return true
   }
 
   /** Adds a consumer. Throws a broker error if the queue is exclusive to another connection. */
@@ -53,7 +57,7 @@ export class ConsumerDispatcher extends BrokerRouter {
    * Dispatches waiting messages round robin, skipping consumers that are at their concurrency
    * limit.
    */
-  protected dispatch(queue: BrokerQueue): void {
+  dispatch(queue: BrokerQueue): void {
     if (this.isDown) return
     const { group, waiting } = queue
     if (group !== null) {
@@ -63,11 +67,26 @@ export class ConsumerDispatcher extends BrokerRouter {
       }
       return
     }
+    const { rules } = this
+    if (rules !== null) {
+      for (let next = rules.takeTurn(queue); next !== null; next = rules.takeTurn(queue))
+        this.#dispatchTo(queue, next)
+      rules.enforceLimits(queue)
+      return
+    }
     while (waiting.length > 0) {
       const consumer = selectNextConsumer(queue)
       if (consumer === null) return
       this.#dispatchTo(queue, consumer)
     }
+  }
+
+  /** Sends one message to a consumer that has not subscribed. Returns false if there is none. */
+  dispatchOne(queue: BrokerQueue, consumer: QueueConsumer): boolean {
+    if (queue.waiting.length === 0) return false
+    this.#dispatchTo(queue, consumer)
+    this.dispatch(queue)
+    return true
   }
 
   #dispatchTo(queue: BrokerQueue, consumer: QueueConsumer): void {
@@ -84,8 +103,11 @@ export class ConsumerDispatcher extends BrokerRouter {
     }
     consumer.inFlight++
     queue.unacknowledged.add(delivery)
-    this.host.deliver(delivery)
-    this.host.expireAfter(consumer.ackTimeoutUs, delivery)
+    const { driver } = consumer
+    if (driver === undefined) this.host.deliver(delivery)
+    else driver.deliver(delivery)
+    if (driver?.needsAck === false) this.#settle(delivery)
+    else this.host.expireAfter(consumer.ackTimeoutUs, delivery)
   }
 
   /**
@@ -104,6 +126,23 @@ export class ConsumerDispatcher extends BrokerRouter {
     if (!this.#settle(delivery)) return
     this.#commitOffset(delivery)
     this.dispatch(delivery.queue)
+  }
+
+  /** Finishes several deliveries before it dispatches further messages. */
+  finish(deliveries: readonly MessageDelivery[]): void {
+    for (const delivery of deliveries) this.#settle(delivery)
+    for (const { queue } of deliveries) this.dispatch(queue)
+  }
+
+  requeueAll(deliveries: readonly MessageDelivery[], reason: string): void {
+    for (const delivery of deliveries) if (this.#settle(delivery)) this.#requeue(delivery, reason)
+    for (const { queue } of deliveries) this.dispatch(queue)
+  }
+
+  /** Removes a consumer, which can still acknowledge the messages that it has. */
+  cancel(queue: BrokerQueue, consumer: QueueConsumer): void {
+    queue.consumers.splice(queue.consumers.indexOf(consumer), 1)
+    if (queue.properties.isAutoDeleted && queue.consumers.length === 0) this.remove(queue)
   }
 
   /** Advances the group's offset past a finished log record. */
@@ -151,6 +190,10 @@ export class ConsumerDispatcher extends BrokerRouter {
   expire(delivery: MessageDelivery): void {
     if (delivery.settled) return
     const { consumer } = delivery
+    if (consumer.driver !== undefined) {
+      consumer.driver.onAckTimeout()
+      return
+    }
     const queue = delivery.queue.group?.groupQueue ?? delivery.queue
     const subscription = { consumer, queue }
     this.#removeConsumers([subscription], (unacknowledged) =>
@@ -168,8 +211,12 @@ export class ConsumerDispatcher extends BrokerRouter {
   }
 
   #requeue(delivery: MessageDelivery, reason: string): void {
-    this.host.requeued(delivery, reason)
     const { queue, message } = delivery
+    if (this.rules !== null && queue.group === null) {
+      this.rules.requeue(delivery, reason)
+      return
+    }
+    this.host.requeued(delivery, reason)
     queue.waiting.requeue(message)
     // Retention may have deleted the record while the consumer held it.
     if (queue.group?.dropExpired(queue)) this.#reportOffset(queue)
@@ -204,7 +251,8 @@ export class ConsumerDispatcher extends BrokerRouter {
   ): void {
     for (const { queue, consumer } of removed) {
       consumer.closed = true
-      queue.consumers.splice(queue.consumers.indexOf(consumer), 1)
+      const index = queue.consumers.indexOf(consumer)
+      if (index >= 0) queue.consumers.splice(index, 1)
       queue.next = 0
     }
     for (const queue of new Set(removed.map((subscription) => subscription.queue))) {

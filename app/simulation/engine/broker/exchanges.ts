@@ -44,6 +44,8 @@ export interface MessageRoutingAttributes {
 }
 
 interface Exchange extends ExchangeSpec {
+  /** Whether the exchange is deleted when it loses its last binding. */
+  readonly isAutoDeleted: boolean
   readonly bindings: Map<string, ExchangeBinding>
 }
 
@@ -72,8 +74,12 @@ export class ExchangeRegistry {
     return this.#exchanges.has(name)
   }
 
+  find(name: string): Exchange | undefined {
+    return this.#exchanges.get(name)
+  }
+
   /** Creates an exchange. If it already exists, its settings must match. */
-  declare(name: string, spec: ExchangeSpec): void {
+  declare(name: string, spec: ExchangeSpec, isAutoDeleted = false): void {
     if (name === '') throw createDefaultExchangeError()
     if (!exchangeTypes.includes(spec.type)) {
       const types = exchangeTypes.join(', ')
@@ -85,7 +91,7 @@ export class ExchangeRegistry {
     const existing = this.#exchanges.get(name)
     if (existing === undefined) {
       const bindings = new Map<string, ExchangeBinding>()
-      this.#exchanges.set(name, { type, alternate, internal, durable, bindings })
+      this.#exchanges.set(name, { type, alternate, internal, durable, isAutoDeleted, bindings })
       return
     }
     for (const [setting, current, requested] of [
@@ -105,7 +111,16 @@ export class ExchangeRegistry {
   }
 
   unbind(from: string, binding: ExchangeBinding): void {
-    this.#getSourceExchange(from, binding).bindings.delete(getBindingId(binding))
+    this.#removeBinding(from, this.#getSourceExchange(from, binding), getBindingId(binding))
+  }
+
+  #removeBinding(from: string, { bindings, isAutoDeleted }: Exchange, id: string): void {
+    if (bindings.delete(id) && isAutoDeleted && bindings.size === 0) this.remove(from)
+  }
+
+  /** Deletes an exchange together with the bindings to it. */
+  remove(name: string): void {
+    if (this.#exchanges.delete(name)) this.removeBindingsTo(name, 'exchange')
   }
 
   #getSourceExchange(from: string, { to }: ExchangeBinding): Exchange {
@@ -120,11 +135,11 @@ export class ExchangeRegistry {
     return exchange
   }
 
-  /** Removes the bindings to a deleted queue. */
-  removeBindingsTo(queue: string): void {
-    for (const { bindings } of this.#exchanges.values()) {
-      for (const [key, { to }] of bindings) {
-        if (to.kind === 'queue' && to.name === queue) bindings.delete(key)
+  /** Removes the bindings to a deleted queue or exchange. */
+  removeBindingsTo(name: string, kind: ExchangeBindingTarget['kind'] = 'queue'): void {
+    for (const [from, exchange] of this.#exchanges) {
+      for (const [id, { to }] of exchange.bindings) {
+        if (to.kind === kind && to.name === name) this.#removeBinding(from, exchange, id)
       }
     }
   }
@@ -143,6 +158,11 @@ export class ExchangeRegistry {
     if (this.#getExchange(name).internal) {
       throw new BrokerError(403, `cannot publish to internal exchange '${name}'`)
     }
+    return this.listTargets(name, message)
+  }
+
+  /** Like {@link route}, but it accepts an internal or a missing exchange. */
+  listTargets(name: string, message: MessageRoutingAttributes): ReadonlySet<string> {
     const queues = new Set<string>()
     const visited = new Set([name])
     for (const exchangeName of visited) {

@@ -22,7 +22,13 @@ export interface QueuedMessage {
   /** For a message in a dead-letter queue, the reason that it is there. */
   readonly died: DeadLetterInfo | undefined
   /** Whether the message is lost when the broker crashes. */
-  readonly isTransient?: boolean
+  isTransient?: boolean
+  /** The exchange or topic that a message of the SDK was published to. */
+  readonly exchange?: string
+  /** The message as a client library sent it. Only its protocol reads this. */
+  readonly original?: unknown
+  /** The end of the message's time to live in its queue, in µs. */
+  expiresAtUs?: number
   /** For a log record, its partition and its offset in that partition. Both start at 0. */
   readonly partition?: number | undefined
   readonly offset?: number | undefined
@@ -51,6 +57,17 @@ export interface QueueConsumer {
   /** The number of messages delivered and not yet acknowledged. */
   inFlight: number
   closed: boolean
+  /** Absent for a consumer of the SDK, whose deliveries go through the host. */
+  readonly driver?: ConsumerDriver
+}
+
+/** Connects a consumer to a client that speaks a protocol. */
+export interface ConsumerDriver {
+  /** If false, a delivery is finished as soon as it has been sent. */
+  readonly needsAck: boolean
+  deliver(delivery: MessageDelivery): void
+  onAckTimeout(): void
+  onQueueDeleted(): void
 }
 
 /** A message that is in transit to a consumer or being processed by it. */

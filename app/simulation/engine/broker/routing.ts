@@ -69,6 +69,7 @@ export class BrokerRouter {
 
   /** Deletes a queue together with its messages and bindings. */
   remove(queue: BrokerQueue): void {
+    if (this.queues.get(queue.name) !== queue) return
     this.queues.delete(queue.name)
     this.exchanges.removeBindingsTo(queue.name)
   }

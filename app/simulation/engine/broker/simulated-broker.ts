@@ -10,6 +10,7 @@ import type { CallFailure } from '../rpc/call-types.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
 import type { SimulationContext } from '../simulation-context.ts'
+import type { BrokerSockets } from '../sockets/broker-sockets.ts'
 import { BrokerCapacity } from './broker-capacity.ts'
 import { BrokerCore } from './broker-core.ts'
 import { BrokerError } from './broker-error.ts'
@@ -32,6 +33,8 @@ export class SimulatedBroker {
   readonly lane: number
   /** Null if the broker's capacity is unlimited. */
   readonly capacity: BrokerCapacity | null
+  /** Null until a client library has opened a socket. */
+  sockets: BrokerSockets | null = null
   readonly #sim: SimulationContext
 
   constructor(sim: SimulationContext, topics: readonly LogTopicConfig[], limits?: BrokerSpec) {

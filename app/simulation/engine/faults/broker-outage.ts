@@ -5,12 +5,14 @@ import type { BrokerCapacity } from '../broker/broker-capacity.ts'
 import type { BrokerConnectionManager } from '../broker/connection-manager.ts'
 import type { BrokerEndpoint } from '../broker/topology-declarations.ts'
 import type { SimulationContext } from '../simulation-context.ts'
+import type { BrokerSockets } from '../sockets/broker-sockets.ts'
 
 /** The parts of a simulation that a broker outage affects. */
 export interface BrokerOutageContext extends SimulationContext {
   readonly messaging: BrokerEndpoint & {
     readonly connections: BrokerConnectionManager
     readonly capacity: BrokerCapacity | null
+    readonly sockets: BrokerSockets | null
   }
 }
 
@@ -29,6 +31,7 @@ export function crashBroker(sim: BrokerOutageContext): void {
   core.isDown = true
   sim.messaging.capacity?.dropWaiting()
   connections.breakAll(row)
+  sim.messaging.sockets?.resetAfterBrokerCrash(row)
   core.discardTransientState()
 }
 
@@ -40,5 +43,7 @@ export function restartBroker(sim: BrokerOutageContext): void {
   if (!core.isDown) return
   const row = sim.record(EventKind.restart, lane, 0, 0, 0, 0, 0, 0)
   core.isDown = false
+  // Messages have expired during the outage.
+  if (core.rules !== null) for (const queue of core.queues.values()) core.dispatch(queue)
   connections.reconnectAll(row)
 }

@@ -205,6 +205,7 @@ export function cleanUpExitedInstance(
   instance.processor.stop(sim.now)
   sim.metrics.log?.endGauges(instance.lane)
   sim.messaging.connections.notifyExit(instance, row)
+  sim.messaging.sockets?.closeAfterExit(instance)
   if (instance.connected) sim.databases?.disconnect(instance, row)
 }
 

@@ -5,6 +5,7 @@ import type { RpcCall, ServiceInstance } from '../instances/instance.ts'
 import type { ConnectionEnd } from '../network/connection-types.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
+import type { SocketSegment } from '../sockets/broker-sockets.ts'
 
 /** The destination of a delivery and the connection that carries it. */
 export interface DeliveryRoute {
@@ -42,6 +43,13 @@ export function getDeliveryRoute(
       if (value === null) return null
       const { peer } = subject as ConnectionEnd
       return createInboundRoute(owner as ServiceInstance, peer, peer.lane, value as number)
+    }
+    case ScheduledActionCode.packet: {
+      const { direction, packet, nameId } = subject as SocketSegment
+      if (packet?.name === undefined) return null
+      return owner === null
+        ? createOutboundRoute(direction.client, `broker/${packet.name}`, broker, nameId)
+        : createInboundRoute(direction.client, 'broker', broker, nameId)
     }
     case ScheduledActionCode.deliver: {
       const { nameId } = (subject as MessageDelivery).consumer as BrokerSubscriber

@@ -169,6 +169,8 @@ export class ServiceInstance {
   connections: Set<ConnectionEnd> | null = null
   /** Whether the instance is connected to a database. */
   connected = false
+  /** Whether the broker has refused or broken one of its sockets. */
+  hasLostBroker = false
   alive = true
   /** Null unless the instance has crashed. */
   crashedUs: number | null = null

@@ -1,6 +1,6 @@
 /**
- * An instance whose top-level code fails because its database is unavailable crashes, and the
- * platform starts it again, as a process supervisor does.
+ * An instance whose top-level code fails because its database or the broker is unavailable
+ * crashes, and the platform starts it again, as a process supervisor does.
  */
 import type { SimulationDatabaseApi } from '../database-interface.ts'
 import type { Deployment } from './deployment.ts'
@@ -15,7 +15,7 @@ export interface StartupOutageContext {
 }
 
 /**
- * Whether a database outage explains an error of an instance that is still starting. Libraries wrap
+ * Whether an outage explains an error of an instance that is still starting. Libraries wrap
  * connection errors, so the state of the database also decides. A failed call counts if an
  * outage also keeps another instance from starting.
  */
@@ -25,7 +25,7 @@ export function isCausedByStartupOutage(
   error: unknown,
 ): boolean {
   if (instance.ready) return false
-  if (databases?.hasMetOutage?.(instance)) return true
+  if (instance.hasLostBroker || databases?.hasMetOutage?.(instance)) return true
   const { name, code, message } = (error ?? {}) as Record<string, unknown>
   if (name === 'DatabaseError' && (code === '08001' || code === '08006')) return true
   const isFailedCall = code === 'lost' || code === 'refused' || message === 'fetch failed'

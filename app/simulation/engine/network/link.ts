@@ -80,7 +80,7 @@ export class NetworkLink {
   ): NetworkSendOutcome {
     const nth = ++this.sent
     const fault = this.#faults.size === 0 ? undefined : this.#faults.get(nth)
-    if (!isOrdered(connectionMode) || fault?.kind !== 'drop') {
+    if (fault?.kind !== 'drop' || !(isOrdered(connectionMode) || connectionMode === 'socket')) {
       return this.#computeOutcome(now, connectionMode, bytes, random, out, fault)
     }
     this.#computeOutcome(now, connectionMode, bytes, random, out, undefined)
@@ -168,7 +168,8 @@ export class NetworkLink {
         ? this.#reserveBandwidth(now, bytes) + departureUs - now
         : departureUs
     const arrival = sentAt + this.#drawLatency(random)
-    const isIndependentRetry = departureUs > now && !this.transmission.isShared
+    const isIndependentRetry =
+      departureUs > now && (!this.transmission.isShared || connectionMode === 'socket')
     out.arrival = isIndependentRetry ? arrival : this.#enforceOrder(arrival, random)
     return this.#model.simple && fault === undefined
       ? out

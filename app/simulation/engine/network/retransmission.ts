@@ -17,9 +17,11 @@ export interface NetworkPartitionInterval {
  * - `open`: an existing connection.
  * - `ordered`: an existing connection that also repairs `drop` faults and discards duplicates.
  * - `persistent`: an ordered connection without heartbeats, which outlasts a partition.
+ * - `socket`: a persistent connection that shares no state with the others on its link, and whose
+ *   protocol decides what a duplicate means.
  * - `awaited`: a connection that opens as soon as there is no partition.
  */
-export type NetworkConnectionMode = 'own' | 'open' | 'ordered' | 'persistent' | 'awaited'
+export type NetworkConnectionMode = 'own' | 'open' | 'ordered' | 'persistent' | 'socket' | 'awaited'
 
 /** The outcome of a send. The object is reused. `arrival` is −1 if the message does not arrive. */
 export interface NetworkSendOutcome {
@@ -124,7 +126,8 @@ export class RetransmissionState {
     out: NetworkSendOutcome,
   ): number {
     const partition = this.findPartitionAt(now)
-    const isPersistent = connectionMode === 'persistent'
+    const isSocket = connectionMode === 'socket'
+    const isPersistent = isSocket || connectionMode === 'persistent'
     if (partition !== null) {
       out.reason = 'the network is cut: sent again until it gets through'
       if (connectionMode === 'awaited') return partition.until
@@ -133,7 +136,7 @@ export class RetransmissionState {
         return -1
       }
     }
-    let time = this.isShared ? Math.max(now, this.#clearAt) : now
+    let time = this.isShared && !isSocket ? Math.max(now, this.#clearAt) : now
     if (time > now && partition === null) out.reason = 'waits behind what is sent again'
     const first = time
     for (let wait = firstRetryUs; this.#isLost(time, random); wait *= 2) {
@@ -144,7 +147,7 @@ export class RetransmissionState {
       }
       time += Math.min(wait, maxRetryUs)
     }
-    if (!isForced) this.#clearAt = time
+    if (!isForced && !isSocket) this.#clearAt = time
     return time
   }
 

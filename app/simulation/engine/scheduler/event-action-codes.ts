@@ -63,4 +63,6 @@ export const ScheduledActionCode = {
   callback: 46,
   /** A message arrives on an ordered connection. */
   segment: 47,
+  /** A segment arrives on a socket between an instance and the broker. */
+  packet: 48,
 } as const

@@ -1,5 +1,6 @@
 import type { BuiltinModuleName } from '../../../model/protocol/builtin-modules.ts'
 import { warnAtRunningCode } from '../report-refusal.ts'
+import { createAmqpSocketModule } from './amqp/amqp-tracer.ts'
 import { createAssertModule, createStrictAssertModule } from './assert.ts'
 import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
@@ -7,11 +8,13 @@ import { createEffectsModule } from './effects.ts'
 import { createGlobalObject } from './global-object.ts'
 import { createHonoNodeServerModule } from './hono-node-server.ts'
 import { createLibraryIntl } from './library-intl.ts'
+import { createQueryStringModule, createUrlModule, createUtilModule } from './library-utilities.ts'
 import { createClusterModule, createDiagnosticsChannelModule } from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
 import { createPgModule } from './pg/pg-module.ts'
 import { createProcessModule } from './process.ts'
 import { createRedisModule } from './redis/redis-module.ts'
+import { createClientHooksModule } from './sockets/client-hooks.ts'
 import { createStorageModule } from './storage.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
 import { createStandardWebSocketModule } from './websocket/standard-websocket.ts'
@@ -33,6 +36,11 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   diagnostics_channel: createDiagnosticsChannelModule,
   'timers/promises': createTimerPromisesModule,
   process: createProcessModule,
+  querystring: createQueryStringModule,
+  url: createUrlModule,
+  util: createUtilModule,
+  'orrery:amqp-socket': createAmqpSocketModule,
+  'orrery:client-hooks': createClientHooksModule,
   'orrery:global': createGlobalObject,
   'orrery:intl': createLibraryIntl,
   'orrery:warnings': () => ({ warn: warnAtRunningCode }),

@@ -39,19 +39,19 @@ export function rejectMeteredPlatformUse({ meter }: ServiceInstance, name: strin
   )
 }
 
+export function refuseMissingBroker(): never {
+  throw reportRefusal(
+    new TypeError('This design has no broker. To use messaging, add a broker to system.ts.'),
+  )
+}
+
 /** Wraps a broker client so that it charges for messages, or refuses an undeclared broker. */
 export function createMeteredBrokerClient(
   meter: InstanceMeter,
   client: BrokerClient,
 ): BrokerClient {
-  if (!meter.spec.broker) {
-    const refuse = (): never => {
-      throw reportRefusal(
-        new TypeError('This design has no broker. To use messaging, add a broker to system.ts.'),
-      )
-    }
-    return { send: refuse, take: refuse, declare: refuse }
-  }
+  if (!meter.spec.broker)
+    return { send: refuseMissingBroker, take: refuseMissingBroker, declare: refuseMissingBroker }
   return {
     send(request) {
       const sent = client.send(request)

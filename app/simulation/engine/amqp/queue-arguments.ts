@@ -1,0 +1,101 @@
+/** Validates and compares the `x-` arguments of queues and exchanges, as RabbitMQ does. */
+import { AmqpError, describeQueue, UnsupportedAmqpFeature } from './amqp-error.ts'
+import type { FieldTable, FieldValue } from './field-codec.ts'
+import type { AmqpMethod } from './methods.ts'
+
+export interface QueueArguments {
+  readonly 'x-queue-type'?: string
+  readonly 'x-message-ttl'?: number
+  readonly 'x-dead-letter-exchange'?: string
+  readonly 'x-dead-letter-routing-key'?: string
+  readonly 'x-max-length'?: number
+  readonly 'x-max-priority'?: number
+  readonly 'x-overflow'?: string
+  readonly 'x-delivery-limit'?: number
+  readonly 'x-consumer-timeout'?: number
+}
+
+/** The type of each argument that must match when a queue is declared again. */
+export const queueArgumentTypes = {
+  'x-message-ttl': 'number',
+  'x-dead-letter-exchange': 'string',
+  'x-dead-letter-routing-key': 'string',
+  'x-max-length': 'number',
+  'x-max-priority': 'number',
+  'x-overflow': 'string',
+  'x-delivery-limit': 'number',
+  'x-queue-type': 'string',
+} as const
+
+const unsupportedArguments = [
+  ['x-expires', 'Use an exclusive or auto-delete queue'],
+  ['x-max-length-bytes', 'Use x-max-length'],
+  ['x-single-active-consumer', 'Use an exclusive consumer'],
+  ['x-dead-letter-strategy', 'Remove it'],
+] as const
+
+/** Returns the type that amqplib chooses for a value. */
+function getTypeName(value: FieldValue): string {
+  if (typeof value === 'string') return 'longstr'
+  if (typeof value !== 'number') return typeof value === 'boolean' ? 'bool' : 'table'
+  if (!Number.isInteger(value)) return 'double'
+  const size = value < 0 ? -value - 1 : value
+  return size < 2 ** 7 ? 'byte' : size < 2 ** 15 ? 'short' : size < 2 ** 31 ? 'signedint' : 'long'
+}
+
+export function validateQueueDeclaration(method: AmqpMethod<'queue.declare'>): void {
+  const { args, durable, exclusive, autoDelete } = method
+  const queue = describeQueue(method.queue)
+  const reject = (name: string, reason: string): never => {
+    throw new AmqpError(406, `invalid arg '${name}' for ${queue}${reason}`)
+  }
+  for (const [name, advice] of unsupportedArguments)
+    if (args[name]) throw new UnsupportedAmqpFeature(`The queue argument ${name}`, advice)
+  const types = { ...queueArgumentTypes, 'x-consumer-timeout': 'number' }
+  for (const [name, type] of Object.entries(types)) {
+    const value = args[name]
+    if (value === undefined) continue
+    if (type === 'string' ? typeof value !== 'string' : !Number.isInteger(value)) {
+      const expected = type === 'string' ? 'a string' : 'integer'
+      reject(name, `: "expected ${expected}, got ${getTypeName(value)}"`)
+    }
+    if ((value as number) < 0) reject(name, `: {value_negative,${value}}`)
+  }
+  const { 'x-queue-type': type = 'classic', 'x-overflow': overflow } = args as QueueArguments
+  if ('x-dead-letter-routing-key' in args && !('x-dead-letter-exchange' in args))
+    reject('x-dead-letter-routing-key', ': routing_key_but_no_dlx_defined')
+  if (overflow === 'reject-publish-dlx')
+    throw new UnsupportedAmqpFeature(`The overflow mode ${overflow}`, 'Use reject-publish')
+  if (overflow !== undefined && overflow !== 'drop-head' && overflow !== 'reject-publish')
+    reject('x-overflow', ': invalid_overflow')
+  if (type === 'stream') throw new UnsupportedAmqpFeature('A stream queue', 'Use a quorum queue')
+  if (type === 'classic') {
+    if ('x-delivery-limit' in args)
+      reject('x-delivery-limit', ' of queue type rabbit_classic_queue')
+    return
+  }
+  if (type !== 'quorum') reject('x-queue-type', ': invalid_queue_type')
+  if ('x-max-priority' in args) reject('x-max-priority', ' of queue type rabbit_quorum_queue')
+  const property = autoDelete ? 'auto-delete' : exclusive ? 'exclusive-owner' : 'non-durable'
+  if (autoDelete || exclusive || !durable)
+    throw new AmqpError(406, `invalid property '${property}' for ${queue}`)
+}
+
+/** Throws if a setting of a declaration differs from that of the existing `resource`. */
+export function assertEquivalent(
+  resource: string,
+  received: FieldTable,
+  current: FieldTable,
+): void {
+  for (const name of Object.keys(received)) {
+    const values = [received[name], current[name]]
+    if (values[0] === values[1]) continue
+    const [first, second] = values.map((value) => {
+      if (value === undefined) return 'none'
+      if (!values.includes(undefined)) return `'${value}'`
+      return `the value '${value}' of type '${getTypeName(value)}'`
+    })
+    const difference = `received ${first} but current is ${second}`
+    throw new AmqpError(406, `inequivalent arg '${name}' for ${resource}: ${difference}`)
+  }
+}

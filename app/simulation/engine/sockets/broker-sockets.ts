@@ -1,0 +1,270 @@
+/**
+ * TCP connections between instances and the broker. Packets arrive in order and at most once. A
+ * connection outlasts a partition, so only the heartbeats of its protocol can end it sooner.
+ */
+import { EventKind } from '../../../model/trace/format.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
+import { connectionBrokenReason } from '../network/message-log.ts'
+import { Deque } from '../scheduler/deque.ts'
+import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
+import type { SimulationContext } from '../simulation-context.ts'
+import type {
+  ClientSocket,
+  ClientSocketListener,
+  Packet,
+  ProtocolServer,
+  SocketCloseCode,
+  SocketSession,
+} from './socket-types.ts'
+
+/** A packet, or a signal of TCP itself, on its way. */
+export interface SocketSegment {
+  readonly direction: SocketDirection
+  readonly packet: Packet | null
+  readonly deliver: (isDuplicated: boolean) => void
+  readonly isDuplicated: boolean
+  readonly row: number
+  readonly nameId: number
+  hasArrived: boolean
+}
+
+/** One direction of a connection. */
+class SocketDirection {
+  readonly client: ServiceInstance
+  readonly from: number
+  readonly to: number
+  readonly #sim: SimulationContext
+  /** Null if the broker is the receiver. */
+  readonly #receiver: ServiceInstance | null
+  readonly #onTimeout: () => void
+  readonly #segments = new Deque<SocketSegment>()
+  #lastArrivalUs = 0
+  #retransmitsUntilUs = 0
+  /** After a segment has been lost for good, no later one can be delivered. */
+  #hasGap = false
+
+  constructor(
+    sim: SimulationContext,
+    client: ServiceInstance,
+    [from, to]: readonly [number, number],
+    onTimeout: () => void,
+  ) {
+    this.#sim = sim
+    this.client = client
+    this.from = from
+    this.to = to
+    this.#receiver = to === client.lane ? client : null
+    this.#onTimeout = onTimeout
+  }
+
+  /** Returns whether a fault or the link duplicates the packet. */
+  send(packet: Packet | null, deliver: SocketSegment['deliver']): boolean {
+    const sim = this.#sim
+    const { scheduler, now } = sim
+    const { from, to } = this
+    const { row = sim.span, request = 0 } = packet ?? {}
+    const nameId = sim.recorder.nameOf(packet?.name ?? '')
+    const { arrival, departureUs, duplicateArrival, brokenAt } =
+      packet?.name === undefined
+        ? sim.network.sendNotification(now, from, to, 'socket')
+        : sim.sendMessage(
+            from,
+            to,
+            packet.bytes.length,
+            nameId,
+            row,
+            request,
+            'socket',
+            packet.isConfirmation,
+          )
+    if (this.#hasGap) return false
+    if (arrival < 0) {
+      this.#hasGap = true
+      scheduler.add(brokenAt, ScheduledActionCode.callback, null, this.#onTimeout, null, row, 0)
+      return false
+    }
+    // A connection has one retransmission timer, so a segment leaves with those that already wait.
+    if (departureUs === now || now >= this.#retransmitsUntilUs) {
+      this.#retransmitsUntilUs = Math.max(this.#retransmitsUntilUs, departureUs)
+      this.#lastArrivalUs = Math.max(this.#lastArrivalUs, arrival)
+    }
+    const isDuplicated = duplicateArrival >= 0
+    const segment = {
+      direction: this,
+      packet,
+      deliver,
+      isDuplicated,
+      row,
+      nameId,
+      hasArrived: false,
+    }
+    this.#segments.push(segment)
+    this.#schedule(this.#lastArrivalUs, segment)
+    return isDuplicated
+  }
+
+  /** A segment waits for an earlier one that a pause or an `overtake` fault has held back. */
+  receive(segment: SocketSegment): void {
+    segment.hasArrived = true
+    if (this.#segments.at(0) !== segment) return
+    this.#segments.shift()
+    const next = this.#segments.length > 0 ? this.#segments.at(0) : null
+    if (next?.hasArrived) this.#schedule(this.#sim.now, next)
+    segment.deliver(segment.isDuplicated)
+  }
+
+  #schedule(timeUs: number, segment: SocketSegment): void {
+    const { row, packet } = segment
+    const action = ScheduledActionCode.packet
+    const { scheduler } = this.#sim
+    scheduler.add(timeUs, action, this.#receiver, segment, null, row, packet?.request ?? 0)
+  }
+}
+
+class BrokerSocket implements ClientSocket {
+  readonly client: ServiceInstance
+  readonly #sim: SimulationContext
+  readonly #listener: ClientSocketListener
+  readonly #toBroker: SocketDirection
+  readonly #toClient: SocketDirection
+  readonly #onFinished: () => void
+  /** Null while the broker does not know the connection. */
+  #session: SocketSession | null = null
+  #canClientWrite = true
+  #canClientRead = true
+
+  constructor(
+    sim: SimulationContext,
+    client: ServiceInstance,
+    brokerLane: number,
+    listener: ClientSocketListener,
+    onFinished: () => void,
+  ) {
+    this.#sim = sim
+    this.client = client
+    this.#listener = listener
+    this.#onFinished = onFinished
+    const onTimeout = (): void => {
+      this.#endSession('its connection broke')
+      const notify = (): void => this.#closeClient('ETIMEDOUT')
+      sim.scheduler.add(sim.now, ScheduledActionCode.callback, client, notify, null, sim.span, 0)
+    }
+    this.#toBroker = new SocketDirection(sim, client, [client.lane, brokerLane], onTimeout)
+    this.#toClient = new SocketDirection(sim, client, [brokerLane, client.lane], onTimeout)
+  }
+
+  /** Connects in one round trip. `findServer` returns null while the broker is down. */
+  connect(findServer: () => ProtocolServer | null): void {
+    this.#toBroker.send(null, () => {
+      const server = findServer()
+      if (server === null) return this.#signalClose('ECONNREFUSED')
+      this.#toClient.send(null, () => this.#canClientWrite && this.#listener.onOpen())
+      this.#session = server.accept({
+        client: this.client,
+        write: (packet) =>
+          this.#session !== null &&
+          this.#toClient.send(packet, () => this.#canClientRead && this.#listener.onPacket(packet)),
+        close: () => {
+          this.#session = null
+          this.#signalClose('EOF')
+        },
+      })
+    })
+  }
+
+  write(packet: Packet): void {
+    if (!this.#canClientWrite) return
+    this.#toBroker.send(packet, (isDuplicated) => {
+      if (this.#session !== null) return this.#session.receive(packet, isDuplicated)
+      this.#signalClose('ECONNRESET')
+      if (packet.name === undefined) return
+      const sim = this.#sim
+      const { from, to } = this.#toBroker
+      const name = sim.recorder.nameOf(packet.name)
+      sim.record(EventKind.drop, from, to, name, 0, packet.row, packet.request, 0)
+      sim.payload(connectionBrokenReason)
+    })
+  }
+
+  end(reason = 'its connection was closed'): void {
+    if (!this.#canClientWrite) return
+    this.#canClientWrite = false
+    this.#toBroker.send(null, () => {
+      this.#endSession(reason)
+      this.#signalClose('EOF')
+    })
+  }
+
+  recordHandlingTime(name: string, durationUs: number, request: number, hasFailed: boolean): void {
+    this.#sim.metrics
+      .distribution(`${this.client.service.name}.${name}`, 'latency')
+      .record(durationUs, request, hasFailed)
+  }
+
+  /** The operating system closes the socket of a process that has exited. */
+  closeAfterExit(): void {
+    this.end('its consumer died')
+  }
+
+  resetAfterBrokerCrash(): void {
+    if (this.#session === null) return
+    this.#endSession('the broker crashed')
+    this.#signalClose('ECONNRESET')
+  }
+
+  #endSession(reason: string): void {
+    const session = this.#session
+    this.#session = null
+    session?.onClose(reason)
+  }
+
+  #signalClose(code: SocketCloseCode): void {
+    if (!this.client.alive) this.#onFinished()
+    else if (this.#canClientRead) this.#toClient.send(null, () => this.#closeClient(code))
+  }
+
+  #closeClient(code: SocketCloseCode): void {
+    if (!this.#canClientRead) return
+    this.#canClientRead = false
+    this.#canClientWrite = false
+    this.#onFinished()
+    if (code !== 'EOF') this.client.hasLostBroker = true
+    this.#listener.onClose(code)
+  }
+}
+
+/** The sockets of a run. */
+export class BrokerSockets {
+  readonly #sim: SimulationContext
+  readonly #lane: number
+  readonly #open = new Set<BrokerSocket>()
+
+  constructor(sim: SimulationContext, brokerLane: number) {
+    this.#sim = sim
+    this.#lane = brokerLane
+  }
+
+  /** `findServer` returns null while the broker is down. */
+  open(
+    client: ServiceInstance,
+    findServer: () => ProtocolServer | null,
+    listener: ClientSocketListener,
+  ): ClientSocket {
+    const socket = new BrokerSocket(this.#sim, client, this.#lane, listener, () =>
+      this.#open.delete(socket),
+    )
+    this.#open.add(socket)
+    socket.connect(findServer)
+    return socket
+  }
+
+  closeAfterExit(instance: ServiceInstance): void {
+    for (const socket of this.#open) if (socket.client === instance) socket.closeAfterExit()
+  }
+
+  /** `row` is the crash. */
+  resetAfterBrokerCrash(row: number): void {
+    this.#sim.span = row
+    for (const socket of this.#open) socket.resetAfterBrokerCrash()
+  }
+}
