@@ -3,6 +3,15 @@
  * mistake. If a type were `any`, TypeScript would report that comment as unused.
  */
 export const librarySnippets: Readonly<Record<string, string>> = {
+  amqplib: `
+    import amqp, { type ConsumeMessage } from 'amqplib'
+    const connection = await amqp.connect('amqp://rabbitmq', { timeout: 1_000 })
+    connection.on('error', (error) => console.log(error.message))
+    const channel = await connection.createConfirmChannel()
+    channel.publish('orders', 'placed', Buffer.from('{}'), { persistent: true })
+    await channel.consume('orders', (message: ConsumeMessage | null) => message?.content.toString())
+    // @ts-expect-error
+    channel.sendToQueue('orders', 'text')`,
   cockatiel: `
     import { ConsecutiveBreaker, circuitBreaker, handleAll, retry, wrap } from 'cockatiel'
     const breaker = circuitBreaker(handleAll, {

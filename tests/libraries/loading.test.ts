@@ -17,9 +17,9 @@ const specifiers = [
   ...Object.keys(builtinModules).filter((name) => !findBuiltinModule(name)!.isInternal),
   ...['node:buffer', 'node:events'],
 ]
-const run = (service: string, host: 'simulation' | 'threads' = 'simulation') => {
+const run = (service: string, host: 'simulation' | 'threads' = 'simulation', endMs?: number) => {
   const app = `import { handle, log } from 'orrery'; handle('go', () => {});${service}`
-  return runProgram(supervisor, { ...createProgramSpec({ 'app.ts': app }), host })
+  return runProgram(supervisor, { ...createProgramSpec({ 'app.ts': app }, undefined, endMs), host })
 }
 
 test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', async (host) => {
@@ -29,7 +29,8 @@ test.each(['simulation', 'threads'] as const)('loads every specifier (%s)', asyn
     (specifier, i) => `import * as module${i} from '${specifier}'
       if (Reflect.ownKeys(module${i}.default ?? module${i}).length > 0) log('${specifier}')`,
   )
-  const { result, texts } = await run(lines.join('\n'), host)
+  // On threads, loading takes real time.
+  const { result, texts } = await run(lines.join('\n'), host, 6_000)
   expect(result).toMatchObject({ error: null, uncaught: [] })
   expect(texts).toEqual(supported)
 })

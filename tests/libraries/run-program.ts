@@ -16,6 +16,7 @@ export interface LoggedLine {
 export function createProgramSpec(
   files: Record<string, string>,
   services = '{ app: {} }',
+  endMs = 1_500,
 ): RunSpec {
   const lab: LabFiles = {
     id: 'program',
@@ -27,7 +28,7 @@ export default lab({
     calls: scenario({
       title: 'Three calls',
       about: 'The client calls the app three times.',
-      endMs: 1_500,
+      endMs: ${endMs},
       load: [constant({ to: 'app', method: 'go', rate: 10, count: 3, startMs: 100, payload: (n) => n })],
     }),
   },
