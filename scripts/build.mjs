@@ -277,7 +277,7 @@ async function buildImage() {
   }
 }
 
-const bundler = path.join(root, 'scripts', 'build-bundle.mjs')
+const bundler = path.join(root, 'scripts', 'build', 'build-bundle.mjs')
 
 async function buildMain() {
   // The bundler does not empty this folder, because the lab descriptions in it remain valid.
