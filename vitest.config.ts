@@ -47,7 +47,7 @@ export default defineConfig({
     setupFiles: 'tests/support/seed-property-tests.ts',
     // A test that ends without an assertion fails, such as one that loops over an empty list.
     expect: { requireAssertions: true },
-    tags: [{ name: 'slow', description: '`npm test` leaves this test to the rotation.' }],
+    tags: [{ name: 'slow', description: '`npm test` leaves this test to the selection.' }],
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
     // Runs use separate processes, so more test workers than cores would only slow each other down.

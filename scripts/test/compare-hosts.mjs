@@ -1,8 +1,9 @@
 /**
- * `npm run test:hosts -- [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
+ * `node scripts/test/compare-hosts.mjs [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
  * compares the invariants of labs in the simulation and on real servers. It exits with code 1 if
  * the hosts disagree.
  */
+import { execFileSync } from 'node:child_process'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
@@ -25,6 +26,10 @@ if (!counts.every((count) => Number.isInteger(count) && count > 0)) {
   process.exit(2)
 }
 
+execFileSync(process.execPath, ['scripts/build.mjs', '--quiet', 'workers'], {
+  cwd: root,
+  stdio: 'inherit',
+})
 /** @type {{ module: typeof import('./host-comparison.ts') }} */
 const { module } = await runnerImport(path.join(root, 'scripts/test/host-comparison.ts'), { root })
 const options = { root, labs, allScenarios: values['all-scenarios'], jobs, attempts, timeScale }

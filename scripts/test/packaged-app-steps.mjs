@@ -21,7 +21,7 @@ export function listPackagedAppSteps(environment) {
   /** @param {string | undefined} program */
   const createTestStep = (program = '') =>
     createBrowserStep(
-      [packagedAppSpec],
+      [packagedAppSpec, '--output=test-results/packaged'],
       { ...environment, ORRERY_PACKAGED_APP: program },
       'tests of the packaged app',
     )
@@ -31,11 +31,10 @@ export function listPackagedAppSteps(environment) {
     const skip = createTestStep()
     const advice = 'Run `npx install-electron` or set ORRERY_ELECTRON.'
     return [
-      () => {
-        process.stdout.write(
-          `\nWithout Electron, the packaged app's tests are skipped. ${advice}\n`,
-        )
-        return skip()
+      /** @param {number} [log] */
+      (log) => {
+        process.stdout.write(`Without Electron, the packaged app's tests are skipped. ${advice}\n`)
+        return skip(log)
       },
     ]
   }

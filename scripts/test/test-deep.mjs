@@ -1,8 +1,7 @@
 /**
  * `npm run test:deep [-- lab …]` tests each lab on 1,000 seeds, with a crash at every SDK call, and
  * with every knob at its minimum and maximum. It runs all of `orrery verify` on each lab.
- * Without arguments, it also compares the engine with the reference simulator on 10,000 programs.
- * `npm run test:full` runs a sample of the same tests.
+ * Without arguments, it also runs the long forms of the tests in `engineTests`.
  *
  * With `--shard K/N`, it tests every N-th lab and runs shard K of each verification. `--merge` then
  * evaluates the results, which the shards have written to `out/deep/<lab>/`.
@@ -10,8 +9,9 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { labFiles } from './test-plan.mjs'
+import { labFile } from './test-plan.mjs'
 import {
+  createBuildStep,
   createProgramStep,
   createVitestStep,
   listLabs,
@@ -22,6 +22,12 @@ import {
   runSteps,
 } from './test-steps.mjs'
 
+const engineTests = [
+  'tests/reference-model',
+  'tests/determinism/stress',
+  'tests/integration/durability',
+  'tests/servers/cleanup',
+]
 const results = path.join(root, 'out', 'deep')
 const cli = path.join(root, 'out', 'workers', 'cli.js')
 const { values, positionals } = parseCommandLine(
@@ -64,15 +70,21 @@ function listTestSteps() {
   const steps = []
   // The files run sequentially because each one already uses all cores.
   if (ownLabs.length > 0)
-    steps.push(createVitestStep('labs', [...labFiles, '--no-file-parallelism'], environment))
+    steps.push(
+      createVitestStep(
+        'labs',
+        [labFile, 'tests/labs/sweep-parity', '--no-file-parallelism'],
+        environment,
+      ),
+    )
   if (positionals.length === 0 && shard.number === shard.total)
-    steps.push(createVitestStep('reference simulator', ['tests/reference-model'], environment))
+    steps.push(createVitestStep('engine', engineTests, { ORRERY_SUITE: 'deep' }))
   return [...steps, ...(isSharded ? shippedLabs.map(createShardStep) : [])]
 }
 
 const shippedLabs = labs.filter((id) => id !== '_template')
 await runSteps([
-  createProgramStep('build', ['scripts/build.mjs', '--quiet', 'workers']),
+  createBuildStep('workers'),
   ...(values.merge
     ? shippedLabs.map((lab) => createProgramStep(lab, [cli, 'merge', path.join(results, lab)]))
     : listTestSteps()),

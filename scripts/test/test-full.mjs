@@ -1,21 +1,13 @@
 /**
- * `npm run test:full` runs every test file and grades every answer. Its arguments select labs or
- * challenges by ID, or other tests by path. `--shard K/N` runs one of N shares of the selection.
- * The units run in batches, and `--continue` omits the batches that have passed.
+ * `npm run test:full` runs every test file, lab, answer, and design. Its arguments select labs or
+ * challenges by ID, or other tests by path.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { describeDuration, divideUnits, listAllUnits, recordCpuTime } from './test-plan.mjs'
 import {
-  answersFile,
-  designsFile,
-  divideUnits,
-  labFiles,
-  listAllUnits,
-  unitKinds,
-} from './test-plan.mjs'
-import {
+  createBuildStep,
   exitWithUsageError,
-  listLabs,
   listStaticSteps,
   parseCommandLine,
   parseShard,
@@ -23,98 +15,90 @@ import {
   runSteps,
   unusedCodeStep,
 } from './test-steps.mjs'
-import { listUnitSteps } from './test-unit-steps.mjs'
+import { createUnitsStep, defaultJobs } from './test-units.mjs'
 
-/** @typedef {import('./test-plan.mjs').TestUnit} TestUnit */
+/** @import { TestUnit } from './test-plan.mjs' */
 
-const batchSeconds = 500
+const flag = /** @type {const} */ ({ type: 'boolean' })
 const { values, positionals } = parseCommandLine(
-  'npm run test:full -- [LAB…] [CHALLENGE…] [PATH…] [--shard K/N] [--continue]',
-  { shard: { type: 'string', default: '1/1' }, continue: { type: 'boolean' } },
+  'npm run test:full -- [LAB…] [CHALLENGE…] [PATH…] [--thorough] [--continue] [--shard K/N] [--jobs N] [--measure] [--plan]',
+  {
+    thorough: flag,
+    continue: flag,
+    measure: flag,
+    plan: flag,
+    shard: { type: 'string', default: '1/1' },
+    jobs: { type: 'string', default: String(defaultJobs) },
+  },
 )
 const shard = parseShard(values.shard)
-const progressFile = path.join(root, 'out', `test-full-${shard.number}-of-${shard.total}.txt`)
+if (!/^[1-9]\d*$/.test(values.jobs))
+  exitWithUsageError(`--jobs must be a positive whole number, but it is "${values.jobs}".`)
+if (values.measure && (values.thorough || process.platform !== 'linux'))
+  exitWithUsageError('--measure works only on Linux and without --thorough.')
+const suite = values.thorough ? 'thorough' : 'full'
+const progressFile = path.join(root, 'out', `test-${suite}-passed.txt`)
 
-/**
- * @param {TestUnit} unit
- * @param {string} argument
- */
-function isSelectedBy({ kind, name }, argument) {
+/** @param {string} argument */
+function selectUnits(argument) {
   const prefix = path.relative(root, path.resolve(root, argument)).replaceAll(path.sep, '/')
-  const files = {
-    files: [],
-    specs: [],
-    labs: labFiles,
-    answers: [answersFile],
-    designs: [designsFile],
-  }
-  return [name, ...files[kind]].some((text) => `${text}/`.startsWith(`${prefix}/`))
-}
-
-function selectUnits() {
-  const units = listAllUnits()
-  const unknown = positionals.find((name) => !units.some((unit) => isSelectedBy(unit, name)))
-  if (unknown !== undefined)
-    exitWithUsageError(`"${unknown}" selects no test. Name a lab, a challenge, or a test's path.`)
-  const selected = units.filter(
-    (unit) => positionals.length === 0 || positionals.some((name) => isSelectedBy(unit, name)),
+  const units = listAllUnits().filter(({ name, files }) =>
+    [name, ...files].some((text) => `${text}/`.startsWith(`${prefix}/`)),
   )
-  return divideUnits(selected, shard.total)[shard.number - 1] ?? []
+  if (units.length > 0) return units
+  return exitWithUsageError(`"${argument}" selects no test. Name a lab, a challenge, or a path.`)
 }
 
 /**
- * Keeps the order, so that the units of one lab or challenge share their processes.
+ * Repeating a few units must not discard the progress of all others.
  * @param {readonly TestUnit[]} units
  */
-function splitIntoBatches(units) {
-  /** @type {TestUnit[][]} */
-  const batches = []
-  for (const unit of units) {
-    const last = batches.at(-1)
-    if (last && last.reduce((sum, { seconds }) => sum + seconds, 0) < batchSeconds) last.push(unit)
-    else batches.push([unit])
-  }
-  return batches
+function omitPassedUnits(units) {
+  mkdirSync(path.dirname(progressFile), { recursive: true })
+  appendFileSync(progressFile, '')
+  const restarted = new Set(values.continue ? [] : units.map(({ name }) => name))
+  const passed = readFileSync(progressFile, 'utf8')
+    .split('\n')
+    .filter((name) => !restarted.has(name))
+  if (!values.plan) writeFileSync(progressFile, passed.join('\n'))
+  return units.filter(({ name }) => !passed.includes(name))
 }
 
-/**
- * Returns the steps of a batch. The last one notes the batch's units if all steps have passed.
- * @param {readonly TestUnit[]} batch
- * @param {string} title
- */
-function listBatchSteps(batch, title) {
-  const steps = listUnitSteps(batch, title)
-  let passedSteps = 0
-  return steps.map((step) => async () => {
-    const result = await step()
-    if (result.failed === 0 && ++passedSteps === steps.length)
-      writeFileSync(progressFile, batch.map(({ name }) => `${name}\n`).join(''), { flag: 'a' })
-    return result
-  })
-}
-
-const selected = selectUnits()
-mkdirSync(path.dirname(progressFile), { recursive: true })
-writeFileSync(progressFile, '', { flag: 'a' })
-// Repeating a few tests must not discard the progress of all others.
-const restarted = new Set(values.continue ? [] : selected.map(({ name }) => name))
-const passed = readFileSync(progressFile, 'utf8')
-  .split('\n')
-  .filter((name) => !restarted.has(name))
-writeFileSync(progressFile, passed.join('\n'))
-const remaining = selected.filter(({ name }) => !passed.includes(name))
-if (values.continue)
-  process.stdout.write(`${remaining.length} of ${selected.length} units have not passed yet.\n`)
-
-const namedLabs = positionals.filter((name) => listLabs().includes(name))
 const isComplete = positionals.length === 0
-await runSteps([
-  ...(shard.number === 1 && (isComplete || namedLabs.length > 0) ? listStaticSteps(namedLabs) : []),
-  ...(shard.number === 1 && isComplete ? [unusedCodeStep] : []),
-  ...unitKinds.flatMap((kind) => {
-    const batches = splitIntoBatches(remaining.filter((unit) => unit.kind === kind))
-    return batches.flatMap((batch, index) =>
-      listBatchSteps(batch, `${kind} ${index + 1}/${batches.length}`),
-    )
-  }),
-])
+const named = isComplete ? listAllUnits() : positionals.flatMap(selectUnits)
+const distinct = [...new Map(named.map((unit) => [unit.name, unit])).values()]
+const selected = divideUnits(distinct, shard.total)[shard.number - 1] ?? []
+const waiting = omitPassedUnits(selected)
+if (values.plan) {
+  for (const { name, measuredSeconds } of waiting) {
+    const time = measuredSeconds === undefined ? 'not measured' : `${measuredSeconds} s`
+    process.stdout.write(`${time.padStart(12)}  ${name}\n`)
+  }
+}
+if (values.continue)
+  process.stdout.write(`${waiting.length} of ${selected.length} units have not passed yet.\n`)
+if (!values.thorough) process.stdout.write(`${describeDuration(waiting)}\n`)
+
+/** @param {(unit: TestUnit) => boolean} canStart */
+function takeUnit(canStart) {
+  const index = waiting.findIndex(canStart)
+  return index < 0 ? undefined : waiting.splice(index, 1)[0]
+}
+
+const unitsStep = createUnitsStep('tests', takeUnit, {
+  suite,
+  jobs: Number(values.jobs),
+  onFinish({ name }, { passed, failed, cpuSeconds }) {
+    // A unit that lacks a server or a program is skipped, which is neither a pass nor a time.
+    if (failed > 0 || passed === 0) return
+    appendFileSync(progressFile, `${name}\n`)
+    if (values.measure && cpuSeconds) recordCpuTime(name, cpuSeconds)
+  },
+})
+if (!values.plan) {
+  await runSteps([
+    ...(shard.number === 1 && isComplete ? [...listStaticSteps(), unusedCodeStep] : []),
+    createBuildStep('app'),
+    unitsStep,
+  ])
+}

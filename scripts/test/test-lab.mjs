@@ -1,10 +1,11 @@
 /**
- * `npm run test:lab -- ID…` checks labs and renews their verification records. It repeats only the
- * stages whose inputs have changed. `--stale` selects every lab whose record is out of date.
- * `--engine-changed` accepts new fingerprints of unchanged labs, and selects all labs by default.
- * `--regrade` also grades the unchanged exercises, after a correction to the grader.
+ * `npm run test:lab -- ID…` verifies the parts of labs that differ from a commit, and renews their
+ * records. Without an ID, it selects the labs that differ.
  */
-import { runnerImport } from 'vite'
+
+import { orderChangedLabs } from './selection/order-units.mjs'
+import { findBranchPoint, readChanges } from './selection/recent-changes.mjs'
+import { labFile } from './test-plan.mjs'
 import {
   createVitestStep,
   exitWithUsageError,
@@ -16,30 +17,33 @@ import {
   runSteps,
 } from './test-steps.mjs'
 
-const usage = 'npm run test:lab -- ID… | --stale | [ID…] --engine-changed | [ID…] --regrade'
+const usage = 'npm run test:lab -- [ID…] [--base COMMIT] [--thorough] [--renew]'
 const { values, positionals } = parseCommandLine(usage, {
-  regrade: { type: 'boolean' },
-  stale: { type: 'boolean' },
-  'engine-changed': { type: 'boolean' },
+  base: { type: 'string' },
+  thorough: { type: 'boolean' },
+  renew: { type: 'boolean' },
 })
 requireLabs(positionals)
 
-async function selectLabs() {
+const base = findBranchPoint(root, values.base)
+if (base === null && values.base !== undefined)
+  exitWithUsageError(`--base "${values.base}" is not a commit that shares history with HEAD.`)
+
+function selectLabs() {
   if (positionals.length > 0) return positionals
-  if (values['engine-changed'] || values.regrade) return listLabs()
-  if (!values.stale) exitWithUsageError(`The lab ID is missing.\nUsage: ${usage}`)
-  /** @type {{ module: typeof import('../../tests/labs/verification/stage-inputs.ts') }} */
-  const { module } = await runnerImport(`${root}/tests/labs/verification/stage-inputs.ts`, { root })
-  return module.listStaleLabs().map(({ id }) => id)
+  if (values.renew) return listLabs()
+  const history = readChanges(root, base ?? 'HEAD')
+  const changed = 'error' in history ? [] : orderChangedLabs(history.changes, listLabs())
+  if (changed.length > 0) return changed
+  return exitWithUsageError(`No lab has changed, so name one.\nUsage: ${usage}`)
 }
 
-const labs = await selectLabs()
-const files = ['structure', 'solution-types', 'verify'].map((name) => `tests/labs/${name}.test.ts`)
+const labs = selectLabs()
+const files = [labFile, 'tests/labs/structure.test.ts', 'tests/labs/solution-types.test.ts']
 const environment = {
-  ORRERY_SUITE: 'lab',
+  ORRERY_SUITE: values.thorough ? 'thorough' : 'full',
   ORRERY_LABS: labs.join(','),
-  ORRERY_REGRADE: values.regrade ? '1' : '',
-  ORRERY_ENGINE_CHANGED: values['engine-changed'] ? '1' : '',
+  ORRERY_BASE: base ?? '',
+  ORRERY_RENEW: values.renew ? 'always' : 'changed-code',
 }
-if (labs.length === 0) process.stdout.write('Every record is current.\n')
-else await runSteps([...listStaticSteps(labs), createVitestStep('labs', files, environment)])
+await runSteps([...listStaticSteps(labs), createVitestStep('labs', files, environment)])

@@ -1,5 +1,5 @@
 /**
- * `npm run test:nodes [-- lab …]` verifies that services see the same globals, that a design stays
+ * This script takes optional lab IDs. It verifies that services see the same globals, that a design stays
  * within the memory limit, and that the golden runs have the same fingerprints on Node.js 20, 22,
  * 24, and 26. It downloads each version as the npm package `node`, so it needs a network connection
  * and is not part of `npm test`.

@@ -3,16 +3,19 @@
  * only the selection, which has a time limit, so it lengthens neither of the first two.
  */
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
-import { readLabRecords } from '../../tests/labs/verification/lab-records.mjs'
 import { listLabs, root } from './test-steps.mjs'
 
 /**
- * A unit is the smallest part of the tests that a command selects: a Vitest file, a Playwright
- * spec, a lab, the answers to one exercise, or a share of a challenge's designs.
- * @typedef {'files' | 'specs' | 'labs' | 'answers' | 'designs'} UnitKind
- * @typedef {{ kind: UnitKind, name: string, seconds: number }} TestUnit
+ * A unit is the smallest part of the tests that a command selects: a Vitest file, the quick unit
+ * tests of a folder, a Playwright spec, a lab with its answers, or a share of a challenge's designs.
+ * @typedef {object} TestUnit
+ * @property {'files' | 'specs' | 'labs' | 'designs'} kind
+ * @property {string} name
+ * @property {readonly string[]} files
+ * @property {number | undefined} measuredSeconds The CPU time that `test:full --measure` recorded.
+ * @property {number} seconds The time that a schedule allows, which is assumed if none is measured.
  */
 
 /** @param {readonly string[]} names */
@@ -27,7 +30,6 @@ export const quickIntegrationFiles = toTestPaths([
   'labs/courses',
   'labs/glossary',
   'labs/predictions',
-  'labs/records',
   'labs/sections',
   'labs/structure',
   'labs/study-paths',
@@ -66,19 +68,28 @@ export const cheapFiles = toTestPaths([
   'stepping/routes',
 ])
 
-/** These files test each lab that `ORRERY_LABS` selects. */
-export const labFiles = toTestPaths([
-  'labs/runs',
-  'labs/verify',
-  'labs/solution-types',
-  'labs/sweep-parity',
-  'figures/lesson-figures',
-])
-/** This file grades the exercises that `ORRERY_EXERCISES` selects. */
-export const answersFile = 'tests/labs/answers.test.ts'
+/** `npm test` leaves these unit tests to the selection. */
+export const slowUnitTestFiles = [
+  'main/consent/consent',
+  'main/handlers/code-backups',
+  'renderer/panes/instruments/map/layout/layout',
+  'workers/postgres/embedded/build-startup-image',
+  'workers/postgres/embedded/history',
+  'workers/postgres/embedded/install-extensions',
+  'workers/postgres/embedded/page-counter',
+  'workers/postgres/embedded/probe',
+  'workers/postgres/embedded/sessions',
+  'workers/postgres/embedded/shared-database',
+  'workers/postgres/embedded/snapshots',
+  'workers/simulation/database-pool',
+].map((name) => `${name}.test.ts`)
+
+/** This file verifies each lab that `ORRERY_LABS` selects. */
+export const labFile = 'tests/labs/verify.test.ts'
 /** This file judges the designs that `ORRERY_DESIGNS` selects. */
-export const designsFile = 'tests/challenges/verdicts.test.ts'
-const designSharesPerChallenge = 15
+const designsFile = 'tests/challenges/verdicts.test.ts'
+const designSharesPerChallenge = 3
+const unitTestFolders = ['app', 'bench', 'main', 'renderer', 'workers']
 
 /**
  * The selection of `.ci/run` starts with the tests of released data and of consent.
@@ -87,27 +98,37 @@ const designSharesPerChallenge = 15
 export const isRequired = ({ name }) =>
   /^tests\/compatibility\/release-|^(tests|main)\/.*consent/.test(name)
 
-/**
- * The seconds that one slow core needs for a typical unit, and each kind's share of the rotation.
- * `tests/support/slow-tests.json` lists the units that take much longer than is typical.
- */
-const secondsByKind = {
-  files: { unit: 12, share: 200 },
-  specs: { unit: 30, share: 130 },
-  labs: { unit: 70, share: 70 },
-  answers: { unit: 12, share: 70 },
-  designs: { unit: 50, share: 150 },
-}
-export const unitKinds = /** @type {UnitKind[]} */ (Object.keys(secondsByKind))
-
-/** @param {TestUnit} unit */
-export const getRotationWeight = ({ kind }) => secondsByKind[kind].share
-
 /** @param {string} file */
 const readText = (file) => readFileSync(path.join(root, file), 'utf8')
 
-/** @type {Readonly<Record<string, number>>} */
-export const slowUnitSeconds = JSON.parse(readText('tests/support/slow-tests.json'))
+const timesFile = 'tests/support/cpu-times.json'
+/** Only schedules use this guess. It is never stored or reported as a time. */
+const unmeasuredSeconds = 60
+
+/** @returns {Readonly<Record<string, number>>} */
+const readCpuTimes = () => JSON.parse(readText(timesFile))
+
+/**
+ * Stores a unit's time, and removes the units that no longer exist.
+ * @param {string} name
+ * @param {number} seconds
+ */
+export function recordCpuTime(name, seconds) {
+  const times = { ...readCpuTimes(), [name]: Math.round(10 * seconds) / 10 }
+  const entries = listAllUnits().map((unit) => [unit.name, times[unit.name]])
+  writeFileSync(
+    path.join(root, timesFile),
+    `${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`,
+  )
+}
+
+/** @param {readonly TestUnit[]} units */
+export function describeDuration(units) {
+  const times = units.flatMap(({ measuredSeconds }) => measuredSeconds ?? [])
+  const minutes = (times.reduce((a, b) => a + b, 0) / 60).toFixed(1)
+  const rest = times.length < units.length ? ' The others have no measurement.' : ''
+  return `${times.length} of ${units.length} units were measured at ${minutes} CPU minutes.${rest}`
+}
 
 /**
  * @param {readonly string[]} folders
@@ -123,8 +144,7 @@ const listFiles = (folders, pattern) =>
     .filter((file) => pattern.test(file))
     .sort()
 
-export const listUnitTestFiles = () =>
-  listFiles(['app', 'bench', 'main', 'renderer', 'workers'], /\.test\.tsx?$/)
+export const listUnitTestFiles = () => listFiles(unitTestFolders, /\.test\.tsx?$/)
 
 /**
  * A file that replaces a module or a global cannot share its modules with other files.
@@ -137,40 +157,42 @@ export const needsIsolation = (file) =>
 export const listQuickFiles = () => [
   'tests/labs/runs.test.ts',
   ...quickIntegrationFiles,
-  ...listUnitTestFiles().filter((file) => !(file in slowUnitSeconds)),
+  ...listUnitTestFiles().filter((file) => !slowUnitTestFiles.includes(file)),
 ]
 
 const listChallenges = () =>
   listFiles(['tests/challenges/designs'], /\.ts$/).map((file) => path.basename(file, '.ts'))
 
-/**
- * @param {UnitKind} kind
- * @param {readonly string[]} names
- * @returns {TestUnit[]}
- */
-const createUnits = (kind, names, seconds = secondsByKind[kind].unit) =>
-  names.map((name) => ({ kind, name, seconds: slowUnitSeconds[name] ?? seconds }))
+/** Returns the files of which `npm test` runs every test. */
+const listCompleteQuickFiles = () =>
+  listQuickFiles().filter((file) => !readText(file).includes("'slow'"))
 
 /** Returns the units of `npm run test:full`. */
 export function listAllUnits() {
-  const files = listFiles(['tests'], /\.test\.tsx?$/).filter(
-    (file) => ![...labFiles, answersFile, designsFile].includes(file),
-  )
-  const exercises = Object.entries(readLabRecords()).flatMap(([lab, { exercises = {} }]) =>
-    Object.keys(exercises).map((id) => `${lab}/${id}`),
+  const times = readCpuTimes()
+  /** @type {(kind: TestUnit['kind'], name: string, files?: readonly string[]) => TestUnit} */
+  const createUnit = (kind, name, files = [name]) => {
+    const measuredSeconds = times[name]
+    return { kind, name, files, measuredSeconds, seconds: measuredSeconds ?? unmeasuredSeconds }
+  }
+  // These files are so quick that a process for each would take most of the time.
+  const grouped = listCompleteQuickFiles().filter((file) => !file.startsWith('tests/'))
+  const listGroup = (/** @type {string} */ folder) =>
+    grouped.filter((file) => file.startsWith(`${folder}/`))
+  const files = [...listUnitTestFiles(), ...listFiles(['tests'], /\.test\.tsx?$/)].filter(
+    (file) => ![...grouped, labFile, designsFile].includes(file),
   )
   const total = designSharesPerChallenge
   const designs = listChallenges().flatMap((id) =>
     Array.from({ length: total }, (_, index) => `${id}/${index + 1}-of-${total}`),
   )
   return [
-    ...createUnits('files', listUnitTestFiles(), 1),
-    ...createUnits('files', files),
-    ...createUnits('specs', listFiles(['tests/e2e'], /\.spec\.ts$/)),
-    ...createUnits('labs', listLabs()),
-    ...createUnits('answers', exercises),
-    ...createUnits('designs', designs),
-  ]
+    ...unitTestFolders.map((folder) => createUnit('files', folder, listGroup(folder))),
+    ...files.map((file) => createUnit('files', file)),
+    ...listLabs().map((id) => createUnit('labs', id, [labFile])),
+    ...designs.map((name) => createUnit('designs', name, [designsFile])),
+    ...listFiles(['tests/e2e'], /\.spec\.ts$/).map((file) => createUnit('specs', file)),
+  ].filter((unit) => unit.files.length > 0)
 }
 
 /**
@@ -189,19 +211,12 @@ export function divideUnits(units, count) {
 }
 
 /**
- * Returns the units that a change can select. Each reference design is also a unit of its own.
+ * Returns the units that a change can select.
  * @param {boolean} isCi Omits the files that `.ci/run` always runs completely.
  */
 export function listSelectableUnits(isCi) {
-  const complete = listQuickFiles().filter((file) => !readText(file).includes("'slow'"))
-  const covered = new Set(isCi ? [...complete, ...cheapFiles] : [])
-  const stages = listChallenges().flatMap((id) =>
-    [1, 2, 3, 4].map((stage) => `${id}/stage-${stage}`),
-  )
-  return [
-    ...listAllUnits().filter(({ name }) => !covered.has(name)),
-    ...createUnits('designs', stages),
-  ]
+  const covered = new Set(isCi ? [...listCompleteQuickFiles(), ...cheapFiles] : [])
+  return listAllUnits().filter(({ files }) => !files.every((file) => covered.has(file)))
 }
 
 /**

@@ -2,19 +2,21 @@
  * Runs the steps of a test command and counts their results. A static check or a build counts as
  * one test.
  */
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
+import { measureCpuTime } from './cpu-time.mjs'
 import { spawnWithTimeLimit } from './test-time-limit.mjs'
 
 /**
  * @typedef {{ passed: number, failed: number, skipped: number }} Counts
- * @typedef {{ failures?: string[] }} Failures
- * @typedef {{ wasStopped?: boolean, finishedFiles?: string[] }} Interruption
- * @typedef {Counts & Interruption & Failures & { title: string, seconds: number }} StepResult
- * @typedef {() => Promise<StepResult>} Step
+ * @typedef {{ failures?: string[], wasStopped?: boolean, cpuSeconds?: number }} Details
+ * @typedef {Counts & Details & { title: string, seconds: number }} StepResult
+ * @typedef {(log?: number) => Promise<StepResult>} Step `log` is a file that receives the output.
+ * @typedef {(args: readonly string[], environment?: Environment) => Promise<boolean>} NodeRunner
  * @typedef {Readonly<Record<string, string>>} Environment
  * @typedef {import('vitest/reporters').JsonTestResults} VitestReport
  * @typedef {import('@playwright/test/reporter').JSONReport} PlaywrightReport
@@ -22,56 +24,31 @@ import { spawnWithTimeLimit } from './test-time-limit.mjs'
 
 export const root = fileURLToPath(new URL('../..', import.meta.url))
 const noTests = { passed: 0, failed: 0, skipped: 0 }
-const progressReporter = './scripts/test/test-progress-reporter.mjs'
-
-/** The time limit has stopped a program. That is not a failure, but the results so far count. */
-class TimeLimitError extends Error {
-  /** @param {string | undefined} progressFile */
-  constructor(progressFile) {
-    super('The time limit has stopped this step.')
-    const lines =
-      progressFile && existsSync(progressFile) ? readFileSync(progressFile, 'utf8').split('\n') : []
-    /** @param {string} result */
-    const count = (result) => lines.filter((line) => line === result).length
-    this.finishedFiles = lines.filter((line) => line.includes('/'))
-    this.counts = { passed: count('passed'), failed: count('failed'), skipped: count('skipped') }
-  }
-}
 
 /**
- * Runs a Node.js program, streams its output, and returns whether it succeeded.
- * @param {readonly string[]} args
- * @param {Environment} environment
- * @returns {Promise<boolean>}
- */
-export function runNode(args, environment = {}) {
-  return new Promise((resolve, reject) => {
-    const env = { ...process.env, ...environment }
-    /** @type {TimeLimitError | undefined} */
-    let stop
-    // The results are read before the signal, which can make the running tests fail.
-    const child = spawnWithTimeLimit(args, { cwd: root, stdio: 'inherit', env }, () => {
-      stop = new TimeLimitError(environment.ORRERY_PROGRESS_FILE)
-    })
-    child.on('error', reject)
-    child.on('close', (code) => (stop ? reject(stop) : resolve(code === 0)))
-  })
-}
-
-/**
+ * A step that the time limit stops has neither passed nor failed.
  * @param {string} title
- * @param {() => Promise<Counts>} run
+ * @param {(runNode: NodeRunner) => Promise<Counts>} run
  * @returns {Step}
  */
-const createStep = (title, run) => async () => {
-  process.stdout.write(`\n── ${title}\n`)
+const createStep = (title, run) => async (log) => {
+  if (log === undefined) process.stdout.write(`\n── ${title}\n`)
   const startedMs = Date.now()
-  const counts = await run().catch((error) => {
-    if (!(error instanceof TimeLimitError)) throw error
-    process.stdout.write(`\n${error.message}\n`)
-    return { ...error.counts, wasStopped: true, finishedFiles: error.finishedFiles }
+  let [wasStopped, cpuSeconds] = [false, 0]
+  const counts = await run(async (args, environment = {}) => {
+    const env = { ...process.env, ...environment }
+    /** @type {import('node:child_process').StdioOptions} */
+    const stdio = log === undefined ? 'inherit' : ['ignore', log, log]
+    const child = spawnWithTimeLimit(args, { cwd: root, stdio, env }, () => {
+      wasStopped = true
+    })
+    const stopMeasuring = log !== undefined && child.pid ? measureCpuTime(child.pid) : undefined
+    const [code] = await once(child, 'close')
+    cpuSeconds += stopMeasuring?.() ?? 0
+    return code === 0
   })
-  return { title, ...counts, seconds: Math.round((Date.now() - startedMs) / 1_000) }
+  const seconds = Math.round((Date.now() - startedMs) / 1_000)
+  return { title, ...(wasStopped ? noTests : counts), wasStopped, seconds, cpuSeconds }
 }
 
 /**
@@ -79,7 +56,14 @@ const createStep = (title, run) => async () => {
  * @param {readonly string[]} args
  */
 export const createProgramStep = (title, args) =>
-  createStep(title, async () => ({ ...noTests, [(await runNode(args)) ? 'passed' : 'failed']: 1 }))
+  createStep(title, async (runNode) => ({
+    ...noTests,
+    [(await runNode(args)) ? 'passed' : 'failed']: 1,
+  }))
+
+/** @param {'app' | 'workers'} target */
+export const createBuildStep = (target) =>
+  createProgramStep('build', ['scripts/build.mjs', '--quiet', target])
 
 /**
  * Runs a test runner and reads its JSON report. A runner that fails without reporting a failure
@@ -93,9 +77,11 @@ async function runWithReport(run, countTests) {
   const file = path.join(folder, 'report.json')
   try {
     const succeeded = await run(file)
-    if (!existsSync(file)) return { ...noTests, failed: 1 }
     const counts = countTests(JSON.parse(readFileSync(file, 'utf8')))
     return succeeded ? counts : { ...counts, failed: Math.max(counts.failed, 1) }
+  } catch (error) {
+    // A runner that is stopped can leave no report, or a part of one.
+    return { ...noTests, failed: 1, failures: [String(error)] }
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }
@@ -138,13 +124,12 @@ function countVitestResults({ numPassedTests, numFailedTests, testResults }) {
  */
 export function createVitestStep(title, args, environment) {
   const command = ['node_modules/vitest/vitest.mjs', 'run', '--reporter=default', '--reporter=json']
-  /** @param {string} file */
-  const run = (file) =>
-    runNode([...command, `--reporter=${progressReporter}`, `--outputFile.json=${file}`, ...args], {
-      ...environment,
-      ORRERY_PROGRESS_FILE: `${file}.progress`,
-    })
-  return createStep(title, () => runWithReport(run, countVitestResults))
+  return createStep(title, (runNode) =>
+    runWithReport(
+      (file) => runNode([...command, `--outputFile.json=${file}`, ...args], environment),
+      countVitestResults,
+    ),
+  )
 }
 
 /**
@@ -169,26 +154,18 @@ function countPlaywrightResults({ stats, suites }) {
 }
 
 /**
- * Builds the app and runs Playwright.
+ * Runs Playwright on the built app.
  * @param {readonly string[]} args
  * @param {Environment} environment
  */
 export function createBrowserStep(args, environment = {}, title = 'window tests') {
-  const command = [
-    'node_modules/@playwright/test/cli.js',
-    'test',
-    `--reporter=list,json,${progressReporter}`,
-    ...args,
-  ]
-  /** @param {string} file */
-  const run = async (file) =>
-    (await runNode(['scripts/build.mjs', 'app'])) &&
-    runNode(command, {
-      ...environment,
-      PLAYWRIGHT_JSON_OUTPUT_NAME: file,
-      ORRERY_PROGRESS_FILE: `${file}.progress`,
-    })
-  return createStep(title, () => runWithReport(run, countPlaywrightResults))
+  const command = ['node_modules/@playwright/test/cli.js', 'test', '--reporter=list,json', ...args]
+  return createStep(title, (runNode) =>
+    runWithReport(
+      (file) => runNode(command, { ...environment, PLAYWRIGHT_JSON_OUTPUT_NAME: file }),
+      countPlaywrightResults,
+    ),
+  )
 }
 
 const knip = 'node_modules/knip/bin/knip.js'
@@ -196,15 +173,20 @@ export const unusedCodeStep = createProgramStep('unused code', [knip, '--no-prog
 
 const biome = 'node_modules/@biomejs/biome/bin/biome'
 
+/** @param {string} id */
+export const getLabPath = (id) =>
+  id === '_template' ? 'resources/templates/lab' : `patterns/${id}`
+
 /** @param {readonly string[]} labs Restricts the checks, unless it is empty. */
 export function listStaticSteps(labs = []) {
-  const folders =
-    labs.length === 0
-      ? ['.']
-      : labs.map((id) => (id === '_template' ? 'resources/templates' : `patterns/${id}`))
+  const typeCheck = createProgramStep('type check', ['scripts/test/typecheck.mjs', ...labs])
+  if (labs.length === 0) return [createProgramStep('lint', [biome, 'ci', '.']), typeCheck]
+  // The rules of the domain `project` would make Biome read the whole repository.
+  const folders = labs.map(getLabPath)
   return [
-    createProgramStep('lint', [biome, 'ci', ...folders]),
-    createProgramStep('type check', ['scripts/test/typecheck.mjs', ...labs]),
+    createProgramStep('format', [biome, 'ci', '--linter-enabled=false', ...folders]),
+    createProgramStep('lint', [biome, 'lint', '--skip=project', ...folders]),
+    typeCheck,
   ]
 }
 
@@ -222,10 +204,9 @@ export async function runSteps(steps, stopsAtFailure = false) {
     if (stopsAtFailure && result.failed > 0) break
   }
   process.stdout.write('\n')
-  for (const { title, failed, seconds, wasStopped, failures = [] } of results) {
-    const [mark, note] = wasStopped ? ['-', ', stopped at the time limit'] : ['✓', '']
-    process.stdout.write(`${failed > 0 ? '✗' : mark} ${title} (${seconds} s${note})\n`)
-    for (const failure of failures.slice(0, 5)) process.stdout.write(`    ${failure}\n`)
+  for (const { title, failed, seconds, failures = [] } of results) {
+    process.stdout.write(`${failed > 0 ? '✗' : '✓'} ${title} (${seconds} s)\n`)
+    for (const failure of failures.slice(0, 10)) process.stdout.write(`    ${failure}\n`)
   }
   /** @param {keyof Counts} key */
   const sum = (key) => results.reduce((total, result) => total + result[key], 0)

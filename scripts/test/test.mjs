@@ -8,6 +8,7 @@ import { selectionOptions, selectionUsage, selectSteps } from './selection/selec
 import { cheapFiles, getSampleSeed } from './test-plan.mjs'
 import {
   createBrowserStep,
+  createBuildStep,
   createVitestStep,
   exitWithUsageError,
   listStaticSteps,
@@ -16,12 +17,11 @@ import {
   unusedCodeStep,
 } from './test-steps.mjs'
 
-const usage = `npm test -- [--bail] [--all-browser-tests] [--ci ${selectionUsage}]`
+const usage = `npm test -- [--bail] [--ci ${selectionUsage}]`
 const { values, positionals } = parseCommandLine(usage, {
   ...selectionOptions,
   bail: { type: 'boolean' },
   ci: { type: 'boolean' },
-  'all-browser-tests': { type: 'boolean' },
 })
 if (positionals.length > 0)
   exitWithUsageError('npm test takes no names. Use npm run test:lab or npm run test:full for that.')
@@ -36,7 +36,8 @@ function* generateSteps(selectedSteps) {
     ['--tagsFilter=!slow', ...(values.bail ? ['--bail=1'] : [])],
     { ORRERY_SUITE: 'quick' },
   )
-  yield createBrowserStep(values['all-browser-tests'] ? [] : ['--grep=@smoke'])
+  yield createBuildStep('app')
+  yield createBrowserStep(['--grep=@smoke'])
   if (!values.ci) return
   yield unusedCodeStep
   yield createVitestStep('cheap files', cheapFiles, { ORRERY_SUITE: 'full' })

@@ -1,9 +1,9 @@
 /** Judges the reference designs, other valid designs, and invalid designs of the challenges. */
 import path from 'node:path'
-import { afterAll, describe, type TestContext, test } from 'vitest'
+import { afterAll, describe, test } from 'vitest'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
-import { readSelection } from '../support/test-scope.ts'
+import { isThoroughTestRun, readSelection } from '../support/test-scope.ts'
 import type { BoardCase } from './board-changes.ts'
 import {
   type ChallengeCases,
@@ -20,33 +20,29 @@ const objectives = ['availability', 'latency', 'audit']
 
 const selection = readSelection('ORRERY_DESIGNS')
 
-const idleJudges: ReturnType<typeof createCaseJudge>[] = []
-afterAll(() => {
-  for (const { close } of idleJudges) close()
-})
+const { judge, submitRenamed, close } = createCaseJudge(root)
+afterAll(close)
 
-/** Concurrent tests get separate lab processes, which later tests reuse. */
-function borrowJudge({ onTestFinished }: TestContext) {
-  const judge = idleJudges.pop() ?? createCaseJudge(root)
-  onTestFinished(() => void idleJudges.push(judge))
-  return judge
-}
-
-/** `bank/stage-2` selects a reference design, and `bank/3-of-10` selects every tenth design. */
-function isSelected(id: string, { name, fails }: DesignCase, index: number): boolean {
+/** `bank/3-of-10` selects every tenth design. */
+function isSelected(id: string, index: number): boolean {
   if (selection === undefined) return true
   return selection.some((selector) => {
-    const share = /^(.+)\/(\d+)-of-(\d+)$/.exec(selector)
-    if (share === null) return selector === `${id}/${name}` && fails === undefined
-    return share[1] === id && index % Number(share[3]) === Number(share[2]) - 1
+    const [, challenge, number, total] = /^(.+)\/(\d+)-of-(\d+)$/.exec(selector) ?? []
+    return challenge === id && index % Number(total) === Number(number) - 1
   })
 }
+
+/**
+ * A submission repeats the trials of all earlier stages, so by default only the last reference
+ * board is submitted. The other designs run their own stage's trials on one seed.
+ */
+const isSubmitted = ({ name }: DesignCase): boolean => isThoroughTestRun || name === 'board-stage-4'
 
 for (const challenge of readChallenges(path.join(root, 'patterns'))) {
   const { cases } = await import(`./designs/${challenge.id}.ts`)
   const { boards, arrows } = await import(`./boards/${challenge.id}.ts`)
   const all = [...boards, ...listArrowCases(challenge, arrows)]
-  describe.concurrent(challenge.id, () => testChallenge(challenge, cases, all))
+  describe(challenge.id, () => testChallenge(challenge, cases, all))
 }
 
 function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: BoardCase[]): void {
@@ -55,13 +51,15 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
     expect(cases.designs.filter(({ fails }) => fails !== undefined).length).toBeGreaterThan(7)
   })
 
-  for (const [index, item] of listDesignCases(cases, boards).entries()) {
-    if (!isSelected(challenge.id, item, index)) continue
+  const items = listDesignCases(cases, boards)
+  const firstRenamed = challenge.id === 'bank' && items.find(({ variable }) => variable)
+  for (const [index, item] of items.entries()) {
+    if (!isSelected(challenge.id, index)) continue
     const { name, stage, fails } = item
     const outcome = fails === undefined ? 'passes' : `fails ${fails} in`
     test(`${name} ${outcome} stage ${stage}`, { timeout: 300_000 }, async (context) => {
       const { expect } = context
-      const verdict = await borrowJudge(context).judge(challenge, item)
+      const verdict = await judge(challenge, item, isSubmitted(item) ? undefined : 1)
       const lacksServer = verdict.requirements.some(({ remedy }) => remedy === 'install-postgres')
       if (lacksServer && verdict.passed) {
         expect(verdict.complete).toBe(false)
@@ -93,12 +91,11 @@ function testChallenge(challenge: Challenge, cases: ChallengeCases, boards: Boar
         if (verdict.bottleneck !== null || !objectives.includes(id)) expect(lab).toBeDefined()
       }
     })
-    if (item.variable === undefined) continue
+    if (item.variable === undefined || !(isThoroughTestRun || item === firstRenamed)) continue
     test(`renamed copies of ${name} get one verdict in stage ${stage}`, {
       timeout: 900_000,
     }, async (context) => {
       const { expect } = context
-      const { submitRenamed } = borrowJudge(context)
       const verdicts = []
       for (const variable of ['payer', 'debtor', 'origin']) {
         const verdict = await submitRenamed(challenge, item, variable)

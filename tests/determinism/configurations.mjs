@@ -2,13 +2,13 @@
  * A configuration that must not affect the fingerprint of a run.
  * @typedef {object} Configuration
  * @property {string} name
- * @property {boolean} [isSlow] Whether only `npm run test:determinism` uses this configuration.
+ * @property {boolean} [isSlow] Whether only `npm run test:deep` uses this configuration.
  * @property {import('./fingerprints.ts').FingerprintRequest} request
  * @property {import('./program.mjs').LaunchOptions} launchOptions
  */
 
 /**
- * Time zones and locales. `npm run test:full` repeats every scenario in one of them.
+ * Time zones and locales. `npm run test:full` repeats a sample of the scenarios in one of them.
  * @type {readonly [Configuration, Configuration]}
  */
 export const localeConfigurations = [

@@ -13,7 +13,6 @@ import { isRunProblem, loadLabDefinition } from '../../workers/simulation/compil
 import { createTraceHash, SimulationRunner } from '../../workers/simulation/simulation-runner.ts'
 import { canRunLabOnThisMachine, createTestServerOptions } from '../fixtures/postgres-server.ts'
 import {
-  digestVariants,
   type FingerprintsByLab,
   formatGoldenRunKey,
   type GoldenRun,
@@ -64,7 +63,7 @@ async function computeFingerprints(request: FingerprintRequest): Promise<Fingerp
     )) {
       runs[formatGoldenRunKey(run)] = await fingerprint(host, lab, run, request)
     }
-    prints[id] = { shipped: digestVariants(lab, goldenRuns), runs }
+    prints[id] = { runs }
   }
   return prints
 }

@@ -23,19 +23,17 @@ test('has different golden fingerprints for different seeds', () => {
 })
 
 test('reports each changed run with the commands to reproduce and accept it', () => {
-  const lab = (shipped: string, ...prints: string[]) => ({
-    shipped,
+  const lab = (...prints: string[]) => ({
     runs: Object.fromEntries(prints.map((print, i) => [`busy naive ${i + 1}`, print])),
   })
-  const known: FingerprintsByLab = { a: lab('x', '11', '22'), b: lab('x', '11'), c: lab('x', '11') }
-  const found: FingerprintsByLab = { a: lab('x', '11', '33'), b: lab('y', '12'), d: lab('x', '11') }
+  const known: FingerprintsByLab = { a: lab('11', '22'), b: lab('11'), c: lab('11') }
+  const found: FingerprintsByLab = { a: lab('11', '33'), b: lab('12'), d: lab('11') }
   expect(describeFingerprintChanges(known, known)).toEqual([])
-  expect(describeFingerprintChanges(known, { a: lab('y', '11', '22') })).toEqual([])
-  expect(describeFingerprintChanges(known, { a: lab('x', '11') })).toEqual([])
+  expect(describeFingerprintChanges(known, { a: lab('11') })).toEqual([])
   expect(describeFingerprintChanges(known, found).join('\n')).toMatchInlineSnapshot(`
-    "a: these fingerprints changed although the lab did not. If you corrected the engine, run: npm run test:lab -- a --engine-changed
+    "a: these fingerprints differ from its record. If you changed the lab or corrected the engine on purpose, run: npm run test:lab -- a --renew
       npm run orrery -- run a --variant naive --scenario busy --seed 2  was 22, is 33
-    b: the lab and these fingerprints changed. If this is intended, run: npm run test:lab -- b
+    b: these fingerprints differ from its record. If you changed the lab or corrected the engine on purpose, run: npm run test:lab -- b --renew
       npm run orrery -- run b --variant naive --scenario busy --seed 1  was 11, is 12
     d has no record. To create it, run: npm run test:lab -- d"
   `)

@@ -1,6 +1,5 @@
 /** Selects the golden runs, whose fingerprints a lab's record stores, and reports differences. */
 
-import { computeLabDigest } from '../../app/analysis/replay/lab-digest.ts'
 import { listVariantNames } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 
@@ -9,9 +8,7 @@ export interface GoldenRun {
   readonly variant: string
   readonly seed: number
 }
-/** A lab's fingerprints, and the digest of its files in `shipped`. */
 export interface LabFingerprints {
-  readonly shipped: string
   /** Maps each {@link formatGoldenRunKey} to a fingerprint. */
   readonly runs: Readonly<Record<string, string>>
 }
@@ -42,12 +39,6 @@ export function listGoldenRuns(
   return runs
 }
 
-/** Returns the digests of the variants, which show whether the lab or the engine has changed. */
-export function digestVariants(lab: LabFiles, runs: readonly GoldenRun[]): string {
-  const variants = [...new Set(runs.map(({ variant }) => variant))]
-  return variants.map((variant) => computeLabDigest(lab, variant)).join(' ')
-}
-
 export const formatGoldenRunKey = ({ scenario, variant, seed }: GoldenRun) =>
   `${scenario} ${variant} ${seed}`
 
@@ -57,23 +48,21 @@ const formatRunCommand = (lab: string, key: string) => {
 }
 
 /**
- * Describes the runs whose fingerprints differ from the recorded ones, with a likely cause and the
- * commands to reproduce and accept them.
+ * Describes the runs whose fingerprints differ from the recorded ones, with the commands to
+ * reproduce and accept them.
  */
 export function describeFingerprintChanges(
   recorded: FingerprintsByLab,
   found: FingerprintsByLab,
 ): string[] {
-  return Object.entries(found).flatMap(([lab, { shipped, runs }]) => {
+  return Object.entries(found).flatMap(([lab, { runs }]) => {
     const known = recorded[lab]
     const renew = `npm run test:lab -- ${lab}`
     if (known === undefined) return [`${lab} has no record. To create it, run: ${renew}`]
     const changed = Object.entries(runs).filter(([key, print]) => known.runs[key] !== print)
     if (changed.length === 0) return []
     return [
-      known.shipped === shipped
-        ? `${lab}: these fingerprints changed although the lab did not. If you corrected the engine, run: ${renew} --engine-changed`
-        : `${lab}: the lab and these fingerprints changed. If this is intended, run: ${renew}`,
+      `${lab}: these fingerprints differ from its record. If you changed the lab or corrected the engine on purpose, run: ${renew} --renew`,
       ...changed.map(([key, print]) => {
         const was = known.runs[key] === undefined ? 'is new' : `was ${known.runs[key].slice(0, 12)}`
         return `  ${formatRunCommand(lab, key)}  ${was}, is ${print.slice(0, 12)}`

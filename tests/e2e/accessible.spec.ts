@@ -5,9 +5,9 @@ import { findClippedElements, findTinyText } from './layout.ts'
 import { AppPageObject } from './panes.ts'
 import { getThemeMedia, testedThemes } from './themes.ts'
 
-/** A scan takes over a second, so only `test:full` scans each screen in every theme. */
+/** A scan takes over a second, so only `--thorough` scans each screen in every theme. */
 function selectThemes(screenIndex: number) {
-  if (process.env.ORRERY_SUITE === 'full') return testedThemes
+  if (process.env.ORRERY_SUITE === 'thorough') return testedThemes
   return testedThemes.filter((_, index) => index === screenIndex % testedThemes.length)
 }
 

@@ -13,7 +13,7 @@ const maxStallMs = 10_000
 const maxEvents = 30_000
 
 /** Each stop replaces a lab process, which takes a second of CPU time. */
-const stopCount = process.env.ORRERY_SUITE === 'full' ? 50 : 5
+const stopCount = process.env.ORRERY_SUITE === 'thorough' ? 50 : 5
 
 const hostile = {
   'an endless loop': "handle('placeOrder', async () => { while (true) {} })",

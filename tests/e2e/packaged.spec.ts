@@ -174,7 +174,7 @@ function defineCommandTests(): void {
   })
 }
 
-if (process.env.ORRERY_SUITE === 'full' || packagedApp !== undefined)
+if (process.env.ORRERY_SUITE !== undefined || packagedApp !== undefined)
   test.describe('the packaged app', { tag: '@packaged' }, () => {
     test.skip(!packagedApp, 'There is no packaged app. Set ORRERY_PACKAGED_APP.')
     test.slow()

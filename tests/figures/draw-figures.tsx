@@ -54,36 +54,45 @@ export async function drawFigures(options: DrawingOptions): Promise<DrawnFigure[
     const files = readLabFiles(`${options.root}/patterns`, options.lab)
     const { lab, error } = await supervisor.describe(files)
     if (lab === null) throw new Error(error!.message)
-    const runs = new Map<string, ReturnType<typeof execute>>()
-    const figures = new Map<string, DrawnFigure>()
-    let title: string | null = null
-    for (const { link, atMs } of listMoments(files, options.addresses)) {
-      const reference = link.run && resolveRunReference(link.run, lab)
-      if (typeof reference === 'string') throw new Error(reference)
-      if (reference === null) continue
-      const key = JSON.stringify(reference)
-      const spec = { lab: files, ...reference, code: options.code ?? {}, history: true }
-      if (!runs.has(key) && runs.size === options.maxRuns) break
-      if (!runs.has(key)) runs.set(key, execute(supervisor, spec))
-      const run = await runs.get(key)!
-      const cue = link.pane === null ? null : resolveFigureCue(link.pane, reference.scenario, lab)
-      if (typeof cue === 'string') throw new Error(cue)
-      title = cue?.title ?? title
-      const row = resolveEventLink(link, lab, run)
-      if (typeof row === 'string') throw new Error(row)
-      const query = Object.entries(reference.knobs).map((pair) => `?${pair.join('=')}`)
-      const name = `${reference.scenario}/${reference.variant}${query.join('')}/${link.selector}`
-      const figure = draw(run, lab, { title, part: cue?.part ?? null, row, atMs }, options.sizes)
-      if (figure !== null)
-        figures.set(`${key} ${title} ${row} ${atMs}`, {
-          ...figure,
-          name: `${name} at ${figure.name}`,
-        })
-    }
-    return [...figures.values()]
+    return await drawLabFigures(supervisor, files, lab, options)
   } finally {
     supervisor.close()
   }
+}
+
+export async function drawLabFigures(
+  supervisor: Supervisor,
+  files: LabFiles,
+  lab: LabDescription,
+  options: Omit<DrawingOptions, 'root' | 'lab'>,
+): Promise<DrawnFigure[]> {
+  const runs = new Map<string, ReturnType<typeof execute>>()
+  const figures = new Map<string, DrawnFigure>()
+  let title: string | null = null
+  for (const { link, atMs } of listMoments(files, options.addresses)) {
+    const reference = link.run && resolveRunReference(link.run, lab)
+    if (typeof reference === 'string') throw new Error(reference)
+    if (reference === null) continue
+    const key = JSON.stringify(reference)
+    const spec = { lab: files, ...reference, code: options.code ?? {}, history: true }
+    if (!runs.has(key) && runs.size === options.maxRuns) break
+    if (!runs.has(key)) runs.set(key, execute(supervisor, spec))
+    const run = await runs.get(key)!
+    const cue = link.pane === null ? null : resolveFigureCue(link.pane, reference.scenario, lab)
+    if (typeof cue === 'string') throw new Error(cue)
+    title = cue?.title ?? title
+    const row = resolveEventLink(link, lab, run)
+    if (typeof row === 'string') throw new Error(row)
+    const query = Object.entries(reference.knobs).map((pair) => `?${pair.join('=')}`)
+    const name = `${reference.scenario}/${reference.variant}${query.join('')}/${link.selector}`
+    const figure = draw(run, lab, { title, part: cue?.part ?? null, row, atMs }, options.sizes)
+    if (figure !== null)
+      figures.set(`${key} ${title} ${row} ${atMs}`, {
+        ...figure,
+        name: `${name} at ${figure.name}`,
+      })
+  }
+  return [...figures.values()]
 }
 
 function listMoments(

@@ -15,6 +15,7 @@ import { RunHistoryStore } from '../../main/storage/run-history.ts'
 import { UserFiles } from '../../main/storage/user-files.ts'
 import { type BundledProgram, bundleTestProgram } from '../fixtures/bundle-program.ts'
 import { FakeWriterClock } from '../fixtures/fake-writer-clock.ts'
+import { isDeepTestRun } from '../support/test-scope.ts'
 
 let typist: BundledProgram
 let folder: string
@@ -122,7 +123,7 @@ const readLines = (file: string) => readText(file).split('\n').filter(Boolean)
 const listFolders = (name: string) =>
   existsSync(path.join(folder, name)) ? readdirSync(path.join(folder, name)) : []
 
-const kills = Number(process.env.ORRERY_KILLS ?? 20)
+const kills = Number(process.env.ORRERY_KILLS ?? (isDeepTestRun ? 1_000 : 20))
 
 test(
   `loses no acknowledged write in ${kills} kills at twenty times typing speed`,

@@ -71,6 +71,15 @@ test('runs each trial at least once when the event budget is exhausted', async (
   const abbreviated = await grade({ ...submission, enoughEvents: 1 })
   expect([abbreviated.solved, abbreviated.runs]).toEqual([true, 2])
   expect((await grade(submission)).runs).toBe(10)
+  expect((await grade({ ...submission, scope: 'declared-trials' })).runs).toBe(2)
+})
+
+test('a scope repeats only the run that rejects an answer', async () => {
+  const { failed, trials, runs } = await grade({})
+  const trial = trials!.find(({ state }) => state === 'failed')!.name
+  const scoped = await grade({ scope: { trial, scenario: failed!.scenario, seed: failed!.seed } })
+  expect(runs).toBeGreaterThan(1)
+  expect(scoped).toMatchObject({ failed, runs: 1 })
 })
 
 test('finds the failure by crashing at each call site and reports that crash', async () => {

@@ -48,6 +48,9 @@ test.each(selectedLabIds)('%s: the code has a readable length', (id) => {
 test.each(selectedLabIds)('%s: has a figure, a core, and a ladder of exercises', (id) =>
   withLabSession(id, async ({ lab: { files }, description }) => {
     expect(files).toHaveProperty(['views.ts'])
+    expect(description.viewsError).toBeUndefined()
+    const hasTargets = description.exercises.some(({ targets = [] }) => targets.length > 0)
+    expect(hasTargets, 'No exercise has measurable targets.').toBe(true)
     // The content part of `verify` checks the outline and the length of the core.
     const core = findLessonCore(parseMarkdownBlocks(parseLabNote(files).markdown))
     expect(core?.filter((block) => block.kind === 'code' && block.suggestion)).toHaveLength(1)
@@ -74,7 +77,6 @@ test.each(selectedLabIds)('%s: the definition, the code, and the lesson agree', 
     const footnotesInCode = new Set(code.flatMap(([, text]) => findCodeFootnotes(text)))
     expect([...footnotesInCode].sort((a, b) => a - b)).toEqual(footnotes)
 
-    // A record ignores the comments in the code, but an excerpt quotes them.
     const references = verifyNoteReferences(lab.files, description, listLabIds(labsFolder))
     expect(references.flatMap(({ problem }) => problem ?? [])).toEqual([])
 
@@ -84,8 +86,16 @@ test.each(selectedLabIds)('%s: the definition, the code, and the lesson agree', 
       if (settings.has('variant')) expect(description.variants).toContain(settings.get('variant'))
     }
 
-    // The glossary is not an input of the lab's record, so a new term repeats no verification.
     const labels = glossary.flatMap(({ term, synonyms = [] }) => [term, ...synonyms])
     expect(findUndefinedTerms(terms, labels)).toEqual([])
   }),
 )
+
+test('the labs have at most 1,200 wrong answers', async () => {
+  let count = 0
+  for (const id of selectedLabIds)
+    count += (
+      await withLabSession(id, async ({ solutions }) => solutions.flatMap(({ wrong }) => wrong))
+    ).length
+  expect(count, 'Keep about one for each requirement.').toBeLessThanOrEqual(1_200)
+})

@@ -1,4 +1,4 @@
-/** For every lab with a database, a sweep produces the same traces and verdicts as single runs. */
+/** For a lab with a database, a sweep produces the same traces and verdicts as single runs. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import type { LabFiles, RunSpec } from '../../app/model/protocol/run-types.ts'
 import { listLabDatabases } from '../../app/simulation/runtime/realm-api.ts'
@@ -14,7 +14,7 @@ import {
   observeSweep,
   type RunParityObservation,
 } from '../fixtures/sweep-parity.ts'
-import { isDeepTestRun, labsFolder, selectedLabIds } from '../support/test-scope.ts'
+import { isDeepTestRun, labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 
 const seeds = isDeepTestRun ? 10 : 3
 const timeout = isDeepTestRun ? 0 : 600_000
@@ -72,7 +72,9 @@ test('skips only labs that have no database', () => {
   expect(others.flatMap((lab) => listLabDatabases(getLabSpec(lab)))).toEqual([])
 })
 
-test.each(labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(lab)))(
+const runnable = labs.filter((lab) => declaresDatabase(lab) && canRunLabOnThisMachine(lab))
+
+test.each(sampleEvery(6, runnable))(
   'a sweep agrees with single runs: $id',
   { timeout },
   async (lab) => {

@@ -5,14 +5,14 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Simulation } from '../../app/simulation/engine/simulation.ts'
 import { advanceToEnd, createTestSimulation, createTraceReader } from '../engine/harness.ts'
-import { isDeepTestRun, isFullTestRun } from '../support/test-scope.ts'
+import { isDeepTestRun, isThoroughTestRun } from '../support/test-scope.ts'
 import { RandomProgramPostgres } from './postgres.ts'
 import { generateRandomProgram } from './program.ts'
 import { createProgramSetup } from './services.ts'
 import { ReferenceSimulator } from './simulator.ts'
 
 /** `npm run test:deep` runs the full set. */
-const programs = isDeepTestRun ? 10_000 : isFullTestRun ? 2_500 : 500
+const programs = isDeepTestRun ? 10_000 : isThoroughTestRun ? 2_500 : 500
 
 /** The minimum number of programs, out of 10,000, in which each event must occur. */
 const requiredEvents = new Map([

@@ -1,34 +1,31 @@
 import { expect, test } from 'vitest'
 import {
-  answersFile,
   cheapFiles,
-  designsFile,
+  describeDuration,
   divideUnits,
   isRequired,
-  labFiles,
   listAllUnits,
   listQuickFiles,
   listSelectableUnits,
-  slowUnitSeconds,
+  slowUnitTestFiles,
 } from '../../scripts/test/test-plan.mjs'
 import { readRepositoryFile, repositorySourceFiles } from '../support/source-files.ts'
 
 const selectable = listSelectableUnits(true)
-const rotating = new Set([...cheapFiles, ...selectable.map(({ name }) => name)])
 const quick = listQuickFiles()
 const units = listAllUnits()
 const testFiles = repositorySourceFiles.filter((file) => /\.(test|spec)\.\w+$/.test(file))
 
-test('every test file is in npm test or in the rotation', () => {
-  const covered = new Set([...quick, ...rotating, ...labFiles, answersFile, designsFile])
+test('test:full runs every test file', () => {
+  const covered = new Set(units.flatMap(({ files }) => files))
   expect(testFiles.length).toBeGreaterThan(400)
   expect(testFiles.filter((file) => !covered.has(file))).toEqual([])
 })
 
-test('the rotation reaches every lab, exercise, design, and slow test', () => {
-  const slow = quick.filter((file) => /tags: .*slow/.test(readRepositoryFile(file)))
-  const others = units.map(({ name }) => name).filter((name) => !quick.includes(name))
-  const missing = [...slow, ...others].filter((name) => !rotating.has(name))
+test('.ci/run can select every test that it does not always run', () => {
+  const complete = quick.filter((file) => !/tags: .*slow/.test(readRepositoryFile(file)))
+  const covered = new Set([...complete, ...cheapFiles, ...selectable.flatMap(({ files }) => files)])
+  const missing = testFiles.filter((file) => !covered.has(file))
   expect(missing.filter((name) => !import.meta.url.endsWith(name))).toEqual([])
 })
 
@@ -41,19 +38,18 @@ test('the tests of released data and of consent are required', () => {
 })
 
 test('the plan names only tests that exist', () => {
-  const known = new Set([...testFiles, ...units.map(({ name }) => name)])
-  const named = [
-    ...quick,
-    ...cheapFiles,
-    ...labFiles,
-    answersFile,
-    designsFile,
-    ...Object.keys(slowUnitSeconds),
-  ]
-  expect(named.filter((name) => !known.has(name))).toEqual([])
+  const named = [...quick, ...cheapFiles, ...slowUnitTestFiles]
+  expect(named.filter((name) => !testFiles.includes(name))).toEqual([])
 })
 
 test('shards contain every unit once', () => {
   const sharded = divideUnits(units, 7).flat()
   expect(sharded.map(({ name }) => name).sort()).toEqual(units.map(({ name }) => name).sort())
+})
+
+test('a duration includes only measured times', () => {
+  const some = [90, undefined].map((measuredSeconds) => ({ ...units[0]!, measuredSeconds }))
+  expect(describeDuration(some)).toBe(
+    '1 of 2 units were measured at 1.5 CPU minutes. The others have no measurement.',
+  )
 })

@@ -5,13 +5,10 @@ import path from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
 import { createAffectedUnitFinder } from '../../scripts/test/selection/affected-units.mjs'
-import {
-  addRotation,
-  orderAffectedUnits,
-  shuffleUnits,
-} from '../../scripts/test/selection/order-units.mjs'
+import { orderAffectedUnits, shuffleUnits } from '../../scripts/test/selection/order-units.mjs'
 import { readChanges } from '../../scripts/test/selection/recent-changes.mjs'
-import { estimateSeconds, scheduleBatches } from '../../scripts/test/selection/schedule.mjs'
+import { createScheduler } from '../../scripts/test/selection/schedule.mjs'
+import { planPhases } from '../../scripts/test/selection/selected-steps.mjs'
 import { listSelectableUnits } from '../../scripts/test/test-plan.mjs'
 
 const units = shuffleUnits(listSelectableUnits(false), 1)
@@ -30,8 +27,8 @@ test.each([
   ['resources/courses/cloud-patterns/deleted.md', 'files', 'tests/repository/course-notes.test.ts'],
   ['docs/components.md', 'files', 'tests/components/examples.test.ts'],
   ['workers/sql.worker.ts', 'files', 'tests/integration/sql-queries.test.ts'],
-  ['resources/challenges/chat/challenge.ts', 'designs', 'chat/stage-1'],
-  ['patterns/sharding/checks.ts', 'answers', 'sharding/find-the-owner'],
+  ['resources/challenges/chat/challenge.ts', 'designs', 'chat/1-of-3'],
+  ['patterns/sharding/checks.ts', 'labs', 'sharding'],
   ['electron-builder.yml', 'specs', 'tests/e2e/packaged.spec.ts'],
 ])('after a change to %s, the nearest %s include %s', (file, kind, name) => {
   expect(listAffected(file, kind).slice(0, 12)).toContain(name)
@@ -39,7 +36,6 @@ test.each([
 
 test.each([
   [engine, 'labs'],
-  [engine, 'answers'],
   [engine, 'designs'],
   [engine, 'specs'],
   ['main/electron/preload.ts', 'specs'],
@@ -60,21 +56,45 @@ test('99 later commits to the engine do not displace the tests of an earlier com
     weight: 1,
   }))
   const affected = new Map([engine, redisClient].map((file) => [file, findAffected([file])]))
-  const plan = addRotation(
-    orderAffectedUnits(changes, ([file]) => affected.get(file!)!),
-    units,
-  )
-  expect(plan.map(({ name }) => name).sort()).toEqual(units.map(({ name }) => name).sort())
+  const plan = orderAffectedUnits(changes, ([file]) => affected.get(file!)!)
   const position = plan.findIndex(({ name }) => name.includes('redis-differential'))
-  expect(estimateSeconds(plan.slice(0, position))).toBeLessThan(200)
+  expect(position).toBeGreaterThanOrEqual(0)
+  expect(plan.slice(0, position).reduce((sum, { seconds }) => sum + seconds, 0)).toBeLessThan(600)
 })
 
-test.each([0.5, 1, 2])('batches fill the time if tests take %d times their estimate', (factor) => {
-  let remainingSeconds = 900
-  const plan = addRotation([], units).filter(({ seconds }) => seconds <= 70)
-  for (const batch of scheduleBatches(plan, () => remainingSeconds))
-    remainingSeconds -= factor * estimateSeconds(batch)
-  expect(Math.abs(remainingSeconds)).toBeLessThan(45)
+const labs = units.filter(({ kind }) => kind === 'labs').map(({ name }) => name)
+const changes = [
+  { name: 'mechanical', files: labs.map((id) => `patterns/${id}/record.json`), weight: 1 },
+  { name: 'edit', files: ['patterns/sharding/exercises.ts', engine], weight: 1 / 2 },
+]
+
+test.each([1, 2])('CI reaches every phase in time if tests take %d times as long', (factor) => {
+  let remainingSeconds = 4_000
+  const takeUnit = createScheduler(planPhases(true, changes, false), () => remainingSeconds)
+  const taken = []
+  for (let unit = takeUnit(); unit !== undefined; unit = takeUnit()) {
+    expect(unit.seconds).toBeLessThanOrEqual(remainingSeconds)
+    remainingSeconds -= factor * unit.seconds
+    taken.push(unit)
+  }
+  const reasons = taken.map(({ reason }) => reason.replace(/^\w+: .*/, 'affected'))
+  expect([...new Set(reasons)].slice(0, 4)).toEqual([
+    'released data and consent',
+    'changed labs',
+    'affected',
+    'other labs',
+  ])
+  expect(taken[reasons.indexOf('changed labs')]!.name).toBe('sharding')
+  expect(new Set(taken.map(({ name }) => name)).size).toBe(taken.length)
+})
+
+test('with a base, every changed lab precedes the other tests, and nothing starts too late', () => {
+  const phases = planPhases(false, changes, true)
+  let remainingSeconds = 1e6
+  const takeUnit = createScheduler(phases, () => remainingSeconds)
+  remainingSeconds = 1e3
+  expect(new Set(labs.slice(1).map(() => takeUnit()!.kind))).toEqual(new Set(['labs']))
+  expect(createScheduler(phases, () => -60)()).toBeUndefined()
 })
 
 function createFolder(): string {

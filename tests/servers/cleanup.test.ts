@@ -19,6 +19,7 @@ import path from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { repositoryRoot } from '../support/source-files.ts'
+import { isDeepTestRun } from '../support/test-scope.ts'
 import {
   type ExistingServers,
   hasServers,
@@ -29,7 +30,8 @@ import { sampleLab } from './sample-lab.ts'
 
 vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
 
-const isRandom = process.env.ORRERY_KILLS !== undefined
+const kills = process.env.ORRERY_KILLS ?? (isDeepTestRun ? 20 : undefined)
+const isRandom = kills !== undefined
 const killMethods = [
   'SIGKILL to Orrery',
   'SIGKILL to the process group',
@@ -37,7 +39,7 @@ const killMethods = [
   'SIGTERM to Orrery',
   'SIGINT to the process group',
 ] as const
-const runs = Array.from({ length: Number(process.env.ORRERY_KILLS ?? 2) }, (_, index) => ({
+const runs = Array.from({ length: Number(kills ?? 2) }, (_, index) => ({
   number: index + 1,
   servers: index % 2 === 0 ? 'existing' : 'private',
   method: killMethods[index % killMethods.length]!,

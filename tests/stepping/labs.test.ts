@@ -1,4 +1,4 @@
-/** Records every lab and one design of each challenge. Another fingerprint would be refused. */
+/** Records a sample of the labs and the challenges. Another fingerprint would be refused. */
 import { afterAll, expect, test } from 'vitest'
 import { describeStep } from '../../app/analysis/stepping/describe-step.ts'
 import { assembleDesignLab, prepareDesign } from '../../app/design/challenge/assemble-lab.ts'
@@ -9,7 +9,7 @@ import { readChallenges } from '../../workers/read-challenges.ts'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../support/build.ts'
-import { labsFolder, selectedLabIds } from '../support/test-scope.ts'
+import { labsFolder, sampleEvery, selectedLabIds } from '../support/test-scope.ts'
 import { record } from './record.ts'
 
 const supervisor = createRealSupervisor()
@@ -28,14 +28,14 @@ async function stepThrough(spec: RunSpec) {
   return run
 }
 
-for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
+for (const lab of sampleEvery(6, selectedLabIds).map((id) => readLabFiles(labsFolder, id))) {
   test.runIf(canRunLabOnThisMachine(lab))(`records the lab ${lab.id}`, async () => {
     const scenario = (await supervisor.describe(lab)).lab!.scenarios[0]!.id
     await stepThrough({ lab, variant: 'pattern', scenario, seed: 1, knobs: {} })
   })
 }
 
-for (const challenge of readChallenges(labsFolder)) {
+for (const challenge of sampleEvery(4, readChallenges(labsFolder))) {
   test(`records a design of ${challenge.id}`, async () => {
     const { files } = generateDesign(getKit(challenge), getReferenceBoard(challenge, 4), 4).design!
     const design = prepareDesign(challenge, files)

@@ -2,7 +2,7 @@
 
 import { listVariantNames } from '../../app/model/lab/lab-files.ts'
 import type { LabDescribedReport } from '../../app/model/protocol/lab-description.ts'
-import type { LabFiles } from '../../app/model/protocol/run-types.ts'
+import type { LabFiles, RunProblem } from '../../app/model/protocol/run-types.ts'
 import {
   collectExerciseAnswers,
   resolveExerciseEdits,
@@ -10,6 +10,9 @@ import {
 import { PatchError } from '../../app/simulation/exercise/parse-patch.ts'
 import { isRunProblem, loadLabDefinition, loadViewDefinition } from './compile-lab.ts'
 import type { SimulationRealm } from './create-sandbox-realm.ts'
+
+const formatViewsError = ({ message }: RunProblem): string =>
+  message.includes('views.ts') ? message : `views.ts: ${message}`
 
 /** The patches in the exercises' folders are not part of the definition that each run evaluates. */
 export function describeLab(
@@ -28,7 +31,8 @@ export function describeLab(
       return start === undefined ? exercise : { ...exercise, start }
     })
     const solutions = definition.exercises.map((item) => collectExerciseAnswers(lab.files, item))
-    return { lab: { ...description, exercises }, solutions, error: null }
+    const viewsError = isRunProblem(withViews) && { viewsError: formatViewsError(withViews) }
+    return { lab: { ...description, exercises, ...viewsError }, solutions, error: null }
   } catch (error) {
     if (!(error instanceof PatchError)) throw error
     const { message, file, line } = error

@@ -5,6 +5,7 @@ import type {
   ExerciseTargetMeasurement,
   ExerciseVerdict,
   FailedExerciseRun,
+  GradingScope,
 } from '../../app/model/protocol/exercise-types.ts'
 import type {
   FailedRaceRun,
@@ -108,6 +109,18 @@ const passed: GradingResult = { failed: null, error: null }
 
 const raceTrialName = 'races'
 
+function selectRuns(
+  runs: readonly GradingRunSettings[],
+  trialNames: readonly string[],
+  scope: GradingScope | undefined,
+): readonly GradingRunSettings[] {
+  if (scope === undefined) return runs
+  if (scope === 'declared-trials') return runs.slice(0, 1)
+  // A race test can repeat a run of any trial.
+  if (![...trialNames, raceTrialName].includes(scope.trial)) return []
+  return runs.filter(({ scenario, seed }) => scenario === scope.scenario && seed === scope.seed)
+}
+
 class Grader {
   readonly #job: GradingJob
   readonly #spec: ExerciseSubmission
@@ -189,6 +202,7 @@ class Grader {
       if (result !== passed) return result
       this.#log.finish(trial.name)
     }
+    if (this.#spec.scope === 'declared-trials') return this.#gradeUnhandledErrors()
     for (const trial of others) {
       const result = await this.#forEachSeed(trial.name, listTrialRuns(trial), (settings) =>
         this.#gradeDefaultRun(settings),
@@ -201,6 +215,7 @@ class Grader {
       trials[0]!.name,
       listDefaultFaultBaselines(this.#plan),
       (settings) => this.#gradeDefaultFaults(settings),
+      faultKinds,
     )
     if (result !== passed) return result
     this.#log.finish(...faultKinds)
@@ -275,10 +290,11 @@ class Grader {
     name: string,
     runs: readonly GradingRunSettings[],
     gradeSeed: (settings: GradingRunSettings) => Promise<GradingResult>,
+    trialNames: readonly string[] = [name],
   ): Promise<GradingResult> {
-    const { enoughEvents = Number.POSITIVE_INFINITY } = this.#spec
+    const { enoughEvents = Number.POSITIVE_INFINITY, scope } = this.#spec
     this.#log.enter(name)
-    for (const settings of runs) {
+    for (const settings of selectRuns(runs, trialNames, scope)) {
       if (settings !== runs[0] && this.#events >= enoughEvents) break
       const result = await gradeSeed(settings)
       if (result !== passed) return result

@@ -27,7 +27,7 @@ const paneNames = [
 export function resolveFigureCue(
   title: string,
   scenario: string,
-  { charts, views }: Pick<LabDescription, 'charts' | 'views'>,
+  { charts, views, viewsError }: Pick<LabDescription, 'charts' | 'views' | 'viewsError'>,
 ): ViewCue | string | null {
   const otherPanes = [...paneNames, ...charts.map((chart) => chart.title)]
   const exact = views.filter((view) => view.title === title)
@@ -37,7 +37,8 @@ export function resolveFigureCue(
   const part = colon < 0 ? null : title.slice(colon + 1).trim()
   if (view !== undefined && (part === null || view.parts.includes(part)))
     return { title: view.title, part }
-  if (otherPanes.includes(title)) return null
+  // An invalid views.ts is reported once, instead of at each link to one of its views.
+  if (otherPanes.includes(title) || viewsError !== undefined) return null
   if (view !== undefined)
     return `The view "${view.title}" has no part "${part}": ${suggestAlternatives(part!, view.parts)}`
   if (named.length > 0) {

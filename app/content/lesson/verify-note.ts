@@ -89,7 +89,11 @@ export async function verifyNoteLinks(
   const blocks = parseMarkdownBlocks(markdown)
   const unused = findUnusedFigures(file, locateLessonLinks(file, blocks), figures)
   const assertions = await verifyLinks({ file, parts: blocks, figures }, lab, runner, scope)
-  return sortByOffset([...unused, ...assertions])
+  const { viewsError: problem } = lab
+  const views = problem
+    ? [{ ...unresolved, at: 0, line: 1, text: 'views', address: '', problem }]
+    : []
+  return sortByOffset([...views, ...unused, ...assertions])
 }
 
 /**

@@ -119,7 +119,12 @@ export class VerificationJobs {
 
   async #grade(request: GradingRequest): Promise<ExerciseVerdict> {
     const { lab, supervisor } = this.#options
-    const key = JSON.stringify([request.exercise, request.code, request.enoughEvents])
+    const key = JSON.stringify([
+      request.exercise,
+      request.code,
+      request.enoughEvents,
+      request.scope,
+    ])
     const known = this.#verdicts.get(key)
     if (known !== undefined) return known
     const { verdict } = await this.#track(supervisor.grade({ lab, ...request }))

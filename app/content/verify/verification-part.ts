@@ -67,7 +67,7 @@ export const createSkippedResult = (reason: string): PartResult => ({
 
 export type GradingRequest = Pick<
   ExerciseSubmission,
-  'exercise' | 'code' | 'limits' | 'enoughEvents'
+  'exercise' | 'code' | 'limits' | 'enoughEvents' | 'scope'
 >
 
 export interface GradingResults {

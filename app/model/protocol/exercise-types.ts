@@ -43,6 +43,14 @@ export interface ExerciseDescription
   readonly constraints?: readonly DescribedRequirement[]
 }
 
+/**
+ * A part of an exercise's runs: the first seed of each declared trial, or one trial on one seed. The
+ * verdict on a part does not count as a submission.
+ */
+export type GradingScope =
+  | 'declared-trials'
+  | { readonly trial: string; readonly scenario: string; readonly seed: number }
+
 /** The service files that a user submits for an exercise. */
 export interface ExerciseSubmission {
   readonly lab: LabFiles
@@ -66,6 +74,8 @@ export interface ExerciseSubmission {
    * default, there is no limit.
    */
   readonly enoughEvents?: number
+  /** Only the tests of the shipped labs set this. By default, all runs are graded. */
+  readonly scope?: GradingScope
   /** Repeats a failed run to add `context` to the verdict. */
   readonly explain?: boolean
   /** The number of processes that grading may use. It cannot affect the verdict. Defaults to 1. */

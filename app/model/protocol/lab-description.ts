@@ -49,6 +49,8 @@ export interface LabDescription {
   readonly loadScale?: Readonly<Record<string, number | string>>
   readonly charts: readonly ChartSpec[]
   readonly views: readonly ViewDescription[]
+  /** Set if `views.ts` is invalid, in which case `views` lacks the views of that file. */
+  readonly viewsError?: string
   /** Absent if the lab declares none. */
   readonly untoleratedFaults?: readonly UntoleratedFault[]
   readonly exercises: readonly ExerciseDescription[]

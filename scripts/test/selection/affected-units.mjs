@@ -1,6 +1,6 @@
 /** Finds the units of the test plan that changed files can affect, and how directly. */
 import { packagedAppSpec } from '../packaged-app-steps.mjs'
-import { answersFile, designsFile, labFiles } from '../test-plan.mjs'
+import { getLabPath } from '../test-steps.mjs'
 import { programDistance, readDependencyGraph } from './dependency-graph.mjs'
 
 /**
@@ -26,43 +26,27 @@ const builtApp = [
 ]
 const packaging = ['scripts/packaging', 'electron-builder.yml', 'resources/linux']
 
-/** These files test every lab or challenge, but one unit reads only its own content. */
-const sharedTestFiles = {
-  files: [],
-  specs: [],
-  labs: labFiles,
-  answers: [answersFile],
-  designs: [designsFile],
-}
 const contentPattern = /^((patterns|resources)\/[^/]+|tests\/challenges\/(designs|boards))\//
 
 /**
  * @param {TestUnit} unit
  * @returns {Inputs[]}
  */
-function listOwnInputs({ kind, name }) {
-  const [id, part = ''] = name.split('/')
-  const lab = [id === '_template' ? 'resources/templates/lab' : `patterns/${id}`]
+function listOwnInputs({ kind, name, files }) {
+  const [id] = name.split('/')
   switch (kind) {
     case 'files':
-      return [[[name], 0]]
+      return [[files, 0]]
     case 'specs':
       return [[[name], 0], builtApp, [name === packagedAppSpec ? packaging : [], 1]]
     case 'labs':
-      return [[lab, 1]]
-    case 'answers':
+      return [[[getLabPath(name)], 1]]
+    case 'designs':
       return [
-        [[`patterns/${id}/exercises/${part}`], 0],
-        [lab, 2],
-      ]
-    case 'designs': {
-      const distance = part.startsWith('stage-') ? 1 : 3
-      return [
-        [[`resources/challenges/${id}`], distance],
-        [['resources/challenges/blocks', 'resources/challenges/judge'], distance + 1],
+        [[`resources/challenges/${id}`], 1],
+        [['resources/challenges/blocks', 'resources/challenges/judge'], 2],
         [[`tests/challenges/designs/${id}.ts`, `tests/challenges/boards/${id}.ts`], 2],
       ]
-    }
   }
 }
 
@@ -117,7 +101,8 @@ export function createAffectedUnitFinder(units) {
         const impact = findNearest([
           ...inputs.map((input) => follow(impacts, input)),
           toolchainImpact,
-          follow(codeImpacts, [sharedTestFiles[unit.kind], 2]),
+          // One file tests every lab or challenge, but a unit reads only its own content.
+          follow(codeImpacts, [unit.files, 2]),
         ])
         const shortcuts = impact ? words.map((word) => subjects.get(word)) : []
         const nearest = findNearest([impact, ...shortcuts])

@@ -1,16 +1,11 @@
 /** Orders the units so that the most useful ones have run whenever the time ends. */
 import { createHash } from 'node:crypto'
-import { getRotationWeight } from '../test-plan.mjs'
+import { getLabPath } from '../test-steps.mjs'
 
 /**
  * @import { TestUnit } from '../test-plan.mjs'
  * @typedef {TestUnit & { reason: string }} PlannedUnit
  */
-
-export const rotationReason = 'rotation'
-/** Affected units have the first part of the plan to themselves. */
-const affectedOnlySeconds = 400
-const affectedSecondsPerRotationSecond = 3
 
 /**
  * @param {readonly TestUnit[]} units
@@ -25,14 +20,13 @@ export const shuffleUnits = (units, seed) =>
 /**
  * Merges queues by weighted fair queuing, and keeps the first occurrence of each unit.
  * @param {{ unit: TestUnit, reason: string, weight: number }[][]} queues
- * @param {readonly number[]} delays The virtual time at which each queue starts.
  * @returns {PlannedUnit[]}
  */
-function mergeQueues(queues, delays = []) {
+function mergeQueues(queues) {
   /** @type {Map<string, { unit: TestUnit, reason: string, time: number }>} */
   const earliest = new Map()
-  for (const [index, queue] of queues.entries()) {
-    let start = delays[index] ?? 0
+  for (const queue of queues) {
+    let start = 0
     for (const { unit, reason, weight } of queue) {
       const time = start + unit.seconds / weight / 2
       start += unit.seconds / weight
@@ -63,28 +57,20 @@ export const orderAffectedUnits = (changes, findAffected) =>
   )
 
 /**
- * Adds the other units. Recent commits usually affect more units than can run, so the rotation
- * does not wait for all of them.
- * @param {readonly PlannedUnit[]} affected
- * @param {readonly TestUnit[]} shuffled
+ * Returns the labs whose files have changed. The labs of one change share its weight, so a lab that
+ * was edited on its own precedes those that a mechanical commit has touched.
+ * @param {readonly import('./recent-changes.mjs').Change[]} changes
+ * @param {readonly string[]} labs Ties keep this order.
  */
-export function addRotation(affected, shuffled) {
-  const entries = shuffled.map((unit) => ({
-    unit,
-    reason: rotationReason,
-    weight: getRotationWeight(unit),
-  }))
-  const kinds = [...new Set(shuffled.map(({ kind }) => kind))]
-  const rotation = mergeQueues(
-    kinds.map((kind) => entries.filter(({ unit }) => unit.kind === kind)),
-  )
-  const reasons = new Map(
-    affected.map(({ name, reason }) => [name, `${rotationReason}, also ${reason}`]),
-  )
-  const weight = 1 / affectedSecondsPerRotationSecond
-  const queues = [
-    affected.map((unit) => ({ unit, weight: 1, reason: unit.reason })),
-    rotation.map((unit) => ({ unit, weight, reason: reasons.get(unit.name) ?? rotationReason })),
-  ]
-  return mergeQueues(queues, [0, affectedOnlySeconds])
+export function orderChangedLabs(changes, labs) {
+  const weights = new Map(labs.map((id) => [id, 0]))
+  for (const { files, weight } of changes) {
+    const changed = labs.filter((id) => files.some((file) => file.startsWith(`${getLabPath(id)}/`)))
+    for (const id of changed)
+      weights.set(id, Math.max(weights.get(id) ?? 0, weight / changed.length))
+  }
+  return [...weights]
+    .filter(([, weight]) => weight > 0)
+    .sort(([, a], [, b]) => b - a)
+    .map(([id]) => id)
 }

@@ -11,6 +11,22 @@ import path from 'node:path'
 const recentCommitCount = 200
 
 /**
+ * @param {string} folder
+ * @param {readonly string[]} args
+ */
+function runGit(folder, args) {
+  const result = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28 })
+  return result.status === 0 ? result.stdout : null
+}
+
+/**
+ * Returns the last commit that `HEAD` shares with a branch, or null if there is none.
+ * @param {string} folder
+ */
+export const findBranchPoint = (folder, branch = 'main') =>
+  runGit(folder, ['merge-base', '--end-of-options', branch, 'HEAD'])?.trim() ?? null
+
+/**
  * Returns the changes, newest first. A clone does not show which commits have been tested, so
  * without a base, the N-th newest change has the weight 1/N. With a base, all weights are equal.
  * @param {string} folder
@@ -18,11 +34,7 @@ const recentCommitCount = 200
  * @returns {{ changes: Change[], summary: string } | { error: string }}
  */
 export function readChanges(folder, base) {
-  /** @param {string[]} args */
-  const git = (...args) => {
-    const result = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 2 ** 28 })
-    return result.status === 0 ? result.stdout : null
-  }
+  const git = (/** @type {string[]} */ ...args) => runGit(folder, args)
   // An unpacked source archive can be inside an unrelated repository.
   if (!existsSync(path.join(folder, '.git')) || git('rev-parse', 'HEAD') === null) {
     const reason = 'Git is not installed or cannot read the history of this folder'
@@ -30,12 +42,12 @@ export function readChanges(folder, base) {
       ? { changes: [], summary: `${reason}, so the changes are unknown.` }
       : { error: `${reason}. Omit --base.` }
   }
-  const ancestor = base === undefined ? '' : git('merge-base', '--end-of-options', base, 'HEAD')
+  const ancestor = base === undefined ? '' : findBranchPoint(folder, base)
   if (ancestor === null) {
     const advice = 'Correct the name, or run `git fetch --unshallow` in a shallow clone.'
     return { error: `--base "${base}" is not a commit that shares history with HEAD. ${advice}` }
   }
-  const range = ancestor ? `${ancestor.trim()}..HEAD` : `--max-count=${recentCommitCount}`
+  const range = ancestor ? `${ancestor}..HEAD` : `--max-count=${recentCommitCount}`
   const names = ['--name-only', '--no-renames', '-z']
   const log = git('log', range, '--first-parent', '-m', '--format=%x01%h %p', ...names, '--')
   if (log === null) return { error: '`git log` failed. Run `git fsck` to check the repository.' }

@@ -1,51 +1,30 @@
-/** Divides a plan into batches that fit the remaining time. */
-
-/** @import { PlannedUnit } from './order-units.mjs' */
-
-const batchSeconds = 150
-const runnerStartSeconds = 5
+/** Chooses the next unit of a test command that has a time limit. */
 
 /**
- * Vitest and Playwright run one after the other, with two workers each.
- * @param {readonly PlannedUnit[]} batch
+ * @import { PlannedUnit } from './order-units.mjs'
+ * @typedef {object} Phase
+ * @property {string} title
+ * @property {readonly PlannedUnit[]} units A unit can be in several phases.
+ * @property {number} until The fraction of the time after which the later phases have priority.
  */
-export function estimateSeconds(batch) {
-  let total = 0
-  for (const isSpec of [false, true]) {
-    const times = batch
-      .filter(({ kind }) => (kind === 'specs') === isSpec)
-      .map(({ seconds }) => seconds)
-    if (times.length > 0)
-      total += runnerStartSeconds + Math.max(...times, times.reduce((a, b) => a + b) / 2)
-  }
-  return total
-}
 
 /**
- * Yields batches in the order of the plan, and passes over units that no longer fit. The caller
- * runs each batch before it takes the next one, and the elapsed time corrects later estimates.
- * @param {readonly PlannedUnit[]} plan
+ * Returns a function that takes the first unit that fits the remaining time. A phase that has used
+ * its share continues only when the later phases have nothing left.
+ * @param {readonly Phase[]} phases
  * @param {() => number} getRemainingSeconds
  */
-export function* scheduleBatches(plan, getRemainingSeconds) {
-  const waiting = new Set(plan)
-  const initialSeconds = getRemainingSeconds()
-  let estimatedSeconds = 0
-  while (true) {
+export function createScheduler(phases, getRemainingSeconds) {
+  const totalSeconds = getRemainingSeconds()
+  const taken = new Set()
+  /** @param {(unit: PlannedUnit) => boolean} canStart */
+  return (canStart = () => true) => {
     const remainingSeconds = getRemainingSeconds()
-    // The added minute keeps one short batch from deciding the speed.
-    const speed = (60 + estimatedSeconds) / (60 + initialSeconds - remainingSeconds)
-    /** @type {PlannedUnit[]} */
-    const batch = []
-    for (const unit of waiting) {
-      const seconds = estimateSeconds([...batch, unit])
-      if (seconds > remainingSeconds * speed) continue
-      if (batch.length > 0 && seconds > Math.max(batchSeconds, estimateSeconds(batch))) break
-      batch.push(unit)
-      waiting.delete(unit)
-    }
-    if (batch.length === 0) return
-    estimatedSeconds += estimateSeconds(batch)
-    yield batch
+    const current = phases.filter(({ until }) => 1 - remainingSeconds / totalSeconds < until)
+    const unit = [...current, ...phases]
+      .flatMap(({ units }) => units)
+      .find((it) => !taken.has(it.name) && it.seconds <= remainingSeconds && canStart(it))
+    taken.add(unit?.name)
+    return unit
   }
 }

@@ -2,15 +2,15 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
 import { getSampleSeed, isRequired, listSelectableUnits } from '../test-plan.mjs'
-import { exitWithUsageError, root } from '../test-steps.mjs'
+import { createBuildStep, exitWithUsageError, root } from '../test-steps.mjs'
 import { getRemainingSeconds, setDeadline } from '../test-time-limit.mjs'
-import { listUnitSteps } from '../test-unit-steps.mjs'
+import { createUnitsStep, defaultJobs } from '../test-units.mjs'
 import { createAffectedUnitFinder } from './affected-units.mjs'
-import { addRotation, orderAffectedUnits, rotationReason, shuffleUnits } from './order-units.mjs'
+import { orderAffectedUnits, orderChangedLabs, shuffleUnits } from './order-units.mjs'
 import { readChanges } from './recent-changes.mjs'
-import { estimateSeconds, scheduleBatches } from './schedule.mjs'
+import { createScheduler } from './schedule.mjs'
 
-/** @import { PlannedUnit } from './order-units.mjs' */
+/** @import { Phase } from './schedule.mjs' */
 
 export const selectionUsage = '[--base COMMIT] [--minutes N] [--plan]'
 export const selectionOptions = /** @type {const} */ ({
@@ -21,99 +21,116 @@ export const selectionOptions = /** @type {const} */ ({
 
 /** Only `--plan` uses this estimate of the installation and of the steps that always run. */
 const fixedCiSeconds = 540
-const printedOmissionCount = 25
+const printedOmissionCount = 12
 const omissionsFile = 'out/omitted-tests.txt'
 
 /** @param {string} text */
 const print = (text) => process.stdout.write(`${text}\n`)
-/** @param {readonly PlannedUnit[]} units */
-const formatUnits = (units) =>
-  units.map(({ kind, name, reason }) => `  ${kind}: ${name} (${reason})`).join('\n')
 
-/** @param {readonly PlannedUnit[]} omitted */
-function reportOmissions(omitted) {
-  mkdirSync(path.join(root, 'out'), { recursive: true })
-  writeFileSync(path.join(root, omissionsFile), `${formatUnits(omitted)}\n`)
-  if (omitted.length === 0) return
-  const selected = omitted.filter(({ reason }) => reason !== rotationReason)
-  const counts = `${selected.length} affected or required, ${omitted.length - selected.length} other`
-  print(
-    `\nUnits omitted or unfinished for lack of time: ${counts}. ${omissionsFile} lists all of them.`,
+/**
+ * @param {boolean} isCi
+ * @param {readonly import('./recent-changes.mjs').Change[]} changes
+ * @param {boolean} hasBase Without a base, most of the changes have been tested before.
+ * @returns {Phase[]}
+ */
+export function planPhases(isCi, changes, hasBase) {
+  const units = shuffleUnits(listSelectableUnits(isCi), getSampleSeed())
+  const labs = new Map(units.flatMap((unit) => (unit.kind === 'labs' ? [[unit.name, unit]] : [])))
+  /** @type {(title: string, until: number, members: typeof units) => Phase} */
+  const createPhase = (title, until, members) => ({
+    title,
+    until,
+    units: members.map((unit) => ({ reason: title, ...unit })),
+  })
+  const changedLabs = orderChangedLabs(changes, [...labs.keys()]).flatMap(
+    (id) => labs.get(id) ?? [],
   )
-  print(formatUnits(selected.slice(0, printedOmissionCount)))
+  const affected = orderAffectedUnits(changes, createAffectedUnitFinder(units))
+  const changed = createPhase('changed labs', hasBase ? 1 : 0.45, changedLabs)
+  if (!isCi) return [changed, createPhase('affected tests', 1, affected)]
+  return [
+    createPhase('released data and consent', 1, units.filter(isRequired)),
+    changed,
+    createPhase('affected tests', 0.8, affected),
+    createPhase('other labs', 1, [...labs.values()]),
+    createPhase('other tests', 0, units),
+  ]
 }
 
 /**
- * @param {readonly PlannedUnit[]} plan
+ * Lists each unit that did not finish under the first phase that has it.
+ * @param {readonly Phase[]} phases
+ * @param {Iterable<string>} finished
+ */
+function reportOmissions(phases, finished) {
+  const listed = new Set(finished)
+  const lines = phases.flatMap(({ title, units }) => {
+    const names = units.map(({ name }) => name).filter((name) => !listed.has(name))
+    for (const name of names) listed.add(name)
+    if (names.length === 0) return []
+    const more = names.length > printedOmissionCount ? ', …' : ''
+    print(
+      `\nOmitted ${title} (${names.length}): ${names.slice(0, printedOmissionCount).join(', ')}${more}`,
+    )
+    return names.map((name) => `${title}: ${name}\n`)
+  })
+  mkdirSync(path.join(root, 'out'), { recursive: true })
+  writeFileSync(path.join(root, omissionsFile), lines.join(''))
+  if (lines.length > 0) print(`\n${omissionsFile} lists all ${lines.length} omitted units.`)
+}
+
+/**
+ * @param {readonly Phase[]} phases
  * @param {number} seconds
  */
-function printPlan(plan, seconds) {
+function printPlan(phases, seconds) {
   let remainingSeconds = seconds
-  let omitted = plan
-  for (const batch of scheduleBatches(plan, () => remainingSeconds)) {
-    print(`\nA batch of about ${Math.round(estimateSeconds(batch))} s:\n${formatUnits(batch)}`)
-    remainingSeconds -= estimateSeconds(batch)
-    omitted = omitted.filter((unit) => !batch.includes(unit))
+  const takeUnit = createScheduler(phases, () => remainingSeconds)
+  const planned = []
+  for (let unit = takeUnit(); unit !== undefined; unit = takeUnit()) {
+    print(`  ${unit.name} (${unit.reason})`)
+    planned.push(unit.name)
+    remainingSeconds -= unit.seconds / defaultJobs
   }
-  reportOmissions(omitted)
+  reportOmissions(phases, planned)
 }
 
 /**
- * @param {readonly PlannedUnit[]} plan
- * @param {number} deadlineMs
- */
-function* generateSteps(plan, deadlineMs) {
-  setDeadline(deadlineMs)
-  let omitted = plan
-  let number = 0
-  for (const batch of scheduleBatches(plan, getRemainingSeconds)) {
-    print(
-      `\nBatch ${++number}, with ${Math.round(getRemainingSeconds())} s left:\n${formatUnits(batch)}`,
-    )
-    for (const isSpec of [false, true]) {
-      const units = batch.filter(({ kind }) => (kind === 'specs') === isSpec)
-      for (const step of listUnitSteps(units, `batch ${number}`)) {
-        if (getRemainingSeconds() <= 0) break
-        yield async () => {
-          const result = await step()
-          omitted = omitted.filter(({ name }) => !result.finishedFiles?.includes(name))
-          return result
-        }
-      }
-      if (getRemainingSeconds() > 0) omitted = omitted.filter((unit) => !units.includes(unit))
-    }
-  }
-  reportOmissions(omitted)
-}
-
-/**
- * Returns the steps, each of which must finish before the next is taken. With `--plan`, it prints
- * the plan and returns null.
+ * Returns the steps. With `--plan`, it prints the plan and returns null.
  * @param {'ci' | 'changed'} command
- * @param {{ base?: string, minutes?: string, plan?: boolean }} options
+ * @param {{ base?: string, minutes?: string, plan?: boolean, bail?: boolean }} options
+ * @returns {import('../test-steps.mjs').Step[] | null}
  */
-export function selectSteps(command, options) {
+export function selectSteps(command, { base, minutes, plan, bail = false }) {
   const isCi = command === 'ci'
-  const seconds = 60 * Number(options.minutes ?? (isCi ? 20 : 5))
+  const seconds = 60 * Number(minutes ?? (isCi ? 29 : 5))
   if (!(seconds >= 60 && seconds <= 86_400))
-    exitWithUsageError(`--minutes must be a number from 1 to 1440, but it is "${options.minutes}".`)
-  const history = readChanges(root, options.base)
+    exitWithUsageError(`--minutes must be a number from 1 to 1440, but it is "${minutes}".`)
+  const history = readChanges(root, base)
   if ('error' in history) return exitWithUsageError(history.error)
   print(history.summary)
-
-  const units = shuffleUnits(listSelectableUnits(isCi), getSampleSeed())
-  const required = isCi ? units.filter(isRequired) : []
-  const others = units.filter((unit) => !required.includes(unit))
-  const affected = orderAffectedUnits(history.changes, createAffectedUnitFinder(others))
-  print(`The changes can affect ${affected.length} of ${others.length} units.`)
-  const plan = [
-    ...required.map((unit) => ({ ...unit, reason: 'required' })),
-    ...(isCi ? addRotation(affected, others) : affected),
-  ]
-  if (options.plan) {
-    printPlan(plan, seconds - (isCi ? fixedCiSeconds : 0))
+  const phases = planPhases(isCi, history.changes, base !== undefined)
+  if (plan) {
+    printPlan(phases, seconds - (isCi ? fixedCiSeconds : 0))
     return null
   }
   const startedMs = Number(process.env.ORRERY_CI_STARTED_SECONDS) * 1_000 || performance.timeOrigin
-  return generateSteps(plan, startedMs + seconds * 1_000)
+  const runSelection = async () => {
+    setDeadline(startedMs + seconds * 1_000)
+    /** @type {string[]} */
+    const finished = []
+    // A unit that is stopped writes no report, so it must not continue after a failure.
+    const result = await createUnitsStep(
+      'selection',
+      createScheduler(phases, getRemainingSeconds),
+      {
+        bail,
+        endsAtFailure: true,
+        onFinish: ({ name }) => void finished.push(name),
+      },
+    )()
+    reportOmissions(phases, finished)
+    return result
+  }
+  return [createBuildStep('app'), runSelection]
 }

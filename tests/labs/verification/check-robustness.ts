@@ -1,10 +1,10 @@
-/** Tests a lab beyond its scenarios. `npm test` and `test:lab` have no time for this. */
+/** Tests a lab beyond its scenarios. */
 import path from 'node:path'
 import { isCheckViolated, type LabFiles } from '../../../app/model/protocol/run-types.ts'
 import type { LabSpec } from '../../../app/model/sdk/orrery.d.ts'
 import { getSampleSeed } from '../../../scripts/test/test-plan.mjs'
 import { getAnswerSampleSize, getTestEventBudget } from '../../support/event-budget.ts'
-import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
+import { isDeepTestRun, isThoroughTestRun, labsFolder } from '../../support/test-scope.ts'
 import { collectProblems, type LabCheck } from './lab-session.ts'
 
 const maxSampledFaults = 120
@@ -101,6 +101,7 @@ export const checkOverlappingTransactions: LabCheck = (session) => {
   const runs = description.scenarios
     // The disk of a server cannot be lost.
     .filter(({ faults = [] }) => !faults.some((fault) => 'losesDisk' in fault && fault.losesDisk))
+    .slice(0, isThoroughTestRun ? undefined : 1)
     .flatMap(({ id, seed }) => offsets.map((offset) => ({ scenario: id, seed: seed + offset })))
   return collectProblems(runs, async ({ scenario, seed }) => {
     const spec = { lab, variant: 'pattern', scenario, seed, knobs: {} }

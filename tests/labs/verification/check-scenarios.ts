@@ -1,6 +1,7 @@
 /** Verifies that a lab's checks accept its correct variants and reject its faulty ones. */
 import { type CheckResult, isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import { getSweepSeedBudget } from '../../support/event-budget.ts'
+import { isThoroughTestRun } from '../../support/test-scope.ts'
 import { collectProblems, type LabCheck } from './lab-session.ts'
 
 const formatCheck = ({ kind, name, witness }: CheckResult) => `${kind} ${name}: ${witness?.because}`
@@ -17,12 +18,12 @@ const checkCorrectVariants: LabCheck = async (session) => {
   return collectProblems(pairs, async ({ variant, scenario }) => {
     const { checks } = await session.runBaseline(variant, scenario)
     const failures = checks.filter((check) => !check.judged || isCheckViolated(check))
-    const base = session.createSpec(variant, scenario)
-    return [
-      ...failures.map((check) => `${variant} in ${scenario}: ${formatCheck(check)}`),
-      // The scenario's own seed has already run, so the sweep starts at the next one.
-      ...(await session.sweep({ base: { ...base, seed: base.seed + 1 }, mode: 'seeds', seeds })),
-    ]
+    const problems = failures.map((check) => `${variant} in ${scenario}: ${formatCheck(check)}`)
+    if (!isThoroughTestRun) return problems
+    // The scenario's own seed has already run, so the sweep starts at the next one.
+    const own = session.createSpec(variant, scenario)
+    const base = { ...own, seed: own.seed + 1 }
+    return [...problems, ...(await session.sweep({ base, mode: 'seeds', seeds }))]
   })
 }
 

@@ -1,7 +1,6 @@
 /** Executes the runs whose fingerprints a lab's record stores. */
-import { isCheckViolated, type RunSpec } from '../../../app/model/protocol/run-types.ts'
+import { isCheckViolated } from '../../../app/model/protocol/run-types.ts'
 import {
-  digestVariants,
   formatGoldenRunKey,
   type GoldenRun,
   type LabFingerprints,
@@ -16,8 +15,7 @@ import type { LabSession } from './lab-session.ts'
 export async function executeGoldenRuns(
   session: LabSession,
   select: (runs: GoldenRun[]) => GoldenRun[] = (runs) => runs,
-  execute = (spec: RunSpec) => session.supervisor.run(spec).done,
-): Promise<{ fingerprints: LabFingerprints; problems: string[] }> {
+): Promise<LabFingerprints & { problems: string[] }> {
   const { lab, description } = session
   const scenarios = Object.fromEntries(description.scenarios.map((item) => [item.id, item]))
   const goldenRuns = listGoldenRuns(lab, scenarios)
@@ -25,8 +23,11 @@ export async function executeGoldenRuns(
   const problems: string[] = []
   for (const run of select(goldenRuns)) {
     const key = formatGoldenRunKey(run)
-    const { result } = await execute({ lab, ...run, knobs: {} })
-    if (result.error !== null) throw new Error(`${key}: ${result.error.message}`)
+    const { result } = await session.supervisor.run({ lab, ...run, knobs: {} }).done
+    if (result.error !== null) {
+      problems.push(`${key}: ${result.error.message}`)
+      continue
+    }
     runs[key] = result.fingerprint
     const violation = result.checks.find(isCheckViolated)
     const { seed, variant } = scenarios[run.scenario]!
@@ -36,5 +37,5 @@ export async function executeGoldenRuns(
       problems.push(`${key}: the faulty variant passes every check`)
     }
   }
-  return { fingerprints: { shipped: digestVariants(lab, goldenRuns), runs }, problems }
+  return { runs, problems }
 }

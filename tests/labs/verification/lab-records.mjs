@@ -1,23 +1,12 @@
-/**
- * Reads and writes each lab's `record.json`. A record holds a lab's golden
- * fingerprints, the result of each answer, and the hash of the inputs of each stage that passed.
- */
+/** Reads and writes each lab's `record.json`. */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 
 /**
- * @typedef {object} AnswerResult
- * @property {string} answer
- * @property {'passed' | 'failed'} verdict
- * @property {string | null} check The failed check. It is null if the answer passed or aborted.
- * @property {'tested' | 'not-needed' | 'no-server' | 'aborted'} races
- */
-
-/**
- * @typedef {{ readonly inputs: string, readonly answers: readonly AnswerResult[] }} ExerciseRecord
- * @typedef {import('../../determinism/runs.ts').LabFingerprints & {
- *   readonly verified: Readonly<Record<string, string>>
- *   readonly exercises?: Readonly<Record<string, ExerciseRecord>>
- * }} LabRecord
+ * @typedef {object} LabRecord
+ * @property {Readonly<Record<string, string>>} runs The fingerprint of each golden run.
+ * @property {Readonly<Record<string, readonly string[]>>} [rejections] For each exercise, the
+ *   scenario, seed, and trial that reject its starting code and each of its wrong answers. The text
+ *   is empty if the first run does.
  */
 
 const root = new URL('../../../', import.meta.url)
@@ -39,10 +28,11 @@ export function readLabRecords() {
  * @param {string} id
  * @param {LabRecord} record
  */
-export function writeLabRecord(id, record) {
-  // Each answer is written on one line.
-  const text = JSON.stringify(record, null, 2).replace(/\{\n +"answer":.*?\n +\}/gs, (answer) =>
-    answer.replace(/\n +/g, ' '),
+export function writeLabRecord(id, { runs, rejections = {} }) {
+  const record = Object.keys(rejections).length === 0 ? { runs } : { runs, rejections }
+  // Each exercise is written on one line.
+  const text = JSON.stringify(record, null, 2).replace(/\[\n.*?\n +\]/gs, (list) =>
+    list.replace(/,\n +/g, ', ').replace(/\n +/g, ''),
   )
   writeFileSync(getRecordFile(id), `${text}\n`)
 }

@@ -1,9 +1,6 @@
-/** Gives the tests of one lab a shared lab process, and runs each baseline only once. */
+/** Gives the tests of one lab a shared lab process, and executes each run only once. */
 import { availableParallelism } from 'node:os'
-import {
-  createCachedLessonRunner,
-  type LessonRunner,
-} from '../../../app/content/lesson/run-cache.ts'
+import { createCachedLessonRunner } from '../../../app/content/lesson/run-cache.ts'
 import type { VerificationJobOptions } from '../../../app/content/verify/verification-jobs.ts'
 import { type VerificationOptions, verifyLab } from '../../../app/content/verify/verify-lab.ts'
 import { resolveVariantFiles } from '../../../app/model/lab/lab-files.ts'
@@ -18,10 +15,11 @@ import { sourceAnalyzer } from '../../../workers/mutation/source-analyzer.ts'
 import { readGlossary, readLabFiles } from '../../../workers/read-labs.ts'
 import { requiresPostgresServer } from '../../fixtures/postgres-server.ts'
 import { createRealSupervisor } from '../../support/build.ts'
-import { isDeepTestRun, labsFolder, selectedLabIds } from '../../support/test-scope.ts'
+import { isDeepTestRun, labsFolder } from '../../support/test-scope.ts'
+import { shareRuns } from './shared-runs.ts'
 
-/** Several labs already share the cores, and a further process would compile everything again. */
-const processCount = isDeepTestRun || selectedLabIds.length === 1 ? availableParallelism() : 1
+/** A further process compiles everything again, which pays off only for long sweeps. */
+const processCount = isDeepTestRun ? availableParallelism() : 1
 const parsedGlossary = readGlossary(labsFolder)
 export const glossary = parsedGlossary.ok ? parsedGlossary.value : []
 
@@ -33,7 +31,7 @@ export class LabSession {
   readonly lab: LabFiles
   readonly description: LabDescription
   readonly solutions: readonly ExerciseSolution[]
-  readonly runner: LessonRunner
+  readonly runner: ReturnType<typeof createCachedLessonRunner>
   /** The files of the reference solution. */
   readonly services: Readonly<Record<string, string>>
   readonly isOnServer: boolean
@@ -44,11 +42,11 @@ export class LabSession {
     description: LabDescription,
     solutions: readonly ExerciseSolution[],
   ) {
-    this.supervisor = supervisor
+    this.supervisor = shareRuns(supervisor, lab)
     this.lab = lab
     this.description = description
     this.solutions = solutions
-    this.runner = createCachedLessonRunner(supervisor, lab)
+    this.runner = createCachedLessonRunner(this.supervisor, lab, true)
     this.services = resolveVariantFiles(lab.files, 'pattern')!
     this.isOnServer = requiresPostgresServer(lab)
   }
@@ -93,14 +91,18 @@ export class LabSession {
     return { lab, description, glossary, solutions, supervisor, analyzer, processCount, sample }
   }
 
-  /** Runs `orrery verify`, and returns its errors, warnings, and findings. */
-  async verify(selection: Partial<VerificationOptions>): Promise<string[]> {
+  /** Runs `orrery verify`, and returns its errors, warnings, and findings with other codes. */
+  async verify(
+    selection: Partial<VerificationOptions>,
+    ignoredCodes: readonly string[] = [],
+  ): Promise<string[]> {
     const parts = await verifyLab({ ...this.verificationOptions, ...selection })
     return parts.flatMap((part) => [
       ...(part.error === null ? [] : [part.error.message]),
       // Additional faults make even correct code wait, so the warnings of runs are acceptable.
       ...part.warnings.filter((warning) => !/^\S+:\d+: /.test(warning)),
-      ...part.findings.map((finding) => {
+      ...part.findings.flatMap((finding) => {
+        if (ignoredCodes.includes(finding.code)) return []
         const command = formatReproduceCommand(this.lab, part.id, finding)
         return [finding.title, finding.mutant, finding.message, command].filter(Boolean).join('\n')
       }),
@@ -108,22 +110,30 @@ export class LabSession {
   }
 }
 
+export async function openLabSession(supervisor: Supervisor, lab: LabFiles): Promise<LabSession> {
+  const { lab: description, solutions = [], error } = await supervisor.describe(lab)
+  if (description === null) throw new Error(error!.message)
+  return new LabSession(supervisor, lab, description, solutions)
+}
+
 const idleSupervisors: Supervisor[] = []
 
 /** Lends a lab process to `use`. Concurrent tests get separate ones, which later tests reuse. */
-export async function withLabSession<T>(
-  lab: string | LabFiles,
-  use: (session: LabSession) => Promise<T>,
-): Promise<T> {
+export async function withSupervisor<T>(use: (supervisor: Supervisor) => Promise<T>): Promise<T> {
   const supervisor = idleSupervisors.pop() ?? createRealSupervisor(0, processCount, 2_000)
   try {
-    const files = typeof lab === 'string' ? readLabFiles(labsFolder, lab) : lab
-    const { lab: description, solutions = [], error } = await supervisor.describe(files)
-    if (description === null) throw new Error(error!.message)
-    return await use(new LabSession(supervisor, files, description, solutions))
+    return await use(supervisor)
   } finally {
     idleSupervisors.push(supervisor)
   }
+}
+
+export function withLabSession<T>(
+  lab: string | LabFiles,
+  use: (session: LabSession) => Promise<T>,
+): Promise<T> {
+  const files = typeof lab === 'string' ? readLabFiles(labsFolder, lab) : lab
+  return withSupervisor(async (supervisor) => use(await openLabSession(supervisor, files)))
 }
 
 export function closeLabSessions(): void {

@@ -1,0 +1,51 @@
+/** Measures the CPU time of a process and its descendants. It needs the `/proc` of Linux. */
+import { readdirSync, readFileSync } from 'node:fs'
+
+const ticksPerSecond = 100
+const pollMs = 250
+
+/** @param {number} pid */
+function readProcess(pid) {
+  try {
+    const stat = readFileSync(`/proc/${pid}/stat`, 'utf8')
+    // The fields follow the program's name, which can contain spaces.
+    const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
+    /** @param {number} index */
+    const addPair = (index) => Number(fields[index]) + Number(fields[index + 1])
+    return [{ pid, parent: Number(fields[1]), ownTicks: addPair(11), childTicks: addPair(13) }]
+  } catch {
+    // The process has just ended.
+    return []
+  }
+}
+
+/**
+ * Starts to measure, and returns a function that stops and returns the CPU seconds.
+ *
+ * The kernel adds a process's time to its parent only if the parent waits for it, which a test
+ * worker often does not. Polling finds those processes, but it misses the last moments of each.
+ * Both methods can only count too little, so the result is the larger one.
+ * @param {number} rootPid
+ * @returns {() => number | undefined}
+ */
+export function measureCpuTime(rootPid) {
+  if (process.platform !== 'linux') return () => undefined
+  const ticksByPid = new Map([[rootPid, 0]])
+  let mostTicks = 0
+  const poll = () => {
+    const pids = readdirSync('/proc').map(Number).filter(Number.isInteger)
+    let kernelTicks = 0
+    for (const { pid, parent, ownTicks, childTicks } of pids.flatMap(readProcess)) {
+      if (!ticksByPid.has(pid) && !ticksByPid.has(parent)) continue
+      ticksByPid.set(pid, ownTicks)
+      kernelTicks += ownTicks + childTicks
+    }
+    const polledTicks = [...ticksByPid.values()].reduce((a, b) => a + b)
+    mostTicks = Math.max(mostTicks, kernelTicks, polledTicks)
+  }
+  const timer = setInterval(poll, pollMs)
+  return () => {
+    clearInterval(timer)
+    return Math.round((10 * mostTicks) / ticksPerSecond) / 10
+  }
+}
