@@ -50,6 +50,8 @@ export default defineConfig({
     tags: [{ name: 'slow', description: '`npm test` leaves this test to the selection.' }],
     // Vitest would otherwise spend seconds on transforming the compiler that Monaco bundles.
     server: { deps: { external: [/monaco-editor/] } },
+    // Each unit of `test:full` starts Vitest, which would transform the same modules every time.
+    experimental: { fsModuleCache: true },
     // Runs use separate processes, so more test workers than cores would only slow each other down.
     pool: 'forks',
     maxWorkers: 2,

@@ -39,11 +39,10 @@ function selectLabs() {
 }
 
 const labs = selectLabs()
-const files = [labFile, 'tests/labs/structure.test.ts', 'tests/labs/solution-types.test.ts']
 const environment = {
   ORRERY_SUITE: values.thorough ? 'thorough' : 'full',
   ORRERY_LABS: labs.join(','),
   ORRERY_BASE: base ?? '',
   ORRERY_RENEW: values.renew ? 'always' : 'changed-code',
 }
-await runSteps([...listStaticSteps(labs), createVitestStep('labs', files, environment)])
+await runSteps([...listStaticSteps(labs), createVitestStep('labs', [labFile], environment)])

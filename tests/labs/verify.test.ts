@@ -12,6 +12,12 @@ const renews = process.env.ORRERY_RENEW as LabVerificationOptions['renews']
 
 afterAll(closeLabSessions)
 
+// As parts of this file, the static tests of `test:lab` share its modules and its lab process.
+if (renews !== undefined) {
+  await import('./structure.test.ts')
+  await import('./solution-types.test.ts')
+}
+
 for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
   test.runIf(canRunLabOnThisMachine(lab))(`verifies ${lab.id}`, options, async ({ expect }) => {
     const problems = await findLabProblems(lab, { base, renews })
