@@ -36,13 +36,15 @@ if (!/^[1-9]\d*$/.test(values.jobs))
   exitWithUsageError(`--jobs must be a positive whole number, but it is "${values.jobs}".`)
 if (values.measure && (values.thorough || process.platform !== 'linux'))
   exitWithUsageError('--measure works only on Linux and without --thorough.')
+if (values.measure) process.env.ORRERY_MEASURE = '1'
 const suite = values.thorough ? 'thorough' : 'full'
+const allUnits = listAllUnits()
 const progressFile = path.join(root, 'out', `test-${suite}-passed.txt`)
 
 /** @param {string} argument */
 function selectUnits(argument) {
   const prefix = path.relative(root, path.resolve(root, argument)).replaceAll(path.sep, '/')
-  const units = listAllUnits().filter(({ name, files }) =>
+  const units = allUnits.filter(({ name, files }) =>
     [name, ...files].some((text) => `${text}/`.startsWith(`${prefix}/`)),
   )
   if (units.length > 0) return units
@@ -65,7 +67,7 @@ function omitPassedUnits(units) {
 }
 
 const isComplete = positionals.length === 0
-const named = isComplete ? listAllUnits() : positionals.flatMap(selectUnits)
+const named = isComplete ? allUnits : positionals.flatMap(selectUnits)
 const distinct = [...new Map(named.map((unit) => [unit.name, unit])).values()]
 const selected = divideUnits(distinct, shard.total)[shard.number - 1] ?? []
 const waiting = omitPassedUnits(selected)

@@ -1,4 +1,4 @@
-/** Verifies the selected labs with all of their answers. Only `test:lab` writes their records. */
+/** Verifies the selected labs with all of their answers. */
 import { afterAll, test } from 'vitest'
 import { readLabFiles } from '../../workers/read-labs.ts'
 import { canRunLabOnThisMachine } from '../fixtures/postgres-server.ts'
@@ -9,6 +9,7 @@ import { findLabProblems, type LabVerificationOptions } from './verification/ver
 const options = { timeout: isDeepTestRun ? 0 : 3_600_000, concurrent: !isDeepTestRun }
 const base = process.env.ORRERY_BASE || undefined
 const renews = process.env.ORRERY_RENEW as LabVerificationOptions['renews']
+const addsRejections = process.env.ORRERY_MEASURE === '1'
 
 afterAll(closeLabSessions)
 
@@ -20,7 +21,7 @@ if (renews !== undefined) {
 
 for (const lab of selectedLabIds.map((id) => readLabFiles(labsFolder, id))) {
   test.runIf(canRunLabOnThisMachine(lab))(`verifies ${lab.id}`, options, async ({ expect }) => {
-    const problems = await findLabProblems(lab, { base, renews })
+    const problems = await findLabProblems(lab, { base, renews, addsRejections })
     const list = problems.map((problem) => `- ${problem.replaceAll('\n', '\n  ')}\n`).join('')
     expect(problems.length, `${lab.id} has these problems:\n${list}`).toBe(0)
   })

@@ -48,7 +48,7 @@ export async function gradeAnswers(
       )
       if (results.error !== null) return results
       const verdicts = results.verdicts.slice(solutions.length) as ExerciseVerdict[]
-      rejections = verdicts.map(formatRejection)
+      rejections = verdicts.map((verdict, index) => known[index] || formatRejection(verdict))
       const { failed, context, measured } = verdicts[0]!
       const gaps = context?.story ? listStoryGaps(context.story) : ['Its failure has no story.']
       if (failed) problems.push(...gaps.map((gap) => `The starting code of ${exercise}: ${gap}`))

@@ -19,6 +19,8 @@ export interface LabVerificationOptions {
   readonly base?: string | undefined
   /** Which fingerprints to record: any, or only those of changed code. By default, nothing is. */
   readonly renews?: 'always' | 'changed-code' | undefined
+  /** Records the rejections that the record lacks, and leaves its fingerprints as they are. */
+  readonly addsRejections?: boolean
 }
 
 function listCodeChecks(session: LabSession): LabCheck[] {
@@ -41,7 +43,7 @@ function listCodeChecks(session: LabSession): LabCheck[] {
 
 export function findLabProblems(
   lab: LabFiles,
-  { base, renews }: LabVerificationOptions,
+  { base, renews, addsRejections }: LabVerificationOptions,
 ): Promise<string[]> {
   return withSupervisor(async (supervisor) => {
     const { session, exercises, problems: invalid } = await openUsableLab(supervisor, lab)
@@ -102,7 +104,7 @@ export function findLabProblems(
         return result.problems
       })
     }
-    if (renews && runs && invalid.length === 0) {
+    if ((renews || addsRejections) && runs && invalid.length === 0) {
       const used = exercises.filter((id) => rejections[id]?.some(Boolean))
       const entries = used.map((id) => [id, rejections[id]!] as const)
       writeLabRecord(lab.id, { runs, rejections: Object.fromEntries(entries) })
