@@ -15,6 +15,7 @@ import { archiveLab, listLabsToArchive } from './archive-from-git.ts'
 import { runGit, withCommittedFiles } from './committed-files.ts'
 import {
   computeCodeDigest,
+  computeNormalizedDigest,
   findLostRevisions,
   type Release,
   readReleases,
@@ -83,7 +84,7 @@ function describeLabs(released: string, earlier: readonly Release[]): Release['l
     const archive = readLabArchive(released, id)
     const [problem] = findLostRevisions(earlier, id, lab, archive)
     if (problem !== undefined) throw new Error(problem)
-    return [id, [archive.length + 1, computeCodeDigest(lab)]]
+    return [id, [archive.length + 1, computeCodeDigest(lab), computeNormalizedDigest(lab)]]
   })
   return Object.fromEntries(entries)
 }

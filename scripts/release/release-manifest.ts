@@ -4,7 +4,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { fnv1a } from '../../app/analysis/formats/fnv1a.ts'
 import { computeLabDigest } from '../../app/analysis/replay/lab-digest.ts'
 import type { ArchivedRevision } from '../../app/content/revisions/lab-revision.ts'
-import { listVariantNames } from '../../app/model/lab/lab-files.ts'
+import { normalizeCode } from '../../app/content/revisions/normalize-code.ts'
+import { isServiceCode, listVariantNames } from '../../app/model/lab/lab-files.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
 import { getResourcePath } from '../../workers/content-paths.ts'
 
@@ -12,9 +13,14 @@ export interface Release {
   readonly commit: string
   readonly version: string
   readonly simulation: number
-  /** The revision that the release shipped and the digest of its code, by lab ID. */
-  readonly labs: Readonly<Record<string, readonly [revision: number, digest: string]>>
+  readonly labs: Readonly<Record<string, ReleasedLab>>
 }
+
+/**
+ * The revision that a release shipped and the digests of its code. The second digest ignores
+ * comments and formatting. It matters only while the revision is current, so old releases lack it.
+ */
+type ReleasedLab = readonly [revision: number, digest: string, normalizedDigest?: string]
 
 function getManifestPath(patternsFolder: string): string {
   return getResourcePath(patternsFolder, 'archives', 'releases.json')
@@ -27,7 +33,9 @@ export function readReleases(patternsFolder: string): Release[] {
 
 export function writeReleases(patternsFolder: string, releases: readonly Release[]): void {
   // Each lab is written on one line, as the formatter expects.
-  const text = JSON.stringify(releases, null, 2).replace(/\[\s+(\d+),\s+(".*")\s+]/g, '[$1, $2]')
+  const text = JSON.stringify(releases, null, 2).replace(/\[\s+(\d[^\]]*")\s+]/g, (_, items) => {
+    return `[${items.replace(/\s+/g, ' ')}]`
+  })
   writeFileSync(getManifestPath(patternsFolder), `${text}\n`)
 }
 
@@ -41,13 +49,21 @@ export function computeCodeDigest(lab: LabFiles): string {
   return fnv1a(variants.map((name) => `${name} ${computeLabDigest(lab, name)}`).join('\n'))
 }
 
+/** Like {@link computeCodeDigest}, but comments and formatting do not count. */
+export function computeNormalizedDigest({ id, files }: LabFiles): string {
+  const code = Object.entries(files)
+    .filter(([file]) => file === 'lab.ts' || isServiceCode(file))
+    .map(([file, text]) => [file, normalizeCode(text)])
+  return computeCodeDigest({ id, files: Object.fromEntries(code) })
+}
+
 /** Returns a lab's released revisions, oldest first, each with the last release that has it. */
 export function listReleasedRevisions(releases: readonly Release[], id: string) {
-  const byRevision = new Map<number, { revision: number; digest: string; release: Release }>()
+  const byRevision = new Map<number, { revision: number; release: Release }>()
   for (const release of releases) {
     if (!Object.hasOwn(release.labs, id)) continue
-    const [revision, digest] = release.labs[id]!
-    byRevision.set(revision, { revision, digest, release })
+    const [revision] = release.labs[id]!
+    byRevision.set(revision, { revision, release })
   }
   return [...byRevision.values()]
 }
@@ -62,12 +78,15 @@ export function findLostRevisions(
   current: LabFiles | null,
   archive: readonly ArchivedRevision[],
 ): string[] {
-  return listReleasedRevisions(releases, id).flatMap(({ revision, digest, release }) => {
+  return listReleasedRevisions(releases, id).flatMap(({ revision, release }) => {
+    const [, digest, normalizedDigest] = release.labs[id]!
     const isCurrent = revision === archive.length + 1
     const files = isCurrent
       ? current?.files
       : archive.find((item) => item.revision === revision)?.files
     if (files !== undefined && computeCodeDigest({ id, files }) === digest) return []
+    if (files !== undefined && computeNormalizedDigest({ id, files }) === normalizedDigest)
+      return []
     return (
       `The code of ${id} differs from release ${release.commit}, and that revision is not ` +
       'archived. Run: npm run pattern:archive'

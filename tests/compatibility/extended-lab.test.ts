@@ -26,13 +26,13 @@ const archive = readLabArchive(shipped, lab).filter(({ revision }) => revision <
 if (archive.length < 2)
   archive.unshift({ revision: 2, simulation: 3, files: readLabFiles(shipped, lab).files })
 const released = archive[0]!.files
-const addComment = (file: string): DataFiles => ({ [file]: `${released[file]}// Changed.\n` })
+const addStatement = (file: string): DataFiles => ({ [file]: `${released[file]}void 0\n` })
 
 /** Opens a data folder with a revision 3 of the lab, which has a new variant and these changes. */
 function openExtendedLab(data: DataFiles, changes: DataFiles = {}) {
   const files = {
     ...released,
-    ...addComment('lab.ts'),
+    ...addStatement('lab.ts'),
     'added/shop.ts': released['services/shop.ts']!,
     ...changes,
   }
@@ -77,7 +77,7 @@ test('work carries over and still runs after a parameter gets an alias', async (
 test('edits, answers, and solved marks carry over once, and replays stay archived', async () => {
   const { app, call, runToEnd, dataFolder } = openExtendedLab(
     stored,
-    addComment('services/inventory.ts'),
+    addStatement('services/inventory.ts'),
   )
   const opened = await call('openLab', { lab })
   expect(opened.revisions).toEqual({ revision: 3, archived: false, current: 3, edited: [3] })
@@ -107,7 +107,7 @@ test('edits, answers, and solved marks carry over once, and replays stay archive
 })
 
 test('work on changed code stays in its revision', async () => {
-  const { call } = openExtendedLab(stored, addComment('services/shop.ts'))
+  const { call } = openExtendedLab(stored, addStatement('services/shop.ts'))
   expect(await call('openLab', { lab })).toMatchObject({ revisions: { revision: 2 }, edits })
   const current = await call('openLab', { lab, revision: 'current' })
   expect([current.edits, findAnswer(current)]).toEqual([{}, {}])
@@ -116,7 +116,7 @@ test('work on changed code stays in its revision', async () => {
 
 test('an answer carries over without the edits, which remain available', async () => {
   const data = { ...stored, 'workspace/retry@2/inventory.ts': '// Mine.' }
-  const { call } = openExtendedLab(data, addComment('services/inventory.ts'))
+  const { call } = openExtendedLab(data, addStatement('services/inventory.ts'))
   const opened = await call('openLab', { lab })
   expect(opened.revisions).toMatchObject({ revision: 3, edited: [3, 2] })
   expect([opened.edits, findAnswer(opened)]).toEqual([{}, answer])

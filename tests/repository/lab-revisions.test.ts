@@ -1,7 +1,13 @@
 /** The code of a released lab can change only after its released revision has been archived. */
 import path from 'node:path'
 import { expect, test } from 'vitest'
-import { findLostRevisions, readReleases } from '../../scripts/release/release-manifest.ts'
+import {
+  computeCodeDigest,
+  computeNormalizedDigest,
+  findLostRevisions,
+  type Release,
+  readReleases,
+} from '../../scripts/release/release-manifest.ts'
 import { readExerciseChanges, readLabArchive } from '../../workers/lab-archive.ts'
 import { listLabIds, readLabFiles } from '../../workers/read-labs.ts'
 import { repositoryRoot } from '../support/source-files.ts'
@@ -25,6 +31,21 @@ test('each changed exercise exists in the archived revision that it names', () =
     const archived = readLabArchive(patterns, lab).find((old) => old.revision === afterRevision)
     expect(archived?.files['exercises.ts'], lab).toContain(`id: '${exercise}'`)
   }
+})
+
+test('a change to comments or formatting requires no archive', () => {
+  const { revision, files } = readLabArchive(patterns, 'retry').at(-1)!
+  const lab = { id: 'retry', files }
+  const digests = [computeCodeDigest(lab), computeNormalizedDigest(lab)] as const
+  const release: Release = { ...releases[0]!, labs: { retry: [revision, ...digests] } }
+  const check = (file: string, text: string) =>
+    findLostRevisions([release], 'retry', { ...lab, files: { ...files, [file]: text } }, [])
+  for (const file of ['lab.ts', 'services/shop.ts']) {
+    const text = files[file]!.replace("from 'orrery'", 'from "orrery";')
+    expect(check(file, `// A new comment.\n\n${text}`), file).toEqual([])
+    expect(check(file, `${text}\nvoid 0`), file).toHaveLength(1)
+  }
+  expect(Object.values(releases.at(-1)!.labs).filter((item) => !item[2])).toEqual([])
 })
 
 test('a change to the code requires an archive, and a change to the lesson does not', () => {

@@ -50,7 +50,7 @@ test('records versions, IDs, and archives, and refuses to lose released code', a
   expect(listLabsToArchive(patterns)).toEqual([])
 
   for (const name of ['retry/lab.ts', '../resources/challenges/bank/client.ts'])
-    appendFileSync(path.join(patterns, name), '// Changed.\n')
+    appendFileSync(path.join(patterns, name), 'const isChanged = true\n')
   await expect(release('1.0.0')).rejects.toThrow('npm run pattern:archive')
   for (const id of listLabsToArchive(patterns)) await archiveLab(root, id)
   await expect(release('1.0.0')).rejects.toThrow('Increment the version')

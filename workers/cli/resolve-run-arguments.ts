@@ -3,6 +3,7 @@
  * it.
  */
 
+import { omitRewordedCopies } from '../../app/content/revisions/match-base-files.ts'
 import { findKnob } from '../../app/model/lab/knob-names.ts'
 import { isModuleFile, resolveVariantFiles } from '../../app/model/lab/lab-files.ts'
 import {
@@ -105,7 +106,13 @@ export async function resolveCliRun(
   const starting = exercise && loadStartingCode(lab, exercise)
   const edited =
     args.code === null ? null : readCodeFolder(args.code, lab, variant, warn, starting?.overrides)
-  const violation = exercise && findReadOnlyViolation(exercise, starting!.files, edited ?? {})
+  const violation =
+    exercise &&
+    findReadOnlyViolation(
+      exercise,
+      starting!.files,
+      omitRewordedCopies(exercise, starting!.files, edited ?? {}),
+    )
   if (violation) warn(`Grading will reject this code. ${violation.message}`)
   const hasCode = edited !== null || exercise?.start !== undefined
   const spec: RunSpec = {

@@ -39,3 +39,17 @@ export function haveSameEditableCode(a: RevisionExercise, b: RevisionExercise): 
     [...a.knobs, ...b.knobs],
   )
 }
+
+/**
+ * Omits an answer's copies of read-only files that differ only in comments and formatting, because
+ * a release can change those without a new revision.
+ */
+export function omitRewordedCopies(
+  { editable }: Pick<ExerciseFileSpec, 'editable'>,
+  starting: LabFileMap,
+  code: LabFileMap,
+): LabFileMap {
+  const isCopy = (file: string) =>
+    editable?.includes(file) === false && isSameCode(starting[file], code[file])
+  return Object.fromEntries(Object.entries(code).filter(([file]) => !isCopy(file)))
+}

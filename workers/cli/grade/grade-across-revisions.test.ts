@@ -12,7 +12,7 @@ import { gradeAcrossRevisions } from './grade-across-revisions.ts'
 const writeCode = (n: number) => `const attempts = ${n}\nconst delayMs = ${n}\n`
 const createFiles = (n: number) => ({
   'services/shop.ts': writeCode(n),
-  'services/bank.ts': `// ${n}`,
+  'services/bank.ts': `charge(${n})`,
 })
 const oldAnswer = { 'shop.ts': writeCode(1) }
 
@@ -66,8 +66,13 @@ test.each([
   expect([verdict.solved, notice !== undefined]).toEqual([usesEarlier, usesEarlier])
 })
 
+test('a copy of a read-only file with other comments is accepted', async () => {
+  const { code, notice } = await grade({ ...oldAnswer, 'bank.ts': '// Old.\ncharge(2)' })
+  expect([code, notice]).toEqual([oldAnswer, undefined])
+})
+
 test('an outdated copy of a read-only file does not avoid the current checks', async () => {
-  const { code, verdict, notice } = await grade({ ...oldAnswer, 'bank.ts': '// 1\r\n' })
+  const { code, verdict, notice } = await grade({ ...oldAnswer, 'bank.ts': 'charge(1);\r\n' })
   expect(code).toEqual(oldAnswer)
   expect(verdict.solved).toBe(false)
   expect(notice).toContain('bank.ts')

@@ -2,7 +2,9 @@
  * Grades source files that may have been written for an earlier revision of an exercise. A failed
  * check alone never selects that revision, because the check may have been corrected since.
  */
+import { omitRewordedCopies } from '../../../app/content/revisions/match-base-files.ts'
 import { findEditedRevision } from '../../../app/content/revisions/match-records.ts'
+import { isSameCode } from '../../../app/content/revisions/normalize-code.ts'
 import type { LabFileMap } from '../../../app/model/lab/lab-files.ts'
 import type { ExerciseVerdict } from '../../../app/model/protocol/exercise-types.ts'
 import { findReadOnlyViolation } from '../../../app/simulation/exercise/exercise-files.ts'
@@ -40,11 +42,12 @@ export async function gradeAcrossRevisions(
   current: ExerciseSubject,
   source: AnswerSource,
 ): Promise<GradedAnswer> {
-  const grade = async (subject: ExerciseSubject, code = source.read(subject)) => ({
-    subject,
-    code,
-    verdict: await source.grade(subject, code),
-  })
+  const grade = async (subject: ExerciseSubject, files = source.read(subject)) => {
+    const code = changesReadOnlyFile(subject, files)
+      ? omitRewordedCopies(subject.exercise, getStart(subject), files)
+      : files
+    return { subject, code, verdict: await source.grade(subject, code) }
+  }
   const isFinal = ({ verdict }: GradedAnswer) => verdict.solved || verdict.error?.code === 'stopped'
   const { lab, exercise } = current
   let graded: GradedAnswer = await grade(current)
@@ -100,12 +103,11 @@ function listOutdatedCopies(
   earlier: readonly ExerciseSubject[],
   code: LabFileMap,
 ): string[] {
-  const normalize = (text?: string) => text?.replaceAll('\r\n', '\n').trimEnd()
   const starts = earlier.map(getStart)
   return Object.keys(code).filter(
     (file) =>
       changesReadOnlyFile(current, { [file]: code[file]! }) &&
-      starts.some((start) => normalize(start[file]) === normalize(code[file])),
+      starts.some((start) => isSameCode(start[file], code[file])),
   )
 }
 
