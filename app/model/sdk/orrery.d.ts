@@ -1350,14 +1350,14 @@ export interface Witness extends WitnessEvidence {
   /** A row that should exist but does not. The map displays a placeholder for it. */
   missing?: MissingRow
   /** The `id` of the checklist item that is violated, or the IDs of several items. */
-  requirement?: string | readonly string[]
+  requirement?: string | readonly string[] | undefined
   /**
    * The key whose history explains the failure, such as `o-17` or `customer 3`. A list adds other
    * keys, and instances such as `store#2`. By default, it is a key in the payload at `event`.
    */
-  subject?: string | readonly (string | undefined)[]
+  subject?: WitnessTerm | readonly WitnessTerm[]
   /** Values in payloads or rows that the history must keep visible, such as a wrong total. */
-  highlights?: readonly (string | number | null | undefined)[]
+  highlights?: readonly WitnessTerm[]
   /** The title of the view that shows the failure. The default is one that contains the subject. */
   view?: string
   /** Up to six other events that the history must show, such as an earlier write. */
@@ -1365,6 +1365,8 @@ export interface Witness extends WitnessEvidence {
   /** Continues the history to the end of the run. `eventually` and `missing` imply it. */
   isFinal?: boolean
 }
+/** A key or a value that a witness names. Null and undefined are ignored. */
+export type WitnessTerm = string | number | null | undefined
 /** What a check has counted or measured. The functions of {@link evidence} create it. */
 export interface WitnessEvidence {
   /** The events that the check has counted, such as the calls in one window. */

@@ -3,7 +3,18 @@
  * the wrong answers of each exercise are the patches in exercises/<id>/, which the `patch` command
  * writes. A differently built solution shows that the check grades behavior and not one design.
  */
-import { always, crash, delay, exercise, formatMs, pause, type Run, type Witness } from 'orrery'
+import {
+  always,
+  type CallView,
+  crash,
+  delay,
+  exercise,
+  formatMs,
+  forRequirement,
+  pause,
+  type Run,
+  type Witness,
+} from 'orrery'
 import {
   findConcurrentCalls,
   findExcessCalls,
@@ -33,19 +44,22 @@ const ttlMs = 1_000
 const maxPricingCalls = 60
 const maxStaleMs = 2_000
 
-// `told` is a part of the failure message. It tells the items of one check apart.
-const freshPrices = { text: `No price is more than ${ttlMs} ms old.`, told: ['ms old'] }
+// If one check tests several items, its witnesses name them by `id`.
+const freshPrices = { id: 'fresh-prices', text: `No price is more than ${ttlMs} ms old.` }
 
 // No default trial has a slow dependency. In this one, a call almost reaches its timeout.
 const slowResponse = { faults: [delay('pricing', 'shop', 1, 450)] }
 
+const findExpiredPrices = (requests: readonly CallView[]): Witness[] =>
+  forRequirement('fresh-prices', findStalePrices(requests, ttlMs, 'endMs'))
+
 function checkExpiry(run: Run): Witness[] {
   const excessCalls = run.scenario === 'steady-traffic' ? findExcessCalls(run, maxPricingCalls) : []
-  return [...findStalePrices(run.requests(), ttlMs, 'endMs'), ...excessCalls]
+  return [...findExpiredPrices(run.requests()), ...forRequirement('few-calls', excessCalls)]
 }
 
 function checkCoalescing(run: Run): Witness[] {
-  return [...findConcurrentCalls(run), ...findStalePrices(run.requests(), ttlMs, 'endMs')]
+  return [...findConcurrentCalls(run), ...findExpiredPrices(run.requests())]
 }
 
 /** Finds the failed requests for which the shop had received a recent enough price. */
@@ -70,8 +84,8 @@ function findAvoidableFailures(run: Run): Witness[] {
 
 function checkFallback(run: Run): Witness[] {
   return [
-    ...findStalePrices(listRequestsOutsideOutages(run), ttlMs, 'endMs'),
-    ...findStalePrices(run.requests(), maxStaleMs, 'endMs'),
+    ...findExpiredPrices(listRequestsOutsideOutages(run)),
+    ...forRequirement('age-limit', findStalePrices(run.requests(), maxStaleMs, 'endMs')),
     ...findAvoidableFailures(run),
   ]
 }
@@ -114,8 +128,8 @@ export default [
     checklist: [
       freshPrices,
       {
+        id: 'few-calls',
         text: `\`pricing\` receives at most ${maxPricingCalls} calls in steady traffic.`,
-        told: ['number of calls'],
       },
     ],
     constraints: commonConstraints,
@@ -201,14 +215,8 @@ export default [
       {
         text: `During an outage, a request succeeds if the shop has a price that is at most ${maxStaleMs} ms old.`,
       },
-      {
-        text: `No price is ever more than ${maxStaleMs} ms old.`,
-        told: [`at most ${maxStaleMs} ms`],
-      },
-      {
-        text: `Outside an outage, no price is more than ${ttlMs} ms old.`,
-        told: [`at most ${ttlMs} ms`],
-      },
+      { id: 'age-limit', text: `No price is ever more than ${maxStaleMs} ms old.` },
+      { id: 'fresh-prices', text: `Outside an outage, no price is more than ${ttlMs} ms old.` },
     ],
     constraints: [
       { text: 'Each product has at most one call in flight.', checks: ['coalesced-misses'] },
