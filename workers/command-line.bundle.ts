@@ -17,6 +17,7 @@ import { executeMergeCommand } from './cli/commands/merge.ts'
 import { executeNewCommand, executeTypesCommand } from './cli/commands/new.ts'
 import { executePatchCommand } from './cli/commands/patch.ts'
 import { executePostgresCommand } from './cli/commands/postgres.ts'
+import { executeRebaseCommand } from './cli/commands/rebase-patches.ts'
 import { executeReplayCommand } from './cli/commands/replay.ts'
 import { executeRunCommand } from './cli/commands/run.ts'
 import { executeSqlCommand } from './cli/commands/sql.ts'
@@ -79,6 +80,7 @@ async function dispatch(context: CliCommandContext, args: readonly string[]): Pr
     case 'types':
       return executeTypesCommand(context, request)
     case 'patch':
+      if (request.direction === 'rebase') return executeRebaseCommand(context, request)
       return executePatchCommand(context, request)
     case 'run':
       return executeRunCommand(context, request)

@@ -181,3 +181,33 @@ test('an author writes the answers of an exercise to its folder and grades one',
   expect(read('three/api.ts')).toBe(service(3))
   expect((await orrery('exercise', './store', 'two', '--code', 'three')).out).toContain('Not 2')
 })
+
+test('an author rebases the patches of a lab, and resolves a conflict', async () => {
+  const old = {
+    ...files,
+    'exercises.ts': folderExercises,
+    'services/api.ts': service(0),
+    'services/mirror.ts': service(0),
+    [patchFile]: createPatch("handle('get', () => 0)", "handle('get', () => 2)"),
+  }
+  write('old', old)
+  const rebase = (text: string, ...flags: string[]) => {
+    write('changed', { ...old, 'services/api.ts': text })
+    return orrery('patch', './changed', '--rebase', ...flags)
+  }
+  expect((await rebase(service(0))).error).toContain('Set --base to a Git commit')
+  expect(await rebase(service(0).replace("'get'", "'read'"), '--base', 'old')).toMatchObject({
+    code: 0,
+    out: `Wrote changed/${patchFile}\n`,
+  })
+  expect(read(`changed/${patchFile}`)).toContain("+handle('read', () => 2)")
+
+  expect(await rebase(service(7), '--base', 'old', '--to', 'conflicts')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('Conflict in solution of the exercise two.'),
+  })
+  const save = () => orrery('patch', './changed', 'two', '--from', 'conflicts/two/solution')
+  expect((await save()).error).toContain('still has conflict markers')
+  write('conflicts/two/solution', { 'api.ts': service(2) })
+  expect((await save()).code).toBe(0)
+})

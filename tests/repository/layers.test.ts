@@ -31,7 +31,11 @@ const layers: readonly Layer[] = [
   { files: 'app/analysis/charts/', from: ['app/'], packages: ['zod'] },
   { files: 'app/analysis/replay/', from: ['app/'], packages: ['zod'] },
   { files: 'app/progress/study/', from: ['app/'], packages: ['ts-fsrs'] },
-  { files: 'app/content/revisions/', from: ['app/'], packages: ['@babel/parser', '@babel/types'] },
+  {
+    files: 'app/content/revisions/',
+    from: ['app/'],
+    packages: ['@babel/parser', '@babel/types', 'diff'],
+  },
   { files: 'app/content/search/', from: ['app/'], packages: ['minisearch', 'stemmer'] },
   // Only these files can use `diff`, because other files in their folder run inside the realm.
   { files: 'app/simulation/exercise/format-patch.ts', from: ['app/'], packages: ['diff'] },

@@ -1,12 +1,21 @@
 /** Compares TypeScript without regard to its comments and formatting. */
 import { parse } from '@babel/parser'
-import type { Node } from '@babel/types'
+import type { File, Node } from '@babel/types'
 
 /** Selects the elements of a list, such as an object's properties, that do not count as code. */
 export type NodeFilter = (node: Node, ancestors: readonly Node[]) => boolean
 
 /** `extra` holds the spelling of literals, parentheses, and trailing commas. */
 const layoutKeys = new Set(['start', 'end', 'loc', 'extra', 'shorthand', 'raw'])
+
+/** Returns null if the file has a syntax error. */
+export function parseCode(source: string): File | null {
+  try {
+    return parse(source, { sourceType: 'module', plugins: ['typescript'], attachComment: false })
+  } catch {
+    return null
+  }
+}
 
 /**
  * Returns a text that is the same for two files if they differ only in comments, whitespace, quotes,
@@ -17,16 +26,8 @@ const layoutKeys = new Set(['start', 'end', 'loc', 'extra', 'shorthand', 'raw'])
  * The release manifest stores digests of this text, so a change to it requires new digests.
  */
 export function normalizeCode(source: string, isIgnored?: NodeFilter): string {
-  let program: Node
-  try {
-    program = parse(source, {
-      sourceType: 'module',
-      plugins: ['typescript'],
-      attachComment: false,
-    }).program
-  } catch {
-    return source.replace(/\r\n/g, '\n')
-  }
+  const program = parseCode(source)?.program
+  if (program === undefined) return source.replace(/\r\n/g, '\n')
   const ancestors: Node[] = []
 
   function print(value: unknown): string {

@@ -130,7 +130,7 @@ function tryApply(code: LabFileMap, readEdits: () => readonly Edit[]): LabFileMa
 }
 
 /** Replaces `previous` with a new section, or appends the section. A blank line separates two. */
-function writeSection(text: string, section: string, previous?: WrongAnswerSection): string {
+export function writeSection(text: string, section: string, previous?: WrongAnswerSection): string {
   if (previous === undefined)
     return text.trim() === '' ? section : `${text.replace(/\n*$/, '')}\n\n${section}`
   const lines = text.split('\n')

@@ -159,7 +159,16 @@ export const flagsByCommand: Readonly<Record<CliCommandName, CliFlagTable>> = {
   types: { json: jsonFlag },
   patch: {
     from: { value: 'DIR', help: 'Write the patch from the edited files in a folder.' },
-    to: { value: 'DIR', help: 'Write the patched files to a new folder.' },
+    to: {
+      value: 'DIR',
+      help: 'Write the patched files, or those with conflicts, to a new folder.',
+    },
+    rebase: { help: 'Update all patches and quoted code after the services have changed.' },
+    base: {
+      value: 'COMMIT',
+      help: 'With --rebase, name the old commit or folder (default: HEAD).',
+    },
+    variants: { help: 'With --rebase, also merge the changed code into the variants.' },
     title: { value: 'TEXT', help: 'Set the title of an alternative solution or a wrong answer.' },
     told: { value: 'TEXT', help: 'Set the text of the message that must reject a wrong answer.' },
     json: jsonFlag,

@@ -5,7 +5,7 @@ import type { BoardArgs } from './board.ts'
 import type { ChallengeArgs } from './challenge.ts'
 import type { ExerciseArgs } from './exercise.ts'
 import type { GradeArgs } from './grade.ts'
-import type { PatchArgs } from './patch.ts'
+import type { PatchArgs, RebaseArgs } from './patch.ts'
 import type { RevisionArg } from './revision.ts'
 import type { MergeArgs } from './shard.ts'
 import type { StepTarget } from './step.ts'
@@ -74,7 +74,7 @@ export type CliRequest =
   | ({ readonly command: 'challenge' } & ChallengeArgs)
   | ({ readonly command: 'board' } & BoardArgs)
   | ({ readonly command: 'grade' } & GradeArgs)
-  | ({ readonly command: 'patch' } & PatchArgs)
+  | ({ readonly command: 'patch' } & (PatchArgs | RebaseArgs))
   | {
       readonly command: 'replay'
       /** The path of a replay file. */

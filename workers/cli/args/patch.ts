@@ -15,11 +15,44 @@ export interface PatchArgs {
   readonly json: boolean
 }
 
+/** The arguments of `patch --rebase`. */
+export interface RebaseArgs {
+  readonly lab: string
+  readonly direction: 'rebase'
+  /** A Git commit or a folder that has the lab before the change. */
+  readonly base: string
+  readonly mergesVariants: boolean
+  readonly conflictFolder: string | undefined
+  readonly json: boolean
+}
+
+function parseRebaseArgs(
+  [lab, extra]: readonly string[],
+  flagValues: ReadonlyMap<string, readonly string[]>,
+): RebaseArgs {
+  if (lab === undefined) throw new UsageError('Missing lab. Use patch <lab> --rebase.')
+  if (extra !== undefined)
+    throw new UsageError(`Unexpected argument "${extra}". --rebase applies to the whole lab.`)
+  const other = ['from', 'title', 'told'].find((flag) => flagValues.has(flag))
+  if (other) throw new UsageError(`--${other} cannot be combined with --rebase.`)
+  return {
+    lab,
+    direction: 'rebase',
+    base: flagValues.get('base')?.[0] ?? 'HEAD',
+    mergesVariants: flagValues.has('variants'),
+    conflictFolder: flagValues.get('to')?.[0],
+    json: flagValues.has('json'),
+  }
+}
+
 /** Throws a {@link UsageError} for missing or conflicting arguments. */
 export function parsePatchArgs(
   positionals: readonly string[],
   flagValues: ReadonlyMap<string, readonly string[]>,
-): PatchArgs {
+): PatchArgs | RebaseArgs {
+  if (flagValues.has('rebase')) return parseRebaseArgs(positionals, flagValues)
+  const stray = ['base', 'variants'].find((flag) => flagValues.has(flag))
+  if (stray) throw new UsageError(`--${stray} requires --rebase.`)
   const [lab, exercise, name = 'solution', extra] = positionals
   if (lab === undefined || exercise === undefined)
     throw new UsageError('Missing lab or exercise ID. Use patch <lab> <id> [<name>].')

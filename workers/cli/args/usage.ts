@@ -51,6 +51,7 @@ const commandForms: Readonly<Record<CliCommandName, Readonly<Record<string, stri
   types: { 'types [DIR]': "Update the SDK's type declarations in a lab's folder." },
   patch: {
     'patch <lab> <id> [<name>]': 'Write or apply a patch of an exercise (default name: solution).',
+    'patch <lab> --rebase': 'Update the patches of a lab after its services have changed.',
   },
 }
 

@@ -149,6 +149,9 @@ function writePatch(
   const edited: LabFileMap = Object.fromEntries(
     Object.entries(code).map(([file, text]) => [file, text.replace(/\r\n/g, '\n')]),
   )
+  const marked = Object.keys(edited).find((file) => /^<{7} /m.test(edited[file]!))
+  if (marked !== undefined)
+    throw new UsageError(`${marked} in ${folder} still has conflict markers. Resolve them first.`)
   const text = formatPatch(base, edited)
   if (text === '')
     throw new UsageError(`No patch was written because the files in ${folder} have no changes.`)
