@@ -174,6 +174,7 @@ export const sdkTypeExports: readonly string[] = [
   'Occurrence',
   'EvidenceLimit',
   'MissingRow',
+  'WitnessTerm',
   'CheckIdentity',
   'Check',
   'Measurement',
