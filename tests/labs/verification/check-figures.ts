@@ -1,6 +1,7 @@
 /** Verifies the drawings and the charts of a lab, in the runs of its lesson. */
 import { buildChart, hasChartData } from '../../../app/analysis/charts/build-chart.ts'
 import { readLabCharts } from '../../../workers/verify-course-notes.ts'
+import { goldenSeeds } from '../../determinism/runs.ts'
 import { repositoryRoot } from '../../support/source-files.ts'
 import { labsFolder } from '../../support/test-scope.ts'
 import type { LabCheck } from './lab-session.ts'
@@ -50,15 +51,21 @@ export const checkChartNames: LabCheck = async ({ description }) => {
 /** Each chart must have data in some run. The runs that other checks need are tried first. */
 export const checkChartData: LabCheck = async (session) => {
   const { scenarios, variants } = session.description
-  const pairs = [
-    ...scenarios.flatMap(({ id, variant }) => [variant, 'pattern'].map((name) => [name, id])),
-    ...variants.flatMap((name) => scenarios.map(({ id }) => [name, id])),
-  ] as [string, string][]
+  const createSpec = session.createSpec.bind(session)
+  const specs = [
+    ...scenarios.flatMap(({ id, variant }) =>
+      [variant, 'pattern'].map((name) => createSpec(name, id)),
+    ),
+    ...variants.flatMap((name) => scenarios.map(({ id }) => createSpec(name, id))),
+    ...scenarios.flatMap(({ id, variant }) =>
+      goldenSeeds.map((seed) => ({ ...createSpec(variant, id), seed })),
+    ),
+  ]
   let empty = readLabCharts(labsFolder, session.lab.id)?.charts ?? []
-  for (const [variant, scenario] of pairs) {
-    const charts = empty.filter((chart) => chart.scenarios?.includes(scenario) ?? true)
+  for (const spec of specs) {
+    const charts = empty.filter((chart) => chart.scenarios?.includes(spec.scenario) ?? true)
     if (charts.length === 0) continue
-    const done = await session.runner(session.createSpec(variant, scenario))
+    const done = await session.runner(spec)
     const run = { ...done, lastRow: done.trace.count, endMs: done.result.virtualMs }
     const filled = charts.filter((chart) => hasChartData(buildChart(chart, [run])))
     empty = empty.filter((chart) => !filled.includes(chart))
