@@ -1,5 +1,5 @@
 /**
- * `node scripts/test/compare-hosts.mjs [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
+ * `compare-hosts.mjs [--all-scenarios] [--jobs N] [--attempts N] [--time-scale N] [LAB…]`
  * compares the invariants of labs in the simulation and on real servers. It exits with code 1 if
  * the hosts disagree.
  */

@@ -1,8 +1,8 @@
 /**
- * This script takes optional lab IDs. It verifies that services see the same globals, that a design stays
- * within the memory limit, and that the golden runs have the same fingerprints on Node.js 20, 22,
- * 24, and 26. It downloads each version as the npm package `node`, so it needs a network connection
- * and is not part of `npm test`.
+ * This script takes optional lab IDs. It verifies that services see the same globals, that a design
+ * stays within the memory limit, and that the golden runs have the same fingerprints on Node.js 20,
+ * 22, 24, and 26. It downloads each version as the npm package `node`, so it needs a network
+ * connection and is not part of `npm test`.
  */
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'

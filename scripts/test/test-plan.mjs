@@ -9,7 +9,8 @@ import { listLabs, root } from './test-steps.mjs'
 
 /**
  * A unit is the smallest part of the tests that a command selects: a Vitest file, the quick unit
- * tests of a folder, a Playwright spec, a lab with its answers, or a share of a challenge's designs.
+ * tests of a folder, a Playwright spec, a lab with its answers, or a share of a challenge's
+ * designs.
  * @typedef {object} TestUnit
  * @property {'files' | 'specs' | 'labs' | 'designs'} kind
  * @property {string} name

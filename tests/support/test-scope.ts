@@ -6,7 +6,9 @@ import { repositoryRoot } from './source-files.ts'
 
 /** True under `npm run test:deep`, which tests all seeds and crash points without a time limit. */
 export const isDeepTestRun = process.env.ORRERY_SUITE === 'deep'
-/** True with `--thorough`, which grades every trial and seed, and replaces samples with all cases. */
+/**
+ * True with `--thorough`, which grades every trial and seed, and replaces samples with all cases.
+ */
 export const isThoroughTestRun = isDeepTestRun || process.env.ORRERY_SUITE === 'thorough'
 /** True under every test command except for the quick tests of `npm test`. */
 export const isFullTestRun = isThoroughTestRun || process.env.ORRERY_SUITE === 'full'

@@ -44,8 +44,8 @@ export interface ExerciseDescription
 }
 
 /**
- * A part of an exercise's runs: the first seed of each declared trial, or one trial on one seed. The
- * verdict on a part does not count as a submission.
+ * A part of an exercise's runs: the first seed of each declared trial, or one trial on one seed.
+ * The verdict on a part does not count as a submission.
  */
 export type GradingScope =
   | 'declared-trials'
