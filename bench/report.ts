@@ -35,9 +35,11 @@ function formatRatio(values: readonly number[], others: readonly Sample[], id: s
 
 function formatResult({ id, unit, baseline }: Row, samples: readonly Sample[]): string {
   const values = samples.map((sample) => sample[id]!)
-  const comparison = baseline
-    ? `, ${formatRatio(values, samples, baseline.id)} times that of ${baseline.name}`
-    : ''
+  // A baseline is missing if the computer lacks its server.
+  const comparison =
+    baseline && samples[0]?.[baseline.id] !== undefined
+      ? `, ${formatRatio(values, samples, baseline.id)} times that of ${baseline.name}`
+      : ''
   return formatValues(values, 0, ` ${unit ?? 'ms'}`) + comparison
 }
 

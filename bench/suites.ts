@@ -116,6 +116,17 @@ export const suites: readonly Suite[] = [
     ],
   },
   {
+    name: 'amqplib',
+    rows: [
+      {
+        id: 'amqplib',
+        title: '1,000 confirmed messages with `amqplib`',
+        unit: cpu,
+        baseline: { id: 'amqplib-node', name: 'plain Node.js' },
+      },
+    ],
+  },
+  {
     name: 'sql',
     rows: [
       {

@@ -13,6 +13,7 @@ const manuals = [
   'libraries',
   'http',
   'pg',
+  'amqplib',
   'components',
   'exercises',
   'lessons',

@@ -46,6 +46,8 @@ export const quickIntegrationFiles = toTestPaths([
 
 /** `.ci/run` always adds these files, each of which takes a few seconds at most. */
 export const cheapFiles = toTestPaths([
+  'amqp/production-bugs',
+  'amqp/simulation',
   'challenges/content',
   'challenges/whiteboard-screen',
   'determinism/golden',

@@ -12,24 +12,24 @@ export interface AmqpLab {
   readonly services: Readonly<Record<string, string>>
   readonly calls?: number
   readonly endMs?: number
-  /** Source code for the list of faults, for every service's options, and for further lab options. */
+  /** Source code for the list of faults and for every service's options. */
   readonly faults?: string
   readonly serviceOptions?: string
-  readonly labOptions?: string
   readonly spec?: Partial<RunSpec>
 }
 
 export function createAmqpSpec(lab: AmqpLab): RunSpec {
-  const { services, calls = 3, endMs = 1_500, faults = '', labOptions = '' } = lab
+  // On threads, the services need real time to start before the load does.
+  const startMs = lab.spec?.host === 'threads' ? 3_000 : 100
+  const { services, calls = 3, endMs = startMs + 1_400, faults = '' } = lab
   const { serviceOptions = 'restartAfterMs: 100' } = lab
   const names = Object.keys(services)
-  const load = `constant({ to: '${names[0]}', method: 'go', rate: 10, count: ${calls}, startMs: 100, payload: (n) => n })`
+  const load = `constant({ to: '${names[0]}', method: 'go', rate: 10, count: ${calls}, startMs: ${startMs}, payload: (n) => n })`
   const files = {
     'lab.ts': `import { constant, crash, delay, drop, duplicate, lab, partition, pause, scenario, stop } from 'orrery'
 export default lab({
   services: { ${names.map((name) => `${name}: { ${serviceOptions} }`).join(', ')} },
   links: [{ from: '*', to: 'broker', latencyMs: 1 }],
-  ${labOptions}
   scenarios: {
     main: scenario({ title: 'Main', about: 'A test.', endMs: ${endMs}, load: [${calls > 0 ? load : ''}], faults: [${faults}] }),
   },
@@ -113,3 +113,13 @@ await connect()
 handle('go', (n) => {
   channel.sendToQueue('jobs', Buffer.from(String(n)), { persistent: true }, (error) => error && log(error.message))
 })`
+
+export const sdkPublisher = `import { exchange, handle, publish } from 'orrery'
+await exchange('orders', { type: 'topic' })
+handle('go', (n) => publish('orders', { n }, { key: 'order.placed' }))`
+
+export const sdkConsumer = `import { bind, consume, exchange, log, queue } from 'orrery'
+await exchange('orders', { type: 'topic' })
+await queue('shipping')
+await bind('shipping', 'orders', { key: 'order.*' })
+consume('shipping', ({ n }) => log(n))`

@@ -1,7 +1,17 @@
 /** Verifies that the messages of amqplib take part in the trace and in faults as the SDK's do. */
 import { expect, test } from 'vitest'
 import { EventKind } from '../../app/model/trace/format.ts'
-import { consumer, createReconnectingWorker, listRows, publisher, useAmqpLabs } from './amqp-lab.ts'
+import { findRowsOfKind as findRows } from '../../app/simulation/runtime/checks/message-views.ts'
+import { formatMeter } from '../support/metered-lab.ts'
+import {
+  consumer,
+  createReconnectingWorker,
+  listRows,
+  publisher,
+  sdkConsumer,
+  sdkPublisher,
+  useAmqpLabs,
+} from './amqp-lab.ts'
 
 const run = useAmqpLabs()
 const services = { order: publisher, shipping: consumer }
@@ -101,9 +111,112 @@ test('only a heartbeat ends a connection during a partition', async () => {
   expect((await runWith('')).texts).toEqual(['connected', 'got 1', 'got 2'])
   const { texts, trace } = await runWith('?heartbeat=1')
   expect(texts).toEqual(['connected', 'got 1', 'Heartbeat timeout', 'channel closed', 'connected'])
-  const rows = Array.from({ length: trace.count }, (_, index) => index + 1)
-  const lost = rows.find((row) => trace.kind(row) === EventKind.disconnect)!
-  expect(Math.round(trace.time(lost) / 1e6)).toBe(3)
+  const [lost] = findRows(trace, EventKind.disconnect)
+  expect(Math.round(trace.time(lost!) / 1e6)).toBe(3)
+})
+
+test('after a silent crash of a consumer, its message waits for the missed heartbeats', async () => {
+  const findRedeliverySeconds = async (options: string, query: string) => {
+    const shipping = consumer.replace('localhost', `localhost${query}`)
+    const faults = `crash('shipping').before('ack', 1, ${options})`
+    const lab = { services: { order: publisher, shipping }, faults, calls: 1, endMs: 400_000 }
+    const { trace, result } = await run(lab)
+    expect(result.remarks).toEqual([])
+    return findRows(trace, EventKind.requeue).map((row) => Math.round(trace.time(row) / 1e6))
+  }
+  expect(await findRedeliverySeconds('{}', '')).toEqual([0])
+  expect(await findRedeliverySeconds('{ silent: true }', '')).toEqual([180])
+  expect(await findRedeliverySeconds('{ silent: true }', '?heartbeat=5')).toEqual([15])
+  expect(await findRedeliverySeconds('{ silent: true }', '?heartbeat=0')).toEqual([])
+})
+
+test('after a silent crash of the broker, a consumer without heartbeats hears nothing again', async () => {
+  const faults = "crash('broker').at(100, { silent: true, restartAfterMs: 1_000 })"
+  const runWith = (query: string) =>
+    run({ services: { app: createReconnectingWorker(query) }, faults, calls: 0, endMs: 100_000 })
+  expect((await runWith('?heartbeat=0')).texts).toEqual(['connected'])
+  expect((await runWith('')).texts).toEqual(['connected', 'read ECONNRESET', 'connected'])
+})
+
+test('a consumer timeout closes the channel and requeues the message', async () => {
+  const shipping = `${consumer.replace('channel.ack(message)', '')}
+    channel.on('error', (error) => log(error.code, error.message.match(/timed out.*? ms/)[0]))`
+  const lab = { services: { order: publisher, shipping }, calls: 1, endMs: 1_900_000 }
+  const { texts, trace } = await run(lab)
+  expect(texts).toEqual(['1', '406 timed out. Timeout value used: 1800000 ms'])
+  expect(listRows(trace, 'requeue')).toEqual(['broker requeue shipping'])
+})
+
+test('a broker crash keeps only the persistent messages of durable queues', async () => {
+  const app = `import amqp from 'amqplib'
+    import { log, sleep } from 'orrery'
+    const connect = async () => (await amqp.connect('amqp://rabbitmq')).on('error', () => {}).createChannel()
+    const queues = { durable: {}, transient: { durable: false }, quorum: { arguments: { 'x-queue-type': 'quorum' } } }
+    let channel = await connect()
+    for (const [name, options] of Object.entries(queues)) {
+      await channel.assertQueue(name, options)
+      for (const persistent of [true, false]) channel.sendToQueue(name, Buffer.from('m'), { persistent })
+    }
+    await sleep(500)
+    channel = await connect()
+    for (const [name, options] of Object.entries(queues)) log(name, (await channel.assertQueue(name, options)).messageCount)`
+  const faults = "crash('broker').at(200, { restartAfterMs: 100 })"
+  const { texts } = await run({ services: { app }, calls: 0, faults })
+  expect(texts).toEqual(['durable 1', 'transient 0', 'quorum 2'])
+})
+
+test.each([
+  ["channel.assertQueue('q', { expires: 1_000 })", 'The queue argument x-expires'],
+  ["channel.assertQueue('q', { arguments: { 'x-queue-type': 'stream' } })", 'A stream queue'],
+  ["channel.assertExchange('x', 'x-delayed-message')", 'The exchange type x-delayed-message'],
+  ['channel.prefetch(1, true)', 'A global prefetch limit'],
+  ["channel.consume('amq.rabbitmq.reply-to', () => {})", 'Direct reply-to'],
+])('refuses %s by name, with a warning', async (code, feature) => {
+  const app = `import amqp from 'amqplib'
+    const channel = await (await amqp.connect('amqp://rabbitmq')).createChannel()
+    channel.on('error', () => {})
+    await ${code}.catch((error) => console.log(error.message))`
+  const { result, texts } = await run({ services: { app }, calls: 0 })
+  const message = expect.stringContaining(`${feature} is not available in the simulation`)
+  expect(texts).toEqual([message])
+  expect(result.remarks).toMatchObject([{ message, file: 'app.ts', line: 4 }])
+})
+
+test.each(['simulation', 'threads'] as const)(
+  'charges the CPU cost of a queue (%s)',
+  async (host) => {
+    const { trace, texts } = await run({
+      services,
+      serviceOptions: 'cpuMs: { shipping: 7 }',
+      spec: { host },
+    })
+    expect(texts).toEqual(['1', '2', '3'])
+    expect(findRows(trace, EventKind.work).map((row) => trace.value(row))).toEqual([
+      7_000, 7_000, 7_000,
+    ])
+  },
+)
+
+test('a metered service pays for its messages, and needs a broker in its design', async () => {
+  const runMetered = (costs: object) =>
+    run({ services, serviceOptions: `meter: ${formatMeter(costs)}`, calls: 1 })
+  const { trace, texts } = await runMetered({ requestMs: 2, sendMs: 1 })
+  expect(texts).toEqual(['1'])
+  expect(listRows(trace, 'work')).toEqual(['order work :7', 'order work :8', 'shipping work :9'])
+  const { result } = await runMetered({ broker: false })
+  expect(result.error?.message).toContain('This design has no broker')
+})
+
+test('reconnects with the recovery option of amqplib', async () => {
+  const app = `import amqp from 'amqplib'
+    import { log } from 'orrery'
+    const setup = async (model) => log((await (await model.createChannel()).assertQueue('jobs')).queue)
+    const connection = await amqp.connect('amqp://rabbitmq', { recovery: { initialDelay: 50, setup } })
+    connection.on('error', () => {})`
+  const faults = "crash('broker').at(200, { restartAfterMs: 100 })"
+  const { result, texts } = await run({ services: { app }, calls: 0, faults })
+  expect(result).toMatchObject({ error: null, uncaught: [] })
+  expect(texts).toEqual(['jobs', 'jobs'])
 })
 
 test('a service that starts during an outage is restarted until the broker is back', async () => {
@@ -134,14 +247,6 @@ test('closing a connection waits for the broker', async () => {
 })
 
 test('exchanges JSON messages with the SDK', async () => {
-  const sdkPublisher = `import { exchange, handle, publish } from 'orrery'
-    await exchange('orders', { type: 'topic' })
-    handle('go', (n) => publish('orders', { n }, { key: 'order.placed' }))`
-  const sdkConsumer = `import { bind, consume, exchange, log, queue } from 'orrery'
-    await exchange('orders', { type: 'topic' })
-    await queue('shipping')
-    await bind('shipping', 'orders', { key: 'order.*' })
-    consume('shipping', ({ n }) => log(n))`
   for (const mixed of [{ order: sdkPublisher }, { shipping: sdkConsumer }])
     expect((await run({ services: { ...services, ...mixed } })).texts).toEqual(['1', '2', '3'])
 })

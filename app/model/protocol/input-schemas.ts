@@ -67,6 +67,7 @@ const faultSchemas = {
     when,
     restartAfterMs: z.optional(ms),
     losesDisk: z.optional(z.boolean()),
+    silent: z.optional(z.boolean()),
     afterResponse: z.optional(
       z.strictObject({ of: name, methods: z.readonly(z.array(name)), fromMs: ms }),
     ),

@@ -1204,6 +1204,11 @@ export interface CrashOptions {
    */
   losesDisk?: boolean
   /**
+   * If true, the machine fails without closing its `amqplib` connections, so only a heartbeat
+   * reveals the crash. Applies to instances and to `broker`. Other connections still close.
+   */
+  silent?: boolean
+  /**
    * Moves a crash at a fixed time forward, to the moment at which the instance or service `of` has
    * first sent a successful response to one of `methods`, counting from `fromMs`. Only the
    * simulation host applies it.

@@ -57,8 +57,8 @@ export const EventKind = {
   /** The handler returns, which acknowledges the message. value = the deliver row. */
   ack: 14,
   /**
-   * The consumer rejects a message. payload = the handler's { name, message }, or { requeue } from
-   * an AMQP client; value = the deliver row.
+   * The consumer rejects a message. payload = { name, message }, with `requeue` from an AMQP
+   * client; value = the deliver row.
    */
   nack: 15,
   /**

@@ -128,3 +128,10 @@ export function getRejectionCode(trace: TraceReader, row: number): string {
   const { code } = payload as { code?: unknown }
   return typeof code === 'string' ? code : ''
 }
+
+/**
+ * Whether a `deadLetter` row puts its message in `queue.dead`, as the SDK does. With AMQP, `route`
+ * rows show where a dead-letter exchange sends it.
+ */
+export const movesToDeadQueue = (trace: Pick<TraceReader, 'payload'>, row: number): boolean =>
+  (trace.payload(row) as { exchange?: unknown } | undefined)?.exchange === undefined

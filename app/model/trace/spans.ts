@@ -240,6 +240,11 @@ class SpanBuilder {
           trace.kind(row) === EventKind.reject,
         )
         break
+      case EventKind.accept:
+        // A publisher that has not asked for a confirmation gets no response.
+        if (parent !== 0 && trace.value(parent) === 1)
+          this.#end(this.#spans.get(parent), row, false)
+        break
       case EventKind.rows:
       case EventKind.refuse:
         this.#end(

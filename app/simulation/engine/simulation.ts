@@ -219,7 +219,7 @@ export class Simulation implements SimulationContext {
     listener: ClientSocketListener,
   ): ClientSocket {
     const { messaging, protocolServers } = this
-    messaging.sockets ??= new BrokerSockets(this, messaging.lane)
+    messaging.sockets ??= new BrokerSockets(this)
     protocolServers[protocol] ??= protocolServerFactories[protocol](this, messaging)
     const server = protocolServers[protocol]
     return messaging.sockets.open(client, () => (messaging.core.isDown ? null : server), listener)

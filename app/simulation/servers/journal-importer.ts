@@ -28,6 +28,7 @@ const rowFieldsByMessageKind: ReadonlyMap<number, readonly number[]> = new Map([
   [coordinatorMessageKinds.failed, [2]],
   [coordinatorMessageKinds.call, [7, 9]],
   [coordinatorMessageKinds.connection, [4, 6]],
+  [coordinatorMessageKinds.packet, [4]],
   [coordinatorMessageKinds.done, [3]],
   [coordinatorMessageKinds.threw, [3]],
   [coordinatorMessageKinds.crash, [4]],
@@ -149,6 +150,8 @@ export class JournalImporter {
     const cause = this.resolveRow(parent)
     const row = rows.row(time, kind, lane, peer, rows.nameOf(name), line, cause, request, value)
     this.#rows.set(id, row)
+    // The runtime, whose writer number is odd, records and measures the messages of amqplib itself.
+    if (Math.floor(id / firstProvisionalRowId) % 2 === 1) return true
     if (kind === EventKind.deliver) {
       instance.messageCount++
       this.#deliveryTimes.set(row, time)

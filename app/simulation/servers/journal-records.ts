@@ -43,6 +43,8 @@ export interface MessageEnvelope {
   readonly key: string | undefined
   readonly headers: MessageHeaders | undefined
   readonly payload: unknown
+  /** The bytes that amqplib has published, one in each character. */
+  readonly body?: string
   readonly publishedAtMs: number
   readonly request: number
   readonly publishRow: number

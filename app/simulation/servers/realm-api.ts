@@ -26,11 +26,13 @@ import { type SharedFaultFlagMemory, SharedFaultFlags } from '../threads/shared-
 import { SharedTrace } from '../threads/trace-memory.ts'
 import { JournalImporter } from './journal-importer.ts'
 import { JournalRecorder } from './journal-recorder.ts'
+import { RabbitMqRelay, type RabbitMqTransport } from './rabbitmq-relay.ts'
 import { RedisProxy, type RedisTransport } from './redis-proxy.ts'
 
 export interface ServersRun extends MultithreadedRun {
   readonly importer: JournalImporter
   readonly redis: RedisProxy
+  readonly rabbitMq: RabbitMqRelay
   readonly crashesBroker: boolean
 }
 
@@ -39,6 +41,7 @@ export function createServersRun(
   inputs: RunInputs,
   options: MultithreadedRunOptions,
   transport: RedisTransport,
+  brokerTransport: RabbitMqTransport,
 ): ServersRun {
   const redis = new RedisProxy(transport)
   const run = createMultithreadedRun(inputs, {
@@ -56,7 +59,10 @@ export function createServersRun(
   const crashesBroker = run.session.faults.some(
     (fault) => fault.kind === 'crash' && isBrokerTarget(run.coordinator, fault.target),
   )
-  return { ...run, importer: new JournalImporter(run.coordinator), redis, crashesBroker }
+  const importer = new JournalImporter(run.coordinator)
+  const rabbitMq = new RabbitMqRelay(run.coordinator, importer, brokerTransport)
+  run.coordinator.protocolServers.amqp = rabbitMq
+  return { ...run, importer, redis, rabbitMq, crashesBroker }
 }
 
 function findUnsupportedFeature({ topics, faults, services }: SimulationConfig): string | null {

@@ -84,7 +84,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
   readonly waiting = new Map<number, PendingCoordinatorRequest>()
   readonly #options: InstanceRuntimeOptions
   readonly #connections = new RemoteConnections(this)
-  readonly #sockets = new RemoteSockets(this)
+  readonly brokerSockets: RemoteSockets = new RemoteSockets(this)
   #lastRequestId = 0
 
   constructor(parts: InstanceRuntimeOptions) {
@@ -195,7 +195,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
     protocol: BrokerProtocol,
     listener: ClientSocketListener,
   ): ClientSocket {
-    return this.#sockets.open(protocol, listener)
+    return this.brokerSockets.open(protocol, listener)
   }
 
   /** Processes a batch of messages from the coordinator. */
@@ -237,7 +237,7 @@ export class InstanceThreadRuntime extends RealTimeSimulation implements Instanc
         this.#connections.receive(id as number, second as ConnectionEvent[])
         break
       case instanceMessageKinds.packet:
-        this.#sockets.receive(message)
+        this.brokerSockets.receive(message)
         break
       case instanceMessageKinds.joined:
         this.#addReplica(id as string, second as string, third as string)

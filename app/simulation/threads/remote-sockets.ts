@@ -31,6 +31,8 @@ function deserialize(argument: unknown, row: number, request: number): Packet {
 
 /** The instance's side. */
 export class RemoteSockets {
+  /** Whether the last thing that happened was a request other than a message. */
+  awaitsResponse = false
   readonly #context: InstanceThreadContext
   readonly #listeners = new Map<number, ClientSocketListener>()
 
@@ -46,8 +48,11 @@ export class RemoteSockets {
       argument?: unknown,
       span = context.span,
       request = context.request,
-    ): void =>
+    ): void => {
+      this.awaitsResponse =
+        operation === 'open' || (operation === 'write' && (argument as Packet).name === undefined)
       context.outbox.push([coordinatorMessageKinds.packet, id, operation, argument, span, request])
+    }
     this.#listeners.set(id, listener)
     send('open', protocol)
     return {
@@ -62,6 +67,7 @@ export class RemoteSockets {
       keyof ClientSocketListener
     >
     const listener = this.#listeners.get(id)!
+    this.awaitsResponse = false
     if (event === 'onClose') this.#listeners.delete(id)
     this.#context.runEvent(span, request, () => {
       if (event === 'onPacket') listener.onPacket(deserialize(argument, span, request))
@@ -101,13 +107,17 @@ export class BrokerSocketRelay {
 
   #open(id: number, protocol: BrokerProtocol): void {
     const coordinator = this.#coordinator
-    const forward = (event: keyof ClientSocketListener, argument?: unknown): void => {
-      const { span, request } = coordinator
+    const forward = (
+      event: keyof ClientSocketListener,
+      argument?: unknown,
+      span = coordinator.span,
+      request = coordinator.request,
+    ): void => {
       this.#notify([instanceMessageKinds.packet, id, event, argument, span, request])
     }
     const socket = coordinator.openSocket(this.#instance, protocol, {
       onOpen: () => forward('onOpen'),
-      onPacket: (packet) => forward('onPacket', serialize(packet)),
+      onPacket: (packet) => forward('onPacket', serialize(packet), packet.row, packet.request),
       onClose: (code) => forward('onClose', code),
     })
     this.#sockets.set(id, socket)

@@ -34,7 +34,7 @@ export function formatFaultDescription(fault: Fault): string {
         restartAfterMs === undefined
           ? ''
           : t('faults.restartsAfter', { after: formatFaultDuration(restartAfterMs) })
-      return formatCrash(fault) + disk + back
+      return formatCrash(fault) + (fault.silent ? t('faults.silently') : '') + disk + back
     }
     case 'restart':
       return t('faults.restart', { target: fault.target, at: formatSeconds(fault.atMs) })

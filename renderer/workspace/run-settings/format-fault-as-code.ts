@@ -48,10 +48,12 @@ function formatOptions(fault: Fault, names: readonly string[]): string {
 
 type Crash = Extract<Fault, { kind: 'crash' }>
 
-function formatCrashTrigger({ when, restartAfterMs, losesDisk, afterResponse }: Crash): string {
+function formatCrashTrigger(crash: Crash): string {
+  const { when, restartAfterMs, losesDisk, silent, afterResponse } = crash
   const set = [
     restartAfterMs === undefined ? [] : `restartAfterMs: ${formatNumber(restartAfterMs)}`,
     losesDisk === undefined ? [] : `losesDisk: ${losesDisk}`,
+    silent === undefined ? [] : `silent: ${silent}`,
     afterResponse === undefined ? [] : `afterResponse: ${JSON.stringify(afterResponse)}`,
   ].flat()
   const optionsArg = set.length === 0 ? '' : `, { ${set.join(', ')} }`

@@ -8,7 +8,7 @@ export function formatFaultForTerminal(fault: Fault): string {
       const { when, restartAfterMs, losesDisk } = fault
       const restartSuffix =
         restartAfterMs === undefined ? '' : ` and restarts after ${restartAfterMs} ms`
-      const recovery = `${losesDisk ? ' with disk loss' : ''}${restartSuffix}`
+      const recovery = `${fault.silent ? ' silently' : ''}${losesDisk ? ' with disk loss' : ''}${restartSuffix}`
       if ('atMs' in when) return `${fault.target} crashes at ${when.atMs} ms${recovery}`
       if ('event' in when)
         return `${fault.target} crashes right after event ${when.event}${recovery}`

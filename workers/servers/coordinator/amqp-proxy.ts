@@ -5,6 +5,7 @@
  */
 import { once } from 'node:events'
 import net from 'node:net'
+import { type AmqpCommand, AmqpCommandParser } from '../../../app/simulation/engine/amqp/frames.ts'
 import { isBrokerTarget } from '../../../app/simulation/engine/faults/broker-outage.ts'
 import {
   connectionTimeoutUs,
@@ -15,13 +16,9 @@ import type { ServersRun } from '../../../app/simulation/servers/realm-api.ts'
 import { decodeMessage } from '../interprocess/encoding.ts'
 import { loopbackHost } from '../interprocess/loopback-http.ts'
 import type { SharedRunState } from '../interprocess/run-state.ts'
-import {
-  type AmqpCommand,
-  AmqpCommandParser,
-  amqpMethods,
-  ConfirmRenumbering,
-} from './amqp-frames.ts'
 import { explainBrokerRefusal } from './broker-refusals.ts'
+import { ConfirmRenumbering } from './confirm-renumbering.ts'
+import { createBrokerConnector } from './rabbitmq-sockets.ts'
 
 const partitionCheckMs = 20
 
@@ -36,19 +33,9 @@ export interface AmqpProxyOptions {
   readonly onBrokerFailure: (message: string) => void
 }
 
-/** TLS is loaded on demand, because every lab process loads this file. */
-async function createConnector(brokerUrl: string): Promise<() => net.Socket> {
-  const url = new URL(brokerUrl)
-  const host = url.hostname.replace(/^\[|\]$/g, '')
-  if (url.protocol === 'amqp:') return () => net.connect(Number(url.port || 5_672), host)
-  const tls = await import('node:tls')
-  const serverName = net.isIP(host) === 0 ? { servername: host } : {}
-  return () => tls.connect({ host, port: Number(url.port || 5_671), ...serverName })
-}
-
 /** Starts a proxy and returns the URL at which the instance reaches the broker through it. */
 export async function startAmqpProxy(options: AmqpProxyOptions) {
-  const connect = await createConnector(options.brokerUrl)
+  const connect = await createBrokerConnector(options.brokerUrl)
   const connections = new Set<ProxiedConnection>()
   const { coordinator } = options.run
   const findPartition = () =>
@@ -173,7 +160,7 @@ class ProxiedConnection {
     const { run, state, lane } = this.#options
     const brokerLane = run.coordinator.messaging.lane
     const [from, to] = sender === 'client' ? [lane, brokerLane] : [brokerLane, lane]
-    const parser = new AmqpCommandParser(sender)
+    const parser = new AmqpCommandParser()
     const line = new DelayLine(state)
     this.#lines.push(line)
     const write = (command: AmqpCommand, envelope: MessageEnvelope | null, isDuplicate = false) => {
@@ -181,7 +168,7 @@ class ProxiedConnection {
       const bytes = sender === 'client' ? command.bytes : this.#confirms.translate(command)
       if (bytes === null || !target.writable) return
       if (sender === 'client' && envelope?.isCopy === false)
-        run.importer.recordAccept(lane, command.body)
+        run.importer.recordAccept(lane, command.content!.body)
       target.write(bytes)
     }
     source.setNoDelay()
@@ -190,8 +177,10 @@ class ProxiedConnection {
         const refusal = sender === 'broker' ? explainBrokerRefusal(command) : null
         if (refusal !== null) this.#options.onBrokerFailure(refusal)
         const isMessage =
-          command.method === amqpMethods.publish || command.method === amqpMethods.deliver
-        const envelope = isMessage ? (decodeMessage(command.body)[0] as MessageEnvelope) : null
+          command.method.name === 'basic.publish' || command.method.name === 'basic.deliver'
+        const envelope = isMessage
+          ? (decodeMessage(command.content!.body)[0] as MessageEnvelope)
+          : null
         // Before the clock starts, declarations pass and messages wait for their subscribers.
         if (!isMessage && state.nowUs() === 0) {
           write(command, null)
@@ -217,13 +206,13 @@ class ProxiedConnection {
   #transmit(
     from: number,
     to: number,
-    { method, body }: AmqpCommand,
+    { method, content }: AmqpCommand,
     envelope: MessageEnvelope | null,
   ): Pick<NetworkSendOutcome, 'arrival' | 'duplicateArrival' | 'brokenAt'> {
     const { run, importJournal } = this.#options
     const { coordinator, importer } = run
-    const isPublish = method === amqpMethods.publish
-    const isAcknowledgement = method === amqpMethods.ack || method === amqpMethods.nack
+    const isPublish = method.name === 'basic.publish'
+    const isAcknowledgement = method.name === 'basic.ack' || method.name === 'basic.nack'
     const isCounted = envelope === null ? isAcknowledgement : !(isPublish && envelope.isCopy)
     if (!isCounted || coordinator.finished)
       return { arrival: this.#findClearTimeUs(from, to), duplicateArrival: -1, brokenAt: -1 }
@@ -231,7 +220,7 @@ class ProxiedConnection {
     const { name = '', request = 0, publishRow = 0, acceptRow = 0 } = envelope ?? {}
     const span = importer.resolveRow(isPublish ? publishRow : acceptRow)
     const nameId = coordinator.recorder.nameOf(name)
-    const bytes = isPublish ? body.length : 0
+    const bytes = isPublish ? content!.body.length : 0
     const outcome = { ...coordinator.sendMessage(from, to, bytes, nameId, span, request) }
     coordinator.rows.close()
     return outcome

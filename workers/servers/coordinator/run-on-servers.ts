@@ -18,7 +18,7 @@ import {
 import { findSqlCheckIdentifiers } from '../../sql/sql-check-runner.ts'
 import { findNodeProgram } from '../interprocess/find-programs.ts'
 import type { FinalTables } from '../interprocess/infrastructure-messages.ts'
-import { usesBroker } from '../interprocess/process-messages.ts'
+import { usesAmqplib, usesBroker } from '../interprocess/process-messages.ts'
 import { InfrastructureError } from './infrastructure-client.ts'
 import { ServersRunDriver } from './servers-run-driver.ts'
 
@@ -103,14 +103,16 @@ async function execute(
       clock: api.guardHostFunction(driver.state.nowUs),
       onLaneAdded: (lane) => post({ type: 'lane', lane: { ...lane } }),
     }
-    serversRun = api.createServersRun(inputs, options, driver.redis)
+    serversRun = api.createServersRun(inputs, options, driver.redis, driver.rabbitMq.transport)
   } catch (error) {
     await driver.close()
     return api.convertLabErrorToProblem(error, `${spec.lab.id}/lab.ts`)
   }
   runner.current = serversRun.session
   const { serverUrls: urls = {}, history = false } = spec
-  const needsBroker = Object.values(inputs.services).some(usesBroker)
+  const needsBroker = Object.values(inputs.services).some(
+    (service) => usesBroker(service) || usesAmqplib(service),
+  )
   const runScenario = async (created: ServersRun): Promise<EndedRun | RunProblem> => {
     if (created.crashesBroker && urls.amqp !== undefined)
       return createProblem(

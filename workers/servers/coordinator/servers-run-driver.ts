@@ -18,6 +18,7 @@ import type { FinalTables, InfrastructureRequest } from '../interprocess/infrast
 import { SharedRunState } from '../interprocess/run-state.ts'
 import { InfrastructureClient } from './infrastructure-client.ts'
 import { ProcessManager } from './process-manager.ts'
+import { createRabbitMqTransport } from './rabbitmq-sockets.ts'
 import { createRedisTransport } from './redis-sockets.ts'
 
 /** The run continues after this long even if an instance is still in its top-level code. */
@@ -48,6 +49,8 @@ export class ServersRunDriver {
   readonly #loop: MultithreadedRunLoop
   readonly state: SharedRunState
   readonly redis: RedisTransport
+  readonly rabbitMq: ReturnType<typeof createRabbitMqTransport>
+  #brokerUrl: string | null = null
   /** The path of the socket of each cache's current server. */
   readonly #cacheSockets = new Map<string, Promise<string>>()
   #run: ServersRun | null = null
@@ -71,6 +74,22 @@ export class ServersRunDriver {
     this.#journalLog = AppendLog.create(options.temporary)
     this.state = new SharedRunState(this.#stateLog, options.timeScale)
     this.#loop = new MultithreadedRunLoop(options.runner, options.hangTimeoutMs, options.timeScale)
+    this.rabbitMq = createRabbitMqTransport({
+      runId: this.#runId,
+      state: this.state,
+      locate: () => this.#brokerUrl!,
+      onData: (id, data) => {
+        // The rows of a message that the SDK has published must precede those of its delivery.
+        this.#processes!.importJournal()
+        try {
+          this.#run!.rabbitMq.receive(id, data)
+          this.#loop.wake()
+        } catch (error) {
+          const message = `A message from RabbitMQ could not be read. ${(error as Error).message}`
+          this.#fail({ code: 'died', message })
+        }
+      },
+    })
     this.redis = createRedisTransport({
       timeScale: options.timeScale,
       locate: (cache) => this.#cacheSockets.get(cache)!,
@@ -108,7 +127,10 @@ export class ServersRunDriver {
       run,
       inputs,
       state: this.state,
-      onActivity: () => this.#loop.wake(),
+      onActivity: () => {
+        if (run.coordinator.messaging.skipsHandshakeLatency) run.coordinator.flush()
+        this.#loop.wake()
+      },
       onProblem: (problem) => this.#fail(problem),
     })
     this.#run = run
@@ -118,6 +140,7 @@ export class ServersRunDriver {
     reportPhase('loading', 'the start of the servers')
     const servers = await this.#unlessEnded(infrastructure.call('prepare', { ...request, runId }))
     if (servers === null) return run.coordinator.problem!
+    this.#brokerUrl = servers.amqpUrl
     await this.#unlessEnded(Promise.all(caches.map(({ name }) => this.#startCache(name))))
     reportPhase('loading', 'the migrations')
     const tables = await this.#unlessEnded(infrastructure.call('migrate', migrations))
@@ -133,7 +156,9 @@ export class ServersRunDriver {
     const { reportPhase, hangTimeoutMs } = this.#options
     const { coordinator } = this.#run!
     const processes = this.#processes!
+    coordinator.messaging.skipsHandshakeLatency = true
     await this.#bootInstances()
+    coordinator.messaging.skipsHandshakeLatency = false
     this.state.startClock()
     void this.#sampleQueues()
     await this.#loop.drive(coordinator, noThreads, coordinator.rows.trace, () =>
@@ -159,6 +184,7 @@ export class ServersRunDriver {
   /** Removes everything that the run created. Returns a message for each failure. */
   async close(): Promise<string[]> {
     await this.#processes?.close()
+    this.rabbitMq.closeAll()
     const failures = (await this.#infrastructure?.close()) ?? []
     await this.#brokerFaults
     this.#stateLog.close()

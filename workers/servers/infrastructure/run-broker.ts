@@ -1,7 +1,8 @@
 /** The broker of one run: a private node, or the run's queues and exchanges on an existing one. */
 import amqp from 'amqplib'
+import { predeclaredExchanges } from '../../../app/simulation/engine/amqp/amqp-topology.ts'
+import { BrokerNames } from '../../../app/simulation/servers/broker-names.ts'
 import type { MachineInfo } from '../../../app/simulation/supervisor/machine-info.ts'
-import { BrokerNames } from '../interprocess/broker-names.ts'
 import {
   findRabbitMqPrograms,
   formatMissingRabbitMqMessage,
@@ -44,7 +45,7 @@ export class RunBroker {
     return new RunBroker(runId, state, await PrivateRabbitMq.create(programs, machine.temporary))
   }
 
-  /** Starts the private node, if there is one, and declares the exchange for topics. */
+  /** Starts the private node, if there is one, and declares the run's standard exchanges. */
   start(): Promise<void> {
     const starting = this.#start()
     this.#starting = starting.catch(() => {})
@@ -61,6 +62,10 @@ export class RunBroker {
         `RabbitMQ did not let Orrery declare an exchange: ${describeError(error)}. The user in --amqp needs the configure, write, and read permissions for names that start with orrery_.`,
       )
     })
+    for (const [name, type] of predeclaredExchanges) {
+      this.#state.increment(resourceCounters.exchange + name)
+      await channel.assertExchange(this.#names.exchange(name), type)
+    }
   }
 
   async kill(): Promise<void> {

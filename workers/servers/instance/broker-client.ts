@@ -10,6 +10,7 @@ import type { PublishRequest } from '../../../app/simulation/engine/broker/publi
 import type { BrokerDeclaration } from '../../../app/simulation/engine/broker/topology-declarations.ts'
 import type { CallFailure } from '../../../app/simulation/engine/rpc/call-types.ts'
 import type { ConsumerRegistration } from '../../../app/simulation/runtime/sdk/messaging.ts'
+import { BrokerNames } from '../../../app/simulation/servers/broker-names.ts'
 import {
   journalRecordKinds,
   type MessageEnvelope,
@@ -18,7 +19,6 @@ import {
   coordinatorMessageKinds,
   instanceMessageKinds,
 } from '../../../app/simulation/threads/messages.ts'
-import { BrokerNames } from '../interprocess/broker-names.ts'
 import { BrokerConsumer, type ConsumerHost, type Subscription } from './broker-consumer.ts'
 import { BrokerSession } from './broker-session.ts'
 import { type InstanceContext, PendingOperations } from './instance-context.ts'

@@ -12,6 +12,7 @@ import {
 } from '../../../app/simulation/servers/journal-records.ts'
 import type { SerializedThreadError } from '../../../app/simulation/threads/messages.ts'
 import { decodeMessage } from '../interprocess/encoding.ts'
+import { brokerCounters } from '../interprocess/run-state.ts'
 import type { BrokerSession } from './broker-session.ts'
 import type { InstanceContext } from './instance-context.ts'
 
@@ -106,7 +107,9 @@ export class BrokerConsumer {
     const envelope = decodeMessage(message.content)[0] as MessageEnvelope
     const { acceptRow } = envelope
     // A classic queue only flags a redelivery, so the consumers count the attempts together.
-    const attempt = redelivered ? 1 + state.increment(`redelivery ${acceptRow} ${queueName}`) : 1
+    const attempt = redelivered
+      ? 1 + state.increment(`${brokerCounters.redelivery}${acceptRow} ${queueName}`)
+      : 1
     const cancelTimeout = state.schedule(options.ackTimeoutMs ?? 30_000, () =>
       this.#expire(envelope),
     )

@@ -4,10 +4,10 @@ import { BrokerError } from '../../../app/simulation/engine/broker/broker-error.
 import { ExchangeRegistry } from '../../../app/simulation/engine/broker/exchanges.ts'
 import type { BrokerDeclaration } from '../../../app/simulation/engine/broker/topology-declarations.ts'
 import type { CallFailure } from '../../../app/simulation/engine/rpc/call-types.ts'
+import type { BrokerNames } from '../../../app/simulation/servers/broker-names.ts'
 import type { MessageEnvelope } from '../../../app/simulation/servers/journal-records.ts'
-import type { BrokerNames } from '../interprocess/broker-names.ts'
 import { encodeMessage } from '../interprocess/encoding.ts'
-import { resourceCounters, type SharedRunState } from '../interprocess/run-state.ts'
+import { brokerCounters, resourceCounters, type SharedRunState } from '../interprocess/run-state.ts'
 
 export interface PublishOptions {
   readonly persistent?: boolean | undefined
@@ -19,9 +19,6 @@ export type ConfirmCallback = (failure: CallFailure | null) => void
 const notFoundCode = 404
 /** The consumers rely on the behavior of classic queues, whatever the broker's default type is. */
 const classicQueue = { arguments: { 'x-queue-type': 'classic' } }
-/** The prefixes of the counters that tell publishers and consumers what others have declared. */
-const explicitQueueCounter = 'explicit queue '
-const topicCounter = 'topic '
 
 export class BrokerSession {
   isOpen = true
@@ -77,7 +74,7 @@ export class BrokerSession {
     } else if ('queue' in declaration) {
       const { durable = true, exclusive = false, autoDelete = false } = declaration.queue
       this.#register(resourceCounters.queue + name)
-      this.#register(explicitQueueCounter + name)
+      this.#register(brokerCounters.explicitQueue + name)
       await channel.assertQueue(names.queue(name), {
         ...classicQueue,
         durable,
@@ -104,7 +101,7 @@ export class BrokerSession {
   async ensureQueue(name: string): Promise<void> {
     if (this.#knownQueues.has(name)) return
     const queue = this.names.queue(name)
-    if (this.#state.has(explicitQueueCounter + name)) {
+    if (this.#state.has(brokerCounters.explicitQueue + name)) {
       const channel = await this.#getSetupChannel()
       const isMissing = await channel.checkQueue(queue).then(
         () => false,
@@ -119,7 +116,7 @@ export class BrokerSession {
 
   /** Makes a group's queue receive the messages of a topic. */
   async bindToTopic(queue: string, topic: string): Promise<void> {
-    this.#register(topicCounter + topic)
+    this.#register(brokerCounters.topic + topic)
     const channel = await this.#getSetupChannel()
     await channel.bindQueue(this.names.queue(queue), this.names.topics, topic)
   }
@@ -135,7 +132,7 @@ export class BrokerSession {
     const channel = await this.#getPublishChannel()
     const isExchange = !isQueue && this.#isExchange(name)
     // The groups that subscribe to an exchange receive all of its messages.
-    const hasGroups = isExchange && this.#state.has(topicCounter + name)
+    const hasGroups = isExchange && this.#state.has(brokerCounters.topic + name)
     const [exchange, routingKey] = isQueue
       ? ['', this.names.queue(name)]
       : isExchange

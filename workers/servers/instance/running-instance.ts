@@ -263,6 +263,7 @@ export class RunningInstance implements InstanceContext {
         void this.#crash(message)
         return
       case coordinatorMessageKinds.connection:
+      case coordinatorMessageKinds.packet:
         this.#hasUrgentRecords = true
         break
       case coordinatorMessageKinds.take:
@@ -304,9 +305,11 @@ export class RunningInstance implements InstanceContext {
   /** Reports when the connections are open and the subscriptions exist, so the load can begin. */
   async #reportStart(): Promise<void> {
     const isQuerying = () => !this.#runtime.instance.ready && Boolean(this.#database?.pending.count)
+    const isSettingUp = () =>
+      this.#broker?.pendingSetup.count || this.#runtime.brokerSockets.awaitsResponse
     await this.#database?.whenConnected()
     do await sleep(5)
-    while (this.#inputs.length > 0 || this.#broker?.pendingSetup.count || isQuerying())
+    while (this.#inputs.length > 0 || isSettingUp() || isQuerying())
     this.journal.flush()
     sendReport({ type: 'started' })
   }

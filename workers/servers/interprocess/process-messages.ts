@@ -59,6 +59,9 @@ export type InstanceReport =
 
 const messagingFunctions = /^(publish|enqueue|subscribe|consume|exchange|queue|bind|unbind|\*)$/
 
+export const usesAmqplib = ({ program }: CompiledModule): boolean =>
+  program?.libraries.some(({ name }) => name === 'amqplib') ?? false
+
 /** Whether a service or one of its modules imports a messaging function. */
 export const usesBroker = (service: CompiledModule): boolean =>
   [service, ...(service.program?.modules ?? [])].some(({ imports }) =>

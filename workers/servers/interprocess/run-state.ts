@@ -104,6 +104,15 @@ export class SharedRunState {
   }
 }
 
+/** The prefixes of the counters through which the clients of the broker inform each other. */
+export const brokerCounters = {
+  /** A service has declared the queue with its own settings. */
+  explicitQueue: 'explicit queue ',
+  /** A group subscribes to the topic. */
+  topic: 'topic ',
+  redelivery: 'redelivery ',
+} as const
+
 /** The prefixes of the counters that list the resources of a run. */
 export const resourceCounters = {
   /** Incremented when an instance process starts and again when it exits. */

@@ -12,6 +12,7 @@ import {
   findRequestRow,
   getMessageEndpoints,
   getRejectionCode,
+  movesToDeadQueue,
 } from '../message-endpoints.ts'
 import type { TraceReader } from '../reader.ts'
 import type { HandlerByRowIndex } from './handler-by-row.ts'
@@ -192,7 +193,9 @@ export class InFlightMessageIndex {
         this.#store(trace.name(row), row, 1)
         break
       case EventKind.deadLetter:
-        this.#store(`${trace.name(row)}.dead`, row, 1)
+        if (trace.peer(row) === 0)
+          getOpenIntervalCounter(this.#backlogs, trace.name(row)).closed.push(row)
+        if (movesToDeadQueue(trace, row)) this.#store(`${trace.name(row)}.dead`, row, 1)
         break
       case EventKind.crash:
       case EventKind.stop:

@@ -127,14 +127,16 @@ function describeMessage(trace: TraceReader, row: number, maxLength: number): st
     case EventKind.ack:
       return readReason(trace, row) || 'acknowledged'
     case EventKind.nack: {
-      const { requeue } = (trace.payload(row) ?? {}) as { requeue?: boolean }
-      if (requeue !== undefined) return requeue ? 'rejected, will be redelivered' : 'rejected'
+      const { requeue, message } = (trace.payload(row) ?? {}) as Record<string, unknown>
+      if (requeue !== undefined) return String(message)
       const text = formatError(trace.payload(row), maxLength)
       return text === '' ? 'rejected, will be redelivered' : `${text}, will be redelivered`
     }
     case EventKind.requeue:
       return `requeued: ${readReason(trace, row) || 'not acknowledged'}`
     default:
+      if ((trace.payload(row) as { exchange?: unknown } | undefined)?.exchange === null)
+        return `discarded: ${readReason(trace, row)}`
       return `dead-lettered: ${readReason(trace, row) || 'delivery limit reached'}`
   }
 }

@@ -93,11 +93,15 @@ export class AmqpTopology {
     }
     const { isDurable, isAutoDeleted } = existing.properties
     if (existing.properties.owner !== owner) throw createLockedError(name)
-    const compared = Object.keys(queueArgumentTypes).map((key) => [key, args[key]])
+    const current = this.#rules.getArguments(existing)
+    const isClassic = [args, current].every((it) => (it['x-queue-type'] ?? 'classic') === 'classic')
+    const compared = Object.keys(queueArgumentTypes)
+      .filter((key) => !isClassic || key !== 'x-queue-type')
+      .map((key) => [key, args[key]])
     assertEquivalent(
       describeQueue(name),
       { durable: durable && !exclusive, auto_delete: autoDelete, ...Object.fromEntries(compared) },
-      { ...this.#rules.getArguments(existing), durable: isDurable, auto_delete: isAutoDeleted },
+      { ...current, durable: isDurable, auto_delete: isAutoDeleted },
     )
     return existing
   }
@@ -164,7 +168,7 @@ export class AmqpTopology {
 
   /** Removing a binding that does not exist succeeds. */
   changeBinding(method: BindingMethod, session: unknown): void {
-    const { exchanges, queues } = this.#core
+    const { exchanges } = this.#core
     const { exchange: source, routingKey: key, args } = method
     const to =
       'queue' in method
@@ -173,16 +177,14 @@ export class AmqpTopology {
     const binding = { to, key, headers: args as MessageHeaders }
     assertNotDefaultExchange(source)
     if (to.kind === 'exchange') assertNotDefaultExchange(to.name)
-    const isRemoval = method.name.endsWith('unbind')
-    const hasTarget = (to.kind === 'queue' ? queues : exchanges).has(to.name)
-    if (isRemoval && !(hasTarget && exchanges.has(source))) return
+    if (method.name.endsWith('unbind')) {
+      if (exchanges.has(source) && (to.kind === 'queue' || exchanges.has(to.name)))
+        exchanges.unbind(source, binding)
+      return
+    }
     const { type } = this.getExchange(source)
     if (to.kind === 'queue') this.getQueue(to.name, session)
     else this.getExchange(to.name)
-    if (isRemoval) {
-      exchanges.unbind(source, binding)
-      return
-    }
     const match = args['x-match'] ?? 'all'
     if (type === 'headers' && !/^(all|any)(-with-x)?$/.test(String(match))) {
       const expected = 'expected all, any, all-with-x, or any-with-x'

@@ -90,6 +90,7 @@ export class ChannelConsumers {
 
   cancelAll(): void {
     for (const tag of this.#consumers.keys()) this.cancel(tag)
+    for (const { consumer } of this.#unacknowledged.values()) consumer.closed = true
   }
 
   #take(tags: readonly number[]): MessageDelivery[] {
@@ -147,6 +148,8 @@ export class ChannelConsumers {
       isQuorum && (attempt > 1 || tag === null)
         ? { ...stored, headers: { ...stored.headers, 'x-delivery-count': attempt - 1 } }
         : stored
+    // The count of a `basic.get` omits the messages that have expired behind this one.
+    if (tag === null) rules.enforceLimits(queue)
     const fields = { deliveryTag, redelivered: attempt > 1, exchange, routingKey }
     const cpuCostMs = computeCpuCostMs(sim, client, queue.name, message.payload)
     const detail: DeliveryDetail = { id: message.id, attempt, needsAck, cpuCostMs }

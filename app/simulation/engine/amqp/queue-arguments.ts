@@ -74,7 +74,7 @@ export function validateQueueDeclaration(method: AmqpMethod<'queue.declare'>): v
       reject('x-delivery-limit', ' of queue type rabbit_classic_queue')
     return
   }
-  if (type !== 'quorum') reject('x-queue-type', ': invalid_queue_type')
+  if (type !== 'quorum') reject('x-queue-type', `: "unsupported queue type '${type}'"`)
   if ('x-max-priority' in args) reject('x-max-priority', ' of queue type rabbit_quorum_queue')
   const property = autoDelete ? 'auto-delete' : exclusive ? 'exclusive-owner' : 'non-durable'
   if (autoDelete || exclusive || !durable)

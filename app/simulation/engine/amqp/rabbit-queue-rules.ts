@@ -89,7 +89,7 @@ export class RabbitQueueRules implements QueueRules {
     return true
   }
 
-  /** A quorum queue does not return a message to its original position. */
+  /** A quorum queue puts a message in front or, if it is rejected and has no limit, at the end. */
   requeue(delivery: MessageDelivery, reason: string): void {
     const { queue, message, attempt } = delivery
     const { 'x-queue-type': type, 'x-delivery-limit': limit } = this.getArguments(queue)
@@ -99,8 +99,9 @@ export class RabbitQueueRules implements QueueRules {
     }
     this.#broker.deliveries.requeued(delivery, reason)
     if (type !== 'quorum') queue.waiting.requeue(message)
-    else if (limit === undefined) queue.waiting.push(message)
+    else if (limit === undefined && !delivery.consumer.closed) queue.waiting.push(message)
     else this.#insertAhead(queue, message, 1)
+    this.#removeExcess(queue)
   }
 
   #insertAhead({ waiting }: BrokerQueue, message: QueuedMessage, rank: number): void {
@@ -133,9 +134,7 @@ export class RabbitQueueRules implements QueueRules {
   enforceLimits(queue: BrokerQueue): void {
     const { waiting } = queue
     const { now, scheduler } = this.#sim
-    const { 'x-max-length': maxLength, 'x-overflow': overflow } = this.getArguments(queue)
-    while (maxLength !== undefined && overflow !== 'reject-publish' && waiting.length > maxLength)
-      this.deadLetter(queue, waiting.shift()!, 'maxlen')
+    this.#removeExcess(queue)
     this.#removeExpired(queue, now)
     const expiresAtUs = waiting.first?.expiresAtUs ?? Number.POSITIVE_INFINITY
     if (expiresAtUs >= (this.#expiryChecksUs.get(queue) ?? Number.POSITIVE_INFINITY)) return
@@ -145,6 +144,13 @@ export class RabbitQueueRules implements QueueRules {
       this.#broker.core.dispatch(queue)
     }
     scheduler.add(expiresAtUs, ScheduledActionCode.callback, null, check, null, 0, 0)
+  }
+
+  #removeExcess(queue: BrokerQueue): void {
+    const { 'x-max-length': maxLength, 'x-overflow': overflow } = this.getArguments(queue)
+    if (maxLength === undefined || overflow === 'reject-publish') return
+    while (queue.waiting.length > maxLength)
+      this.deadLetter(queue, queue.waiting.shift()!, 'maxlen')
   }
 
   /** A message expires only at the head of its queue. */

@@ -37,6 +37,10 @@ export class BrokerConnectionManager {
     this.#broker = broker
   }
 
+  get clients(): Iterable<ServiceInstance> {
+    return this.#open.keys()
+  }
+
   /**
    * Returns the instance's connection. One that is created during a partition opens when it heals.
    */

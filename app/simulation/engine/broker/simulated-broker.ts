@@ -35,6 +35,10 @@ export class SimulatedBroker {
   readonly capacity: BrokerCapacity | null
   /** Null until a client library has opened a socket. */
   sockets: BrokerSockets | null = null
+  /** Set while the clock of a run on real servers has not started, so that clients can connect. */
+  skipsHandshakeLatency = false
+  /** Set from a silent crash until the restart. The broker's machine answers no socket. */
+  isUnreachable = false
   readonly #sim: SimulationContext
 
   constructor(sim: SimulationContext, topics: readonly LogTopicConfig[], limits?: BrokerSpec) {

@@ -4,6 +4,8 @@ import { EventKind } from '../../../model/trace/format.ts'
 import type { BrokerCapacity } from '../broker/broker-capacity.ts'
 import type { BrokerConnectionManager } from '../broker/connection-manager.ts'
 import type { BrokerEndpoint } from '../broker/topology-declarations.ts'
+import type { ServiceInstance } from '../instances/instance.ts'
+import { warnAboutLimit } from '../limit-warnings.ts'
 import type { SimulationContext } from '../simulation-context.ts'
 import type { BrokerSockets } from '../sockets/broker-sockets.ts'
 
@@ -13,6 +15,7 @@ export interface BrokerOutageContext extends SimulationContext {
     readonly connections: BrokerConnectionManager
     readonly capacity: BrokerCapacity | null
     readonly sockets: BrokerSockets | null
+    isUnreachable: boolean
   }
 }
 
@@ -22,14 +25,24 @@ export const isBrokerTarget = (
   target: string,
 ): boolean => target === 'broker' && !deployment.services.has(target)
 
+export function warnAboutSilentCrash(sim: SimulationContext, instance: ServiceInstance): void {
+  warnAboutLimit(
+    { sim, instance, line: 0 },
+    'A crash is silent only for amqplib. Other connections close as in an ordinary crash. To keep them open, use a partition.',
+  )
+}
+
 /** Breaks all connections and discards non-durable state. */
-export function crashBroker(sim: BrokerOutageContext): void {
+export function crashBroker(sim: BrokerOutageContext, isSilent = false): void {
   const { core, connections, lane } = sim.messaging
   if (core.isDown) return
   const row = sim.record(EventKind.crash, lane, 0, 0, 0, 0, 0, 0)
   sim.payload(`at ${sim.now / 1000} ms`)
   core.isDown = true
   sim.messaging.capacity?.dropWaiting()
+  const [sdkClient] = connections.clients
+  if (isSilent && sdkClient !== undefined) warnAboutSilentCrash(sim, sdkClient)
+  sim.messaging.isUnreachable = isSilent
   connections.breakAll(row)
   sim.messaging.sockets?.resetAfterBrokerCrash(row)
   core.discardTransientState()
@@ -43,6 +56,7 @@ export function restartBroker(sim: BrokerOutageContext): void {
   if (!core.isDown) return
   const row = sim.record(EventKind.restart, lane, 0, 0, 0, 0, 0, 0)
   core.isDown = false
+  sim.messaging.isUnreachable = false
   // Messages have expired during the outage.
   if (core.rules !== null) for (const queue of core.queues.values()) core.dispatch(queue)
   connections.reconnectAll(row)

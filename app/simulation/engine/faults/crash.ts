@@ -12,7 +12,12 @@ import { abandonPendingRequest } from '../rpc/request-retransmission.ts'
 import { listUnsettledCalls, notifyCallFailure, type RpcContext } from '../rpc/send-request.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { ScheduledEvent } from '../scheduler/scheduled-event.ts'
-import { type BrokerOutageContext, crashBroker, isBrokerTarget } from './broker-outage.ts'
+import {
+  type BrokerOutageContext,
+  crashBroker,
+  isBrokerTarget,
+  warnAboutSilentCrash,
+} from './broker-outage.ts'
 import { crashDatabase } from './database-outage.ts'
 import type { EffectWatcher } from './effect-watcher.ts'
 
@@ -179,6 +184,11 @@ export function applyCrashFault(
   if (!instance.alive) return
   sim.triggeredFaults.add(fault)
   const message = fault.losesDisk ? `${because}, with its disk` : because
+  if (fault.silent) {
+    const hasSockets = sim.messaging.sockets?.abandon(instance) === true
+    if (!hasSockets || instance.connected || instance.connections?.size || instance.callCount > 0)
+      warnAboutSilentCrash(sim, instance)
+  }
   crashInstance(sim, instance, message, getRestartDelayUs(fault), line)
   if (fault.losesDisk) sim.databases?.wipe(getInstanceDatabaseName(instance)!, sim.recorder.count)
 }
@@ -229,7 +239,7 @@ export function handleScheduledCrash(sim: CrashFaultContext, event: ScheduledEve
   if (sim.responseCrashes?.claim(fault) === false) return false
   if (isBrokerTarget(sim, fault.target) || parseDatabaseTarget(fault.target) !== null) {
     const wasDown = isBrokerOrDatabaseDown(sim, fault.target)
-    if (isBrokerTarget(sim, fault.target)) crashBroker(sim)
+    if (isBrokerTarget(sim, fault.target)) crashBroker(sim, fault.silent === true)
     else crashDatabase(sim, fault.target, fault.losesDisk === true)
     if (isBrokerOrDatabaseDown(sim, fault.target) !== wasDown) sim.triggeredFaults.add(fault)
     restartLater(sim, fault)

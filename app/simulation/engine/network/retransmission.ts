@@ -43,7 +43,7 @@ export const firstRetryUs = 200_000
 export const connectionTimeoutUs = 3_000_000
 /** By default, Linux retransmits for about 15 minutes, at intervals of at most two minutes. */
 const persistentTimeoutUs = 900_000_000
-const maxRetryUs = 120_000_000
+export const maxRetryUs = 120_000_000
 
 const noPartition: NetworkPartitionInterval = {
   from: Number.POSITIVE_INFINITY,

@@ -5,6 +5,7 @@
 import { EventKind } from '../../../model/trace/format.ts'
 import type { ServiceInstance } from '../instances/instance.ts'
 import { connectionBrokenReason } from '../network/message-log.ts'
+import { firstRetryUs, maxRetryUs } from '../network/retransmission.ts'
 import { Deque } from '../scheduler/deque.ts'
 import { ScheduledActionCode } from '../scheduler/event-action-codes.ts'
 import type { SimulationContext } from '../simulation-context.ts'
@@ -16,6 +17,14 @@ import type {
   SocketCloseCode,
   SocketSession,
 } from './socket-types.ts'
+
+interface SocketContext extends SimulationContext {
+  readonly messaging: {
+    readonly lane: number
+    readonly skipsHandshakeLatency: boolean
+    readonly isUnreachable: boolean
+  }
+}
 
 /** A packet, or a signal of TCP itself, on its way. */
 export interface SocketSegment {
@@ -33,7 +42,7 @@ class SocketDirection {
   readonly client: ServiceInstance
   readonly from: number
   readonly to: number
-  readonly #sim: SimulationContext
+  readonly #sim: SocketContext
   /** Null if the broker is the receiver. */
   readonly #receiver: ServiceInstance | null
   readonly #onTimeout: () => void
@@ -44,7 +53,7 @@ class SocketDirection {
   #hasGap = false
 
   constructor(
-    sim: SimulationContext,
+    sim: SocketContext,
     client: ServiceInstance,
     [from, to]: readonly [number, number],
     onTimeout: () => void,
@@ -60,6 +69,14 @@ class SocketDirection {
   /** Returns whether a fault or the link duplicates the packet. */
   send(packet: Packet | null, deliver: SocketSegment['deliver']): boolean {
     const sim = this.#sim
+    if (
+      sim.messaging.skipsHandshakeLatency &&
+      packet?.name === undefined &&
+      this.#segments.length === 0
+    ) {
+      deliver(false)
+      return false
+    }
     const { scheduler, now } = sim
     const { from, to } = this
     const { row = sim.span, request = 0 } = packet ?? {}
@@ -123,7 +140,7 @@ class SocketDirection {
 
 class BrokerSocket implements ClientSocket {
   readonly client: ServiceInstance
-  readonly #sim: SimulationContext
+  readonly #sim: SocketContext
   readonly #listener: ClientSocketListener
   readonly #toBroker: SocketDirection
   readonly #toClient: SocketDirection
@@ -134,9 +151,8 @@ class BrokerSocket implements ClientSocket {
   #canClientRead = true
 
   constructor(
-    sim: SimulationContext,
+    sim: SocketContext,
     client: ServiceInstance,
-    brokerLane: number,
     listener: ClientSocketListener,
     onFinished: () => void,
   ) {
@@ -144,6 +160,7 @@ class BrokerSocket implements ClientSocket {
     this.client = client
     this.#listener = listener
     this.#onFinished = onFinished
+    const brokerLane = sim.messaging.lane
     const onTimeout = (): void => {
       this.#endSession('its connection broke')
       const notify = (): void => this.#closeClient('ETIMEDOUT')
@@ -155,8 +172,8 @@ class BrokerSocket implements ClientSocket {
 
   /** Connects in one round trip. `findServer` returns null while the broker is down. */
   connect(findServer: () => ProtocolServer | null): void {
-    this.#toBroker.send(null, () => {
-      const server = findServer()
+    this.#sendToBroker(null, () => {
+      const server = this.#canClientWrite ? findServer() : null
       if (server === null) return this.#signalClose('ECONNREFUSED')
       this.#toClient.send(null, () => this.#canClientWrite && this.#listener.onOpen())
       this.#session = server.accept({
@@ -174,7 +191,7 @@ class BrokerSocket implements ClientSocket {
 
   write(packet: Packet): void {
     if (!this.#canClientWrite) return
-    this.#toBroker.send(packet, (isDuplicated) => {
+    this.#sendToBroker(packet, (isDuplicated) => {
       if (this.#session !== null) return this.#session.receive(packet, isDuplicated)
       this.#signalClose('ECONNRESET')
       if (packet.name === undefined) return
@@ -189,7 +206,7 @@ class BrokerSocket implements ClientSocket {
   end(reason = 'its connection was closed'): void {
     if (!this.#canClientWrite) return
     this.#canClientWrite = false
-    this.#toBroker.send(null, () => {
+    this.#sendToBroker(null, () => {
       this.#endSession(reason)
       this.#signalClose('EOF')
     })
@@ -209,7 +226,24 @@ class BrokerSocket implements ClientSocket {
   resetAfterBrokerCrash(): void {
     if (this.#session === null) return
     this.#endSession('the broker crashed')
-    this.#signalClose('ECONNRESET')
+    if (!this.#sim.messaging.isUnreachable) this.#signalClose('ECONNRESET')
+  }
+
+  /** The client's machine has failed, so the broker keeps its end until the protocol gives up. */
+  abandon(): void {
+    this.#canClientWrite = false
+  }
+
+  /** A segment that reaches an unreachable broker is retransmitted until the broker is back. */
+  #sendToBroker(packet: Packet | null, deliver: SocketSegment['deliver']): void {
+    const { scheduler, messaging } = this.#sim
+    const attempt = (isDuplicated: boolean, delayUs = firstRetryUs): void => {
+      const retry = (): void => attempt(isDuplicated, Math.min(2 * delayUs, maxRetryUs))
+      const { now, span } = this.#sim
+      if (!messaging.isUnreachable) deliver(isDuplicated)
+      else scheduler.add(now + delayUs, ScheduledActionCode.callback, null, retry, null, span, 0)
+    }
+    this.#toBroker.send(packet, attempt)
   }
 
   #endSession(reason: string): void {
@@ -235,13 +269,11 @@ class BrokerSocket implements ClientSocket {
 
 /** The sockets of a run. */
 export class BrokerSockets {
-  readonly #sim: SimulationContext
-  readonly #lane: number
+  readonly #sim: SocketContext
   readonly #open = new Set<BrokerSocket>()
 
-  constructor(sim: SimulationContext, brokerLane: number) {
+  constructor(sim: SocketContext) {
     this.#sim = sim
-    this.#lane = brokerLane
   }
 
   /** `findServer` returns null while the broker is down. */
@@ -250,12 +282,17 @@ export class BrokerSockets {
     findServer: () => ProtocolServer | null,
     listener: ClientSocketListener,
   ): ClientSocket {
-    const socket = new BrokerSocket(this.#sim, client, this.#lane, listener, () =>
-      this.#open.delete(socket),
-    )
+    const socket = new BrokerSocket(this.#sim, client, listener, () => this.#open.delete(socket))
     this.#open.add(socket)
     socket.connect(findServer)
     return socket
+  }
+
+  /** Prepares a silent crash. Returns whether the instance has a socket. */
+  abandon(instance: ServiceInstance): boolean {
+    const sockets = [...this.#open].filter(({ client }) => client === instance)
+    for (const socket of sockets) socket.abandon()
+    return sockets.length > 0
   }
 
   closeAfterExit(instance: ServiceInstance): void {

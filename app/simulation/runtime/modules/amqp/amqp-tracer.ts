@@ -48,6 +48,12 @@ const closeDescriptions: Readonly<Record<SocketCloseCode, string>> = {
   ETIMEDOUT: 'the connection timed out',
 }
 
+const describeRejection = (requeue: boolean) => ({
+  name: 'Nack',
+  message: requeue ? 'rejected, will be redelivered' : 'rejected without requeuing',
+  requeue,
+})
+
 /** Removes and returns the messages that an acknowledgment or a confirmation refers to. */
 function takeMessages(
   messages: Map<number, MessageRow>,
@@ -189,7 +195,7 @@ class AmqpTracer implements ProtocolTracer {
       let origin = packet
       for (const { name: queue, row: deliverRow, request, atUs } of messages) {
         const row = this.#record(kind, queue, asyncContext.line, packet.row, request, deliverRow)
-        if (isRejection) sim.payload({ requeue: method.requeue })
+        if (isRejection) sim.payload(describeRejection(method.requeue))
         this.#socket.recordHandlingTime(queue, sim.now - atUs, request, isRejection)
         origin = { ...packet, row, request, name }
       }

@@ -11,6 +11,7 @@ type Row = [
   client: string,
   parent: number,
   value: number,
+  payload?: object,
 ]
 
 function follow(queues: string[], rows: Row[]) {
@@ -23,6 +24,7 @@ function follow(queues: string[], rows: Row[]) {
     lane: (row: number) => ({ name: rows[row - 1]![2] }),
     parent: (row: number) => rows[row - 1]![3],
     value: (row: number) => rows[row - 1]![4],
+    payload: (row: number) => rows[row - 1]![5],
   }
   const places = queues.map((name) => ({ name, shape: 'queue' }))
   const data = { places, messages: [{ event: 1, id: 'a' }] }
@@ -55,6 +57,21 @@ test('a message returns to its queue after a failure and then becomes a dead let
     'support 7-8',
   ])
   expect(listLengths(stays, 'orders', 4).map(({ length }) => length)).toEqual([1, 0, 1])
+})
+
+test('a message follows an exchange and then a dead-letter exchange', () => {
+  const stays = follow(
+    ['shipping', 'failed'],
+    [
+      ['accept', 'orders', 'shop', 0, 0],
+      ['route', 'shipping', '', 1, 0],
+      ['deliver', 'shipping', 'worker', 1, 1],
+      ['deadLetter', 'shipping', 'worker', 1, 1, { exchange: 'failures' }],
+      ['route', 'failed', '', 1, 0],
+    ],
+  )
+  expect(format(stays)).toEqual(['shipping 2-3', 'worker 3-4', 'failed 5-'])
+  expect(stays.map(({ from }) => from)).toEqual(['shop', 'shipping', 'worker'])
 })
 
 test('each subscription of a topic has its own copy', () => {

@@ -2,6 +2,7 @@
 import type { MessageStay, MessagesData } from '../../../../../app/model/sdk/orrery.d.ts'
 import { getServiceOfInstance } from '../../../../../app/model/trace/fault-target-names.ts'
 import { EventKind } from '../../../../../app/model/trace/format.ts'
+import { movesToDeadQueue } from '../../../../../app/model/trace/message-endpoints.ts'
 import type { TraceReader } from '../../../../../app/model/trace/reader.ts'
 
 export interface Stay extends MessageStay {
@@ -18,6 +19,8 @@ export function followMessages(data: MessagesData, reader: TraceReader): Stay[] 
   /** The latest stay of each message, by its `accept` row and its queue. */
   const latest = new Map<string, Stay>()
   const deliveries = new Map<number, Stay>()
+  /** The place from which an exchange routes each message, by its `accept` row. */
+  const sources = new Map<number, string>()
 
   const move = (accept: number, queue: string, to: Omit<Stay, 'id' | 'rank'>): Stay => {
     const previous = latest.get(`${accept} ${queue}`)
@@ -50,10 +53,18 @@ export function followMessages(data: MessagesData, reader: TraceReader): Stay[] 
     if (kind === EventKind.accept) {
       const hub = data.places.find(({ shape, title }) => shape === 'hub' && title === name)?.name
       if (hub !== undefined) move(accept, hub, { event, endEvent: event, place: hub, from: peer })
+      sources.set(accept, hub ?? peer)
       for (const { name: place, event: created = 0 } of queues) {
         if (created < event && `${place}/`.startsWith(`${name}/`))
           move(accept, place, { event, place, from: hub ?? peer })
       }
+    } else if (kind === EventKind.route) {
+      if (queues.some((place) => place.name === name))
+        move(accept, name, { event, place: name, from: sources.get(accept) })
+    } else if (kind === EventKind.deadLetter && !movesToDeadQueue(reader, event)) {
+      const stay = latest.get(`${accept} ${name}`)
+      if (stay !== undefined) stay.endEvent ??= event
+      sources.set(accept, stay?.place ?? name)
     } else if (kind === EventKind.deliver) {
       const place = findPlace(reader.instance(event))
       const from = findQueue(name, place)

@@ -11,8 +11,9 @@ export class BrokerNames {
     return `${this.#prefix}topics`
   }
 
+  /** A name that the broker has generated needs no prefix. */
   queue(name: string): string {
-    return `${this.#prefix}queue.${name}`
+    return name.startsWith('amq.gen-') ? name : `${this.#prefix}queue.${name}`
   }
 
   exchange(name: string): string {

@@ -1,0 +1,128 @@
+/** Compares the in-process broker with a private RabbitMQ, and runs amqplib on real servers. */
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
+import {
+  type ExistingServers,
+  hasServers,
+  serverTestTimeoutMs,
+  startExistingServers,
+} from '../servers/existing-servers.ts'
+import {
+  type AmqpLab,
+  consumer,
+  createReconnectingWorker,
+  listRows,
+  publisher,
+  sdkConsumer,
+  sdkPublisher,
+  useAmqpLabs,
+} from './amqp-lab.ts'
+import { executeOperations, type Operation } from './execute-operations.ts'
+import { drawOperations } from './random-operations.ts'
+import { scriptedOperations } from './scripted-operations.ts'
+
+vi.setConfig({ testTimeout: serverTestTimeoutMs, hookTimeout: serverTestTimeoutMs })
+
+const sequenceCount = Number(process.env.ORRERY_AMQP_SEQUENCES ?? 20)
+const executor = readFileSync(new URL('./execute-operations.ts', import.meta.url), 'utf8')
+
+describe.skipIf(!hasServers)('RabbitMQ', () => {
+  const run = useAmqpLabs()
+  let servers: ExistingServers
+  let lastPrefix = 0
+  beforeAll(async () => {
+    servers = await startExistingServers()
+  })
+  afterAll(() => servers?.stop())
+
+  /** If RabbitMQ's result differs, it gets more time after each operation, in case it was slow. */
+  async function compare(operations: readonly Operation[]): Promise<void> {
+    const addPrefix = (prefix: string) => JSON.stringify(operations).replaceAll('$', prefix)
+    const app = `import { log } from 'orrery'
+${executor}
+for (const line of await executeOperations('amqp://rabbitmq', ${addPrefix('s000.')}, 0)) log(line)`
+    const { result, texts } = await run({ services: { app }, calls: 0, endMs: 60_000 })
+    expect(result).toMatchObject({ error: null, uncaught: [] })
+    let real: string[] = []
+    for (const quietMs of [0, 20, 150]) {
+      const prefix = `s${(++lastPrefix).toString(36).padStart(3, '0')}.`
+      const lines = await executeOperations(
+        servers.urls.amqp,
+        JSON.parse(addPrefix(prefix)),
+        quietMs,
+      )
+      real = lines.map((line) => line.replaceAll(prefix, 's000.'))
+      if (real.join() === texts.join()) break
+    }
+    expect(texts).toEqual(real)
+  }
+
+  test.each(Object.keys(scriptedOperations))('agrees on %s', (name) =>
+    compare(scriptedOperations[name]!),
+  )
+
+  test.each(Array.from({ length: sequenceCount }, (_, index) => index + 1))(
+    'agrees on the random sequence %i',
+    (seed) => compare(drawOperations(seed, 100)),
+  )
+
+  /** A run has a fixed length, so on a busy machine it is repeated with a much slower clock. */
+  async function runOnServers(lab: AmqpLab, expected: readonly string[]) {
+    const spec = { host: 'servers', serverUrls: servers.urls } as const
+    let outcome = await run({ ...lab, spec })
+    if (outcome.texts.join() !== expected.join())
+      outcome = await run({ ...lab, spec: { ...spec, timeScale: 10 } })
+    expect(outcome.result).toMatchObject({ error: null, uncaught: [] })
+    expect(outcome.texts).toEqual(expected)
+    return outcome
+  }
+
+  test('on servers, traces a message in its request, and redelivers it after a crash', async () => {
+    const faults = "crash('shipping').before('ack', 2), duplicate('order', 'broker', 3)"
+    const lab = { services: { order: publisher, shipping: consumer }, faults, endMs: 3_000 }
+    const { trace, logs } = await runOnServers(lab, ['1', '2', '2 again', '3', '3'])
+    const kinds = 'publish accept route confirm deliver requeue ack'
+    expect(listRows(trace, kinds, logs[1]!.request).sort()).toEqual([
+      'broker accept orders',
+      'broker requeue shipping',
+      'broker route shipping',
+      'order confirm orders',
+      'order publish orders:8',
+      'shipping ack shipping:12',
+      'shipping deliver shipping',
+      'shipping deliver shipping',
+    ])
+  })
+
+  test('on servers, exchanges JSON messages with the SDK', async () => {
+    await runOnServers({ services: { order: sdkPublisher, shipping: consumer } }, ['1', '2', '3'])
+    await runOnServers({ services: { order: publisher, shipping: sdkConsumer } }, ['1', '2', '3'])
+  })
+
+  test('on servers, a heartbeat ends a connection during a partition', async () => {
+    const services = { app: createReconnectingWorker('?heartbeat=1') }
+    const faults = "partition('app', 'broker').from(0).until(4_500)"
+    await runOnServers({ services, faults, calls: 1, endMs: 8_000 }, [
+      'connected',
+      'Heartbeat timeout',
+      'channel closed',
+      'connected',
+    ])
+  })
+
+  test("on servers, a dead letter has the lab's names, and nothing remains afterward", async () => {
+    const app = `import amqp from 'amqplib'
+      import { handle, log } from 'orrery'
+      const channel = await (await amqp.connect('amqp://rabbitmq')).createChannel()
+      await channel.assertQueue('wait', { messageTtl: 50, deadLetterExchange: 'amq.fanout' })
+      const { queue } = await channel.assertQueue('', { autoDelete: true })
+      await channel.bindQueue(queue, 'amq.fanout', '')
+      await channel.consume(queue, ({ content, fields, properties }) => {
+        const [death] = properties.headers['x-death']
+        log(content.toString('hex'), fields.exchange, fields.routingKey, death.queue, death.reason)
+      })
+      handle('go', () => channel.sendToQueue('wait', Buffer.from([255, 0])))`
+    await runOnServers({ services: { app }, calls: 1 }, ['ff00 amq.fanout wait wait expired'])
+    expect(await servers.listRunResources()).toEqual([])
+  })
+})
