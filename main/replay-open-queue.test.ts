@@ -29,7 +29,10 @@ test('delivers each file to one window in order and reports unreadable files', a
       'notice',
       { message: expect.stringMatching(/^gone\.orrery could not be read: /), detail: missing },
     ],
-    ['notice', { message: 'picture.orrery is not a replay file.', detail: image }],
+    [
+      'notice',
+      { message: expect.stringMatching(/^picture\.orrery is not valid UTF-8/), detail: image },
+    ],
     ['replayGiven', {}],
   ])
   expect(pending.take()).toEqual({ name: 'a.orrery', text: 'A' })

@@ -1,7 +1,7 @@
 import { readFile, stat } from 'node:fs/promises'
 import path from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { decodeTextFile } from '../app/analysis/formats/decode-text.ts'
+import { readUserText, TextEncodingError } from '../app/analysis/formats/decode-text.ts'
 import type { EmitApiEvent } from '../app/contract/dispatcher.ts'
 import type { OpenedReplayFile } from '../app/contract/replays.ts'
 import { maxReplayCharacters } from '../app/model/protocol/input-limits.ts'
@@ -37,12 +37,17 @@ export class ReplayOpenQueue {
       const name = path.basename(file)
       try {
         const { size } = await stat(file)
-        const text = size > 2 * maxReplayCharacters ? null : decodeTextFile(await readFile(file))
+        const text =
+          size > 2 * maxReplayCharacters ? null : readUserText(name, await readFile(file))
         if (text !== null) this.#queue.push({ name, text })
         else this.#reportError(`${name} is not a replay file.`, file)
       } catch (error) {
         const reason = isFileNotFoundError(error) ? 'it does not exist' : describeFsError(error)
-        this.#reportError(`${name} could not be read: ${reason}.`, file)
+        const message =
+          error instanceof TextEncodingError
+            ? error.message
+            : `${name} could not be read: ${reason}.`
+        this.#reportError(message, file)
       }
     }
     if (this.#queue.length > 0) this.#broadcast('replayGiven', {})

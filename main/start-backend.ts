@@ -16,6 +16,7 @@ import { CustomLabStore } from './labs/custom-labs.ts'
 import { LabRepository } from './labs/lab-repository.ts'
 import { readRecordedRun } from './labs/recorded-runs.ts'
 import { ReplayOpenQueue } from './replay-open-queue.ts'
+import { AtomicWriter } from './storage/atomic-writer.ts'
 import { StudyStore } from './storage/flashcard-store.ts'
 import { ReplayStore } from './storage/replays.ts'
 import { RunHistoryStore } from './storage/run-history.ts'
@@ -64,13 +65,17 @@ export function startBackend(options: BackendOptions): OrreryBackend {
       ? (spec) => readRecordedRun(recordedRunsFolder, spec, options.bundledPostgres)
       : null,
   })
-  const files = new UserFiles(dataFolder, dispatcher.broadcast)
-  const customLabs = new CustomLabStore(dataFolder, undefined, dispatcher.broadcast)
+  const createWriter = () =>
+    new AtomicWriter(systemClock, (file) =>
+      dispatcher.broadcast('saveRecovered', { path: file, name: path.basename(file) }),
+    )
+  const files = new UserFiles(dataFolder, dispatcher.broadcast, createWriter())
+  const customLabs = new CustomLabStore(dataFolder, createWriter(), dispatcher.broadcast)
   const replays = new ReplayStore(dataFolder)
   const notify = (message: string, detail: string) =>
     dispatcher.broadcast('notice', { message, detail })
-  const history = new RunHistoryStore(dataFolder, undefined, notify)
-  const study = new StudyStore(dataFolder, undefined, notify)
+  const history = new RunHistoryStore(dataFolder, createWriter(), notify)
+  const study = new StudyStore(dataFolder, createWriter(), notify, dispatcher.broadcast)
   const stores = [files, customLabs, replays, history, study]
   const pendingReplays = new ReplayOpenQueue(dispatcher.broadcast)
   const catalogue: LabRepository = new LabRepository(

@@ -125,6 +125,8 @@ const labContents = createTitledObjectSchema('LabContents', {
   definition: files,
   /** The user's edited files, by file name. */
   edits: files,
+  /** The variant that `edits` started from. Absent if there are none, and for a design. */
+  origin: z.string().optional(),
   /** One entry for each exercise that declares `editable`. Absent if there is none. */
   exerciseCode: z.array(exerciseCodeSchema).optional(),
   /** The edits of further variants, by the ID that saves and resets pass as `exercise`. */
@@ -203,9 +205,10 @@ export const apiMethods = {
       file: codeFileNameSchema,
       text: sourceTextSchema,
       baseHash: editBaseHashSchema,
+      origin: z.string().min(1).max(200).optional(),
     }),
     result: emptyResult,
-    says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke. If `exercise` declares `editable`, the file is saved in its answer, and a read-only file is rejected.',
+    says: 'Saves an edited service file or a module and returns when it is on disk. It can be called on every keystroke. If `exercise` declares `editable`, the file is saved in its answer, and a read-only file is rejected. Without `exercise`, `origin` records the variant that the edits started from.',
   },
   resetFile: {
     params: z.strictObject({
@@ -315,8 +318,8 @@ export interface RunHeartbeat {
 export interface FileSavedEvent {
   readonly lab: string
   readonly file: string
-  /** `note` is the user's note, and `lab` is a file of a custom lab. A service edit has no kind. */
-  readonly kind?: 'note' | 'lab'
+  /** `lab` is a file of a custom lab. Service edits have no kind. */
+  readonly kind?: 'note' | 'lab' | 'board' | 'debrief' | 'interview'
   /** For a file of an answer, the name of the exercise's folder, which is normally its ID. */
   readonly exercise?: string
 }
@@ -364,11 +367,15 @@ export const apiEvents = {
   },
   fileSaved: {
     payload: createUnvalidatedSchema<FileSavedEvent>('FileSaved'),
-    says: 'Notifies every window that a service edit, a note, or a file of a custom lab was saved or removed.',
+    says: 'Notifies every window that code, a note, a board, a debrief answer, or an interview was saved or removed.',
   },
   fileConflict: {
     payload: createUnvalidatedSchema<FileSaveConflictEvent>('FileConflict'),
     says: 'Notifies every window that a save replaced a version other than its `baseHash`. That version is kept in `copy`.',
+  },
+  saveRecovered: {
+    payload: z.object({ path: z.string(), name: z.string() }),
+    says: 'Notifies every window that a file whose save had failed is now on disk. `path` is the `detail` of that failure.',
   },
   labChanged: {
     payload: createUnvalidatedSchema<LabSummary>('LabSummary'),

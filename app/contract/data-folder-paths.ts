@@ -35,6 +35,9 @@ export const incidentalFiles: readonly string[] = [
   'revisions.json',
 ]
 
+/** The file in `workspace/<lab>/` that names the variant which the edits started from. */
+export const workspaceOriginFile = 'variant.txt'
+
 /** The folders that hold the user's files. */
 export const dataFolders: readonly string[] = [
   'answers',
@@ -133,6 +136,8 @@ function isKnownFile(names: readonly string[]): boolean {
     case 'boards':
       return isLabId(lab) && subfolders.length === 0 && /^(?:board|history)\.json$/.test(name)
     case 'workspace':
+      if (name === workspaceOriginFile)
+        return isLabId(getLabOfWorkspace(lab ?? '')) && subfolders.length === 0
       return isWorkspaceFile(lab, subfolders, name)
     case 'answers':
       return isLabId(subfolders[0]) && isWorkspaceFile(lab, subfolders.slice(1), name)

@@ -46,6 +46,9 @@ const importedFile = createTitledObjectSchema('FileChange', {
   hasCode: z.boolean(),
   /** Both sides have their own version of a text, and no time shows which one is newer. */
   hasConflict: z.boolean().optional(),
+  /** For a conflict, when each version was last changed. An older export records no times. */
+  existingAt: z.string().optional(),
+  importedAt: z.string().optional(),
 })
 /** What an import does, or would do, to one file. */
 export type ImportedFileChange = z.infer<typeof importedFile>
@@ -104,13 +107,16 @@ export const importExportMethods = {
     says: 'Validates the uploaded export and reports what importing it would do, without writing anything.',
   },
   applyImport: {
-    params: z.strictObject({ onConflict: conflictChoice.optional() }),
+    params: z.strictObject({
+      onConflict: conflictChoice.optional(),
+      choices: z.record(z.string(), conflictChoice).optional(),
+    }),
     result: z.object({
       ...importSummary,
       remaining: z.int(),
       backupFolder: z.string().nullable(),
     }),
-    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain. A conflict takes the imported version unless the first call passes `keep`.',
+    says: 'Writes the next batch of the previewed import and reports on that batch. Call it until no files remain. A conflict takes the imported version unless the first call passes `keep`, for all files in `onConflict` or by path in `choices`.',
   },
   closeImport: {
     params: z.strictObject({}),

@@ -1,6 +1,10 @@
 /** Methods for taking a design challenge as an interview. */
 import { z } from 'zod'
-import { createTitledObjectSchema, labIdSchema } from '../model/protocol/input-schemas.ts'
+import {
+  createTitledObjectSchema,
+  editBaseHashSchema,
+  labIdSchema,
+} from '../model/protocol/input-schemas.ts'
 import { board, designResultSchema, stageKey } from './challenges.ts'
 
 const phase = z.enum(['clarify', 'estimate', 'model', 'design', 'discuss'])
@@ -64,7 +68,7 @@ export const interviewMethods = {
     says: 'Returns the lab ID and the questions of a challenge, and the user’s interviews.',
   },
   saveInterview: {
-    params: z.strictObject({ record }),
+    params: z.strictObject({ record, baseHash: editBaseHashSchema }),
     result: z.object({}),
     says: 'Saves an interview. The user’s own board, code, and results do not change.',
   },

@@ -4,12 +4,14 @@ import { designMeasurementsSchema } from '../design/diagnosis/measurement-types.
 import type { Kit } from '../design/whiteboard/kit-types.ts'
 import {
   createUnvalidatedSchema,
+  editBaseHashSchema,
   labIdSchema,
   sourceTextSchema,
 } from '../model/protocol/input-schemas.ts'
 import { board, designError, designMode, designSource, stageKey } from './challenges.ts'
 
 const challenge = labIdSchema
+const baseHash = editBaseHashSchema
 const boards = z.array(board).readonly()
 const nothing = z.object({})
 
@@ -28,6 +30,8 @@ export const whiteboardMethods = {
       /** The saved board or else the starting one. It is null if `problem` is set. */
       board: board.nullable(),
       problem: z.string().nullable(),
+      /** The hash of the text of `board.json`. It is null unless that file holds a board. */
+      hash: z.string().nullable(),
       history,
       answers: z.record(z.string(), z.string()),
       /** The newest comes first. */
@@ -38,9 +42,9 @@ export const whiteboardMethods = {
     says: 'Returns a challenge’s kit and reference boards, and the user’s mode, board, undo history, debrief answers, and backups. If `board.json` is damaged, `problem` says why.',
   },
   saveBoard: {
-    params: z.strictObject({ challenge, board, history }),
+    params: z.strictObject({ challenge, board, history, baseHash }),
     result: nothing,
-    says: 'Saves a board, which can be unfinished, and up to 100 steps to undo and to redo. It first backs up a damaged `board.json`.',
+    says: 'Saves a board, which can be unfinished, and up to 100 steps to undo and to redo. It first backs up a damaged `board.json`, or one whose hash is not `baseHash`.',
   },
   resetBoard: {
     params: z.strictObject({ challenge }),
@@ -48,7 +52,7 @@ export const whiteboardMethods = {
     says: 'Backs up `board.json`, even if it is damaged, and replaces it with the starting board.',
   },
   continueInCode: {
-    params: z.strictObject({ ...stageKey, board }),
+    params: z.strictObject({ ...stageKey, board, baseHash }),
     result: nothing,
     says: 'Saves a board, backs up the user’s code, replaces that code with the generated files, and selects the mode `code`.',
   },
@@ -58,7 +62,12 @@ export const whiteboardMethods = {
     says: 'Selects the whiteboard or the code without changing either. A return to the whiteboard backs up the code.',
   },
   saveDebriefAnswer: {
-    params: z.strictObject({ challenge, key: z.string().min(1).max(200), text: sourceTextSchema }),
+    params: z.strictObject({
+      challenge,
+      key: z.string().min(1).max(200),
+      text: sourceTextSchema,
+      baseHash,
+    }),
     result: nothing,
     says: 'Saves the user’s answer to a question about a design. An empty text removes it.',
   },

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
-import { getWorkspacePath } from '../../app/contract/data-folder-paths.ts'
+import { getWorkspacePath, workspaceOriginFile } from '../../app/contract/data-folder-paths.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
 import { parseNote } from '../../app/model/lab/parse-note.ts'
 import { sharedManifestFile } from '../../app/model/lab/shared-manifest.ts'
@@ -55,6 +55,7 @@ export function extractCodeSources(file: string, text: string): ConsentCodeSourc
   }
   const [top = '', lab = '', ...rest] = file.toLowerCase().split('/')
   const inner = rest.join('/')
+  if (top === 'workspace' && inner === workspaceOriginFile) return []
   if (top === 'workspace' || top === 'answers') return [{ text, location: file.toLowerCase() }]
   if (top === 'labs' || top === 'bin') {
     const location = top === 'labs' ? getLabConsentLocation(lab) : getDeletedLabConsentLocation(lab)

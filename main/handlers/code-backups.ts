@@ -29,7 +29,7 @@ export function createCodeBackupHandlers(
     const backup = await describeBackup(workspaces, lab, stored)
     const parent = await workspaces.open(lab, { revision: backup.revision })
     const target = await openRestoreTarget(parent, backup, customLabs)
-    return { source: stored.source, target, ...planRestore(backup, backups.read(stored), target) }
+    return { stored, backup, target, ...planRestore(backup, backups.read(stored), target) }
   }
   return {
     listCodeBackups: async ({ lab }) => ({
@@ -48,14 +48,16 @@ export function createCodeBackupHandlers(
     },
     restoreCodeBackup: async (params) => {
       const { replaced, saved } = await labService.runSerially(async () => {
-        const { source, target, changes, problems } = await prepare(params)
+        const { stored, backup, target, changes, problems } = await prepare(params)
         if (changes.size === 0 && problems.length > 0)
           throw createOrreryError('invalid', `Nothing was restored. ${problems.join(' ')}`)
         const losesText = changes.size > 0 && Object.keys(target.current).length > 0
+        const cause = { reason: 'restore', origin: target.origin } as const
         const replaced = losesText
-          ? backups.add(source, target.current, { reason: 'restore' }, 'Nothing was restored')
+          ? backups.add(stored.source, target.current, cause, 'Nothing was restored')
           : null
-        return { replaced, ...(await target.write(changes)) }
+        const origin = losesText && !isWhole(backup) ? target.origin : backups.readOrigin(stored)
+        return { replaced, ...(await target.write(changes, origin)) }
       })
       labService.notifyChanged(params.lab)
       await saved
@@ -65,6 +67,9 @@ export function createCodeBackupHandlers(
 }
 
 /** A backup of a whole workspace replaces all edits. Any other replaces only its own files. */
+const isWhole = ({ target, reason }: CodeBackup): boolean =>
+  target !== 'lab' && !['reset-file', 'import'].includes(reason)
+
 function planRestore(backup: CodeBackup, stored: LabFileMap, target: RestoreTarget): RestorePlan {
   const files = backup.target === 'lab' ? stored : expandSharedServiceFiles(stored)
   const changes = new Map<string, string | null>()
@@ -79,8 +84,7 @@ function planRestore(backup: CodeBackup, stored: LabFileMap, target: RestoreTarg
       problems.push(error.message)
     }
   }
-  const isWhole = backup.target !== 'lab' && !['reset-file', 'import'].includes(backup.reason)
-  if (isWhole && problems.length < Object.keys(files).length)
+  if (isWhole(backup) && problems.length < Object.keys(files).length)
     for (const file of Object.keys(target.current))
       if (!Object.hasOwn(files, file)) changes.set(file, null)
   return { changes, problems }

@@ -138,7 +138,7 @@ export function createApiHandlers(options: ApiHandlerOptions): ApiHandlers {
     ...createChallengeHandlers(designs, options.study, files.backups, labService),
     ...createWhiteboardHandlers(designs, options.study.boards, labService, challenges.own),
     ...createOwnDesignHandlers(designs, options.study.boards, labService, challenges.own),
-    ...createInterviewHandlers(designs, options.study.interviews),
+    ...createInterviewHandlers(designs, options.study),
     ...createReplayHandlers(options, labService, runs),
     ...createStudyHandlers(labService, options.study, options),
     ...createCourseHandlers(options.catalogue, options.study.courses),
@@ -170,11 +170,14 @@ const createWritingHandlers = (
   consent: ConsentManager,
 ): WritingHandlers => ({
   saveFile: async (params) => {
-    const { lab, file, text, baseHash } = params
+    const { lab, exercise, file, text, baseHash, origin } = params
     const { saved } = await labService.runSerially(async () => {
       const workspace = await labService.workspaces.prepareSave(params)
       const wasEdited = files.isEdited(lab)
-      const saved = files.saveEdit(workspace, file, text, baseHash)
+      const saved = Promise.all([
+        origin !== undefined && exercise === undefined && files.saveOrigin(workspace, origin),
+        files.saveEdit(workspace, file, text, baseHash),
+      ])
       if (!wasEdited) labService.notifyChanged(lab)
       return { saved }
     })
@@ -191,7 +194,8 @@ const createWritingHandlers = (
         // Only its hash identifies pending code in a backup, and this call records the hash.
         consent.inspectWorkspace(name, texts)
         const reason = file === undefined ? 'reset' : 'reset-file'
-        files.backups.add(source, texts, { reason }, 'Nothing was reset')
+        const origin = files.readOrigin(name)
+        files.backups.add(source, texts, { reason, origin }, 'Nothing was reset')
       })
     })
     labService.notifyChanged(lab)

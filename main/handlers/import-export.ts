@@ -138,10 +138,10 @@ function createImportHandlers(
       imports.set(caller, previewed)
       return previewed.preview
     },
-    applyImport: ({ onConflict }, caller) => {
+    applyImport: ({ onConflict, choices }, caller) => {
       const previewed = imports.get(caller)
       if (!(previewed instanceof UserDataImportJob)) throw interrupted()
-      return previewed.writeBatch(onConflict)
+      return previewed.writeBatch(onConflict, choices)
     },
     closeImport: (_, caller) => {
       imports.delete(caller)

@@ -4,11 +4,11 @@ import type { InterviewRecord, interviewMethods } from '../../app/contract/inter
 import { getInterviewPath } from '../../app/progress/interview/parse-interview.ts'
 import { getChallengeLabId } from '../labs/challenge-labs.ts'
 import type { DesignService } from '../labs/design-service.ts'
-import type { JsonLinesFile } from '../storage/jsonl-file.ts'
+import type { StudyStore } from '../storage/flashcard-store.ts'
 
 export function createInterviewHandlers(
   designs: DesignService,
-  file: JsonLinesFile<InterviewRecord>,
+  study: StudyStore,
 ): Pick<ApiHandlers, keyof typeof interviewMethods> {
   const validate = async ({
     challenge: id,
@@ -25,7 +25,7 @@ export function createInterviewHandlers(
       const markdown = challenge.library[getInterviewPath(id)]
       if (markdown === undefined) throw createOrreryError('not-found', `${id} has no interview.`)
       const latest = new Map<string, InterviewRecord>()
-      for (const record of file.all().filter((item) => item.challenge === id)) {
+      for (const record of study.interviews.all().filter((item) => item.challenge === id)) {
         try {
           await validate(record)
           const result = record.result && { ...record.result, files: undefined }
@@ -38,9 +38,9 @@ export function createInterviewHandlers(
       }
       return { lab: getChallengeLabId(challenge), markdown, records: [...latest.values()] }
     },
-    saveInterview: async ({ record }) => {
+    saveInterview: async ({ record, baseHash }) => {
       await validate(record)
-      await file.add(record)
+      await study.saveInterview(record, baseHash)
       return {}
     },
   }

@@ -59,10 +59,10 @@ export function createWhiteboardHandlers(
         answers: boards.readAnswers(id),
       }
     },
-    saveBoard: async ({ challenge: id, board, history }) => {
+    saveBoard: async ({ challenge: id, board, history, baseHash }) => {
       const { trials } = designs.requireStage(id).spec
       const challenge = designs.requireStage(id, 1, board)
-      const saved = boards.save(await requireOwner(challenge, board), board, history)
+      const saved = boards.save(await requireOwner(challenge, board), board, { history, baseHash })
       // A model decides which scenarios its lab has.
       if (Object.keys(trials).join() !== Object.keys(challenge.spec.trials).join())
         labService.notifyChanged(getChallengeLabId(challenge))
@@ -79,7 +79,7 @@ export function createWhiteboardHandlers(
       const challenge = designs.requireStage(params.challenge, params.stage, params.board)
       const generated = await designs.readDesign(challenge, params).catch(rejectInvalidDesign)
       const files = recordRevision(generated.files, challenge)
-      await boards.save(await requireOwner(challenge), params.board)
+      await boards.save(await requireOwner(challenge), params.board, { baseHash: params.baseHash })
       const { saved } = await replaceDesignCode(labService, challenge, files)
       await Promise.all([saved, boards.saveMode(params.challenge, 'code')])
       return {}
@@ -91,8 +91,8 @@ export function createWhiteboardHandlers(
       await boards.saveMode(id, mode)
       return {}
     },
-    saveDebriefAnswer: async ({ challenge, key, text }) => {
-      await boards.saveAnswer(getDesignId(designs.requireStage(challenge)), key, text)
+    saveDebriefAnswer: async ({ challenge, key, text, baseHash }) => {
+      await boards.saveAnswer(getDesignId(designs.requireStage(challenge)), key, text, baseHash)
       return {}
     },
     previewDesign: (params, caller) =>

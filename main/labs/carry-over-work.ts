@@ -33,6 +33,7 @@ export async function carryOverWork(archived: LabWorkspace, current: LabWorkspac
       consent.beforeSaveEdit(to.name, file, text, {})
       await files.saveEdit(to.name, file, text)
     }
+    await files.saveOrigin(to.name, files.readOrigin(from.name))
   }
   if (copies.length === work.size) await files.revisions.recordCopy(id, revision, work)
   await files.revisions.set(id, 'selected', current.lab.revisions!.revision)

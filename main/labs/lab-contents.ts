@@ -11,6 +11,7 @@ import {
 import type { StudyHistory } from './study-history.ts'
 import { readAnswers } from './workspaces/answer-workspace.ts'
 import type { LabWorkspace } from './workspaces/lab-workspace.ts'
+import { findWorkspaceOrigin } from './workspaces/workspace-origin.ts'
 
 export async function readLabContents(
   workspace: LabWorkspace,
@@ -23,6 +24,7 @@ export async function readLabContents(
     files.note(lab.id),
     catalogue.glossary(),
   ])
+  const origin = findWorkspaceOrigin(workspace, edits)
   const { answers, problems } = await readAnswers(workspace)
   const hasPendingAnswer = answers.some(({ pending }) => Object.keys(pending).length > 0)
   const stored = answers.map((answer) => answer.toExerciseCode())
@@ -49,6 +51,7 @@ export async function readLabContents(
       variants.map((name) => [name, [...listVariantOverrides(all, name)]]),
     ),
     edits,
+    ...(origin !== undefined && { origin }),
     ...(exerciseCode.length > 0 && { exerciseCode }),
     variantEdits: Object.fromEntries(ofVariants.map((code) => [code.exercise, code.edits])),
     unsaved: [workspace, ...answers].flatMap(({ name }) => files.unsaved(name)),

@@ -2,6 +2,11 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import {
+  detectTextEncoding,
+  readUserText,
+  TextEncodingError,
+} from '../../app/analysis/formats/decode-text.ts'
 import { isBackupName } from '../../app/contract/data-folder-paths.ts'
 import type { Challenge } from '../../app/design/challenge/challenge-library.ts'
 import { expandLabFolder, isCatalogFile, validateLabFolder } from '../../app/model/lab/lab-files.ts'
@@ -97,16 +102,21 @@ export class LabFolderReader {
 
   /** Returns null if the lab does not exist. */
   read(id: string): LoadedLab | null {
-    const onDisk = readFiles(path.join(this.#folder, labIdSchema.parse(id)))
-    const files = expandLabFolder(this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk)
+    const folder = path.join(this.#folder, labIdSchema.parse(id))
+    const onDisk = readFiles(folder)
+    const latest = this.#customLabs?.withUnsaved(id, onDisk) ?? onDisk
+    const files = expandLabFolder(latest)
     if (files['lab.ts'] === undefined) return null
     const cached = this.#cache.get(id)
     if (cached !== undefined && isDeepStrictEqual(cached.files.files, files)) return cached
     const indexed = this.#index.get(id)
-    const lab =
+    const parsed =
       indexed !== undefined && indexed.filesHash === hashAllFiles(files)
         ? { ...indexed, files: { id, files } }
         : parseLab({ id, files }, this.#customLabs !== null)
+    const misread = Object.keys(onDisk).filter((name) => /\uFFFD|\0/.test(latest[name] ?? ''))
+    const faults = misread.flatMap((name) => describeEncodingFault(folder, name))
+    const lab = { ...parsed, faults: [...faults, ...parsed.faults] }
     this.#cache.set(id, lab)
     return lab
   }
@@ -156,6 +166,19 @@ export const blankNote: ParsedNote = {
   blocks: [],
   footnotes: [],
   words: 0,
+}
+
+/** A lab is read only as UTF-8, because its approvals are hashes of that reading. */
+function describeEncodingFault(folder: string, name: string): string[] {
+  try {
+    const bytes = readFileSync(path.join(folder, name))
+    if (!/\.(?:ts|md|patch|json)$/.test(name)) return []
+    if (detectTextEncoding(bytes) !== 'utf-8') return [`${name} is UTF-16. Save the file as UTF-8.`]
+    readUserText(name, bytes)
+    return []
+  } catch (error) {
+    return error instanceof TextEncodingError ? [error.message] : []
+  }
 }
 
 /** Reads a folder recursively. A folder that cannot be listed is treated as empty. */

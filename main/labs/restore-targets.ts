@@ -14,10 +14,15 @@ export interface RestoreTarget {
   readonly current: LabFileMap
   /** The code that applies where the user has no file. */
   readonly base: LabFileMap
+  /** The variant that the stored files started from, if that is recorded. */
+  readonly origin?: string | undefined
   /** Throws if the target does not accept a file. */
   check(file: string, text: string): void
   /** Writes files, and deletes those that are null. `saved` resolves when they are on disk. */
-  write(changes: ReadonlyMap<string, string | null>): Promise<{ saved: Promise<unknown> }>
+  write(
+    changes: ReadonlyMap<string, string | null>,
+    origin?: string,
+  ): Promise<{ saved: Promise<unknown> }>
 }
 
 /** Derives the revision, the kind of target, and the exercise from the path of a backup. */
@@ -67,8 +72,9 @@ export async function openWorkspaceTarget(
   return {
     current,
     base: workspace.getBaseFiles(),
+    origin: files.readOrigin(name),
     check: (file, text) => workspace.beforeSave(file, text),
-    write: async (changes) => {
+    write: async (changes, origin) => {
       if (exercise !== undefined) await solved.recordInferred(parent.lab, exercise)
       const writes: Promise<unknown>[] = []
       // Deletions come first, because `Api.ts` and `api.ts` can be the same file.
@@ -80,6 +86,7 @@ export async function openWorkspaceTarget(
         consent.beforeSaveEdit(name, file, text, {})
         writes.push(files.saveEdit(name, file, text))
       }
+      if (changes.size > 0) writes.push(files.saveOrigin(name, origin))
       return { saved: Promise.all(writes) }
     },
   }

@@ -91,12 +91,18 @@ export async function flushAllWriters(): Promise<void> {
 /** Debounces writes and performs them atomically. Writes to the same file never overlap. */
 export class AtomicWriter {
   readonly #clock: AtomicWriterClock
+  readonly #onRecovered: (file: string) => void
   readonly #pending = new Map<string, PendingWrite>()
   /** The writes in progress, which a later write to the same file waits for. */
   readonly #writing = new Map<string, Promise<void>>()
 
-  constructor(clock: AtomicWriterClock = systemClock) {
+  /** `onRecovered` receives each file that has been written after a failed attempt. */
+  constructor(
+    clock: AtomicWriterClock = systemClock,
+    onRecovered: (file: string) => void = () => {},
+  ) {
     this.#clock = clock
+    this.#onRecovered = onRecovered
   }
 
   /**
@@ -186,6 +192,8 @@ export class AtomicWriter {
       () => {
         // The entry stays pending if the text changed during the write.
         if (pending.content === content && pending.waiting.length === 0) this.#markSaved(file)
+        if (pending.refused) this.#onRecovered(file)
+        pending.refused = false
         for (const { resolve } of waiters) resolve()
       },
       (error: Error) => {

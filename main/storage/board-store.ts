@@ -1,11 +1,13 @@
 /** Stores each design's board in `boards/<id>/`, and its mode and answers in `designs.json`. */
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
+import { readUserText, TextEncodingError } from '../../app/analysis/formats/decode-text.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiResult } from '../../app/contract/api.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { ownDesignPrefix } from '../../app/design/challenge/challenge-library.ts'
 import { DesignError } from '../../app/design/challenge/design-error.ts'
+import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
 import { parseOwnBoard } from '../../app/design/model/own-challenge.ts'
 import type { Board } from '../../app/design/whiteboard/board-types.ts'
 import type { Kit } from '../../app/design/whiteboard/kit-types.ts'
@@ -22,8 +24,17 @@ import { isJsonObject, type JsonObject } from './decode-damaged-files.ts'
 import { describeFsError, isFileNotFoundError } from './fs-errors.ts'
 import { JsonObjectFile, type NotifyUser } from './json-file.ts'
 import { listNames } from './list-folder.ts'
+import { createRecordSaver, type SaveRecord } from './save-record.ts'
+import { TextFileStore } from './text-files.ts'
 
 type OpenedBoard = ApiResult<'openBoard'>
+type StoredBoard = Pick<OpenedBoard, 'board' | 'problem' | 'hash'>
+
+interface BoardSaveOptions {
+  readonly history?: OpenedBoard['history']
+  /** The version that the edit started from. The default is the one last opened or saved. */
+  readonly baseHash?: string | null | undefined
+}
 
 const historyFile = 'history.json'
 const maxUndoSteps = 100
@@ -57,10 +68,21 @@ export class BoardStore {
   readonly #damagedHistories = new Set<string>()
   readonly #backups: CodeBackupStore
   readonly #designs: JsonObjectFile
-  /** The hash of each board as it was last opened or saved, which reveals another editor's work. */
-  readonly #knownHashes = new Map<string, string>()
+  readonly #texts: TextFileStore
+  readonly #broadcast: EmitApiEvent
+  readonly #saveRecord: SaveRecord
+  /** The hash of each board as it was last opened or saved. */
+  readonly #knownHashes = new Map<string, string | null>()
 
-  constructor(folder: string, writer: AtomicWriter, notify: NotifyUser = () => {}) {
+  constructor(
+    folder: string,
+    writer: AtomicWriter,
+    notify: NotifyUser = () => {},
+    broadcast: EmitApiEvent = () => {},
+  ) {
+    this.#texts = new TextFileStore(writer, notify)
+    this.#broadcast = broadcast
+    this.#saveRecord = createRecordSaver(folder, writer, broadcast)
     this.#folder = folder
     this.#writer = writer
     this.#notify = notify
@@ -74,13 +96,14 @@ export class BoardStore {
   }
 
   /** The board is null if none is saved or if there is a problem. */
-  open(owner: BoardOwner): Pick<OpenedBoard, 'board' | 'problem' | 'history' | 'backups'> {
+  open(owner: BoardOwner): StoredBoard & Pick<OpenedBoard, 'history' | 'backups'> {
     const stored = this.#read(owner)
-    this.#markAsSeen(owner, stored.board)
+    this.#knownHashes.set(owner.challenge, stored.hash)
     return { ...stored, history: this.#readHistory(owner), backups: this.#listBackups(owner) }
   }
 
-  async save(owner: BoardOwner, board: Board, history?: OpenedBoard['history']): Promise<void> {
+  async save(owner: BoardOwner, board: Board, options: BoardSaveOptions = {}): Promise<void> {
+    const { history, baseHash = this.#knownHashes.get(owner.challenge) ?? null } = options
     const file = this.#getPath(owner, historyFile)
     const keepDamagedHistory = (): void => {
       if (this.#damagedHistories.has(file) && existsSync(file))
@@ -91,21 +114,19 @@ export class BoardStore {
       undo: toStoredSteps(history.undo),
       redo: toStoredSteps(history.redo),
     }
-    await Promise.all([
-      this.#write(owner, board),
-      kept && this.#writer.save(file, `${JSON.stringify(kept)}\n`, keepDamagedHistory),
-    ])
+    const savedHistory =
+      kept && this.#writer.save(file, `${JSON.stringify(kept)}\n`, keepDamagedHistory)
+    await this.#write(owner, board, baseHash, savedHistory)
   }
 
   async reset(owner: BoardOwner, start: Board): Promise<void> {
-    const { board } = this.#read(owner)
+    const { board, hash } = this.#read(owner)
     if (board !== null) this.backUp(owner, board, { reason: 'reset' }, 'Nothing was reset')
-    this.#markAsSeen(owner, board)
-    await this.#write(owner, start)
+    await this.#write(owner, start, hash)
   }
 
   /** Unlike `open`, this does not count as having seen another editor's changes. */
-  readOwn(challenge: string): Pick<OpenedBoard, 'board' | 'problem'> {
+  readOwn(challenge: string): StoredBoard {
     return this.#read({ challenge })
   }
 
@@ -133,14 +154,19 @@ export class BoardStore {
   }
 
   async remove(owner: BoardOwner): Promise<void> {
-    const { board } = this.#read(owner)
+    const { board, hash } = this.#read(owner)
     if (board !== null) this.backUp(owner, board, { reason: 'delete' }, 'Nothing was deleted')
-    this.#markAsSeen(owner, board)
-    await this.#write(owner, null)
+    await this.#write(owner, null, hash)
   }
 
-  backUp(owner: BoardOwner, board: Board, cause: CodeBackupCause, consequence: string): void {
-    this.#backups.add(getSource(owner), { [boardFile]: formatBoard(board) }, cause, consequence)
+  /** Returns the ID of the backup. */
+  backUp(owner: BoardOwner, board: Board, cause: CodeBackupCause, consequence: string): string {
+    return this.#backups.add(
+      getSource(owner),
+      { [boardFile]: formatBoard(board) },
+      cause,
+      consequence,
+    )
   }
 
   readMode(challenge: string): OpenedBoard['mode'] | undefined {
@@ -160,11 +186,25 @@ export class BoardStore {
     )
   }
 
-  saveAnswer(challenge: string, key: string, text: string): Promise<void> {
+  saveAnswer(
+    challenge: string,
+    key: string,
+    text: string,
+    baseHash?: string | null,
+  ): Promise<void> {
     const entry = this.#readEntry(challenge)
     const answers = { ...(isJsonObject(entry.answers) && entry.answers), [key]: text }
     if (text === '') delete answers[key]
-    return this.#designs.change({ [challenge]: { ...entry, answers } })
+    const stored = this.readAnswers(challenge)[key] ?? null
+    return this.#saveRecord({
+      subject: { lab: challengeLabPrefix + challenge, file: 'designs.json', kind: 'debrief' },
+      baseHash,
+      stored,
+      changed: text || null,
+      formatStored: () =>
+        `${JSON.stringify({ [challenge]: { answers: { [key]: stored } } }, null, 2)}\n`,
+      write: () => this.#designs.change({ [challenge]: { ...entry, answers } }),
+    })
   }
 
   #readEntry(challenge: string): JsonObject {
@@ -176,50 +216,72 @@ export class BoardStore {
     return path.join(this.#folder, getSource(owner), name)
   }
 
-  #markAsSeen(owner: BoardOwner, board: Board | null): void {
-    if (board !== null && this.#writer.unsaved(this.#getPath(owner, boardFile)) === undefined)
-      this.#knownHashes.set(owner.challenge, hashText(formatBoard(board)))
-  }
-
-  /** A damaged file and another editor's board are backed up right before they are replaced. */
-  #write(owner: BoardOwner, board: Board | null): Promise<void> {
+  /** Another editor's board becomes a backup that the user can restore, and a damaged file a copy. */
+  async #write(
+    owner: BoardOwner,
+    board: Board | null,
+    baseHash: string | null,
+    savedHistory?: Promise<void>,
+  ): Promise<void> {
     const text = board && formatBoard(board)
-    const file = this.#getPath(owner, boardFile)
-    return this.#writer.save(file, text, () => {
-      const { board: stored, problem } = this.#read(owner, 'on-disk')
-      if (problem !== null) backUpDamagedFile(file, this.#notify)
-      if (stored && hashText(formatBoard(stored)) !== this.#knownHashes.get(owner.challenge))
-        this.backUp(owner, stored, { reason: 'restore' }, 'the existing board stays')
-      this.#knownHashes.set(owner.challenge, hashText(text ?? ''))
+    this.#knownHashes.set(owner.challenge, text && hashText(text))
+    const subject = {
+      lab: challengeLabPrefix + owner.challenge,
+      file: boardFile,
+      kind: 'board',
+    } as const
+    let backup: string | undefined
+    const saved = this.#texts.save(this.#getPath(owner, boardFile), text, {
+      baseHash,
+      keepElsewhere: (other) => {
+        try {
+          const id = this.backUp(
+            owner,
+            parseStored(other, owner),
+            { reason: 'restore' },
+            'the existing board stays',
+          )
+          backup = path.join(this.#folder, 'backups', id, boardFile)
+          return backup
+        } catch (error) {
+          if (error instanceof DesignError) return null
+          throw error
+        }
+      },
+      onConflict: (copy) => {
+        if (copy === backup) this.#broadcast('fileConflict', { ...subject, copy })
+        else
+          this.#notify(`The previous ${boardFile} was backed up as ${path.basename(copy)}.`, copy)
+      },
     })
+    await Promise.all([saved, savedHistory])
+    this.#broadcast('fileSaved', subject)
   }
 
-  #readText(owner: BoardOwner, name: string, maxBytes: number, version?: 'on-disk'): string {
+  #readText(owner: BoardOwner, name: string, maxBytes: number): string {
     const file = this.#getPath(owner, name)
     const unsaved = this.#writer.unsaved(file)
-    if (typeof unsaved === 'string' && version !== 'on-disk') return unsaved
+    if (typeof unsaved === 'string') return unsaved
     const { size } = statSync(file)
-    const text = size > maxBytes ? null : decodeTextFile(readFileSync(file))
-    if (text !== null) return text
-    const fault =
-      size > maxBytes ? `has ${size} bytes, but the limit is ${maxBytes}` : 'is not UTF-8 text'
-    throw new DesignError(name, undefined, `The file ${fault}. Correct it, or restore a backup.`)
+    if (size <= maxBytes) return readUserText(name, readFileSync(file))
+    const reason = `The file has ${size} bytes, but the limit is ${maxBytes}. Correct the file.`
+    throw new DesignError(name, undefined, reason)
   }
 
-  #read(owner: BoardOwner, version?: 'on-disk'): Pick<OpenedBoard, 'board' | 'problem'> {
-    const isDeleted = this.#writer.unsaved(this.#getPath(owner, boardFile)) === null
-    if (isDeleted && version !== 'on-disk') return { board: null, problem: null }
+  #read(owner: BoardOwner): StoredBoard {
+    const missing = { board: null, problem: null, hash: null }
+    if (this.#writer.unsaved(this.#getPath(owner, boardFile)) === null) return missing
     try {
       // A character takes at most three bytes.
-      const text = this.#readText(owner, boardFile, 3 * maxBoardLength, version)
-      return { board: parseStored(text, owner), problem: null }
+      const text = this.#readText(owner, boardFile, 3 * maxBoardLength)
+      return { board: parseStored(text, owner), problem: null, hash: hashText(text) }
     } catch (error) {
-      if (isFileNotFoundError(error)) return { board: null, problem: null }
+      if (isFileNotFoundError(error)) return missing
       const message =
-        error instanceof DesignError
+        error instanceof DesignError || error instanceof TextEncodingError
           ? error.message
           : `${boardFile} could not be read: ${describeFsError(error)}.`
-      return { board: null, problem: `${getSource(owner)}/${message}` }
+      return { ...missing, problem: `${getSource(owner)}/${message}` }
     }
   }
 

@@ -12,6 +12,7 @@ import {
   findDataPathProblem,
   getLabOfWorkspace,
   isBackupName,
+  workspaceOriginFile,
 } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { LabFileMap } from '../../app/model/lab/lab-files.ts'
@@ -45,9 +46,14 @@ export class CodeBackupStore {
 
   /**
    * Writes a backup durably and returns its ID. Throws `storage` with a message that starts with
-   * `consequence` if it cannot.
+   * `consequence` if it cannot. `origin` is the variant that the edits of a workspace started from.
    */
-  add(source: string, files: LabFileMap, cause: CodeBackupCause, consequence: string): string {
+  add(
+    source: string,
+    files: LabFileMap,
+    cause: CodeBackupCause & { origin?: string | undefined },
+    consequence: string,
+  ): string {
     const [latest] = source.startsWith('boards/')
       ? this.listOfSource(source)
       : this.list(getLabOfSource(source))
@@ -59,8 +65,9 @@ export class CodeBackupStore {
     const name = path.basename(folder)
     // The folder appears only when it is complete.
     const temporary = path.join(this.#folder, `.${name}${temporaryFileSuffix}`)
+    const origin = cause.origin && { [workspaceOriginFile]: `${cause.origin}\n` }
     try {
-      for (const [file, text] of Object.entries(files))
+      for (const [file, text] of Object.entries({ ...files, ...origin }))
         this.#writer.writeNow(path.join(temporary, source, file), encodeText(text))
       renameWithRetriesSync(temporary, folder)
       syncFolderNow(this.#folder)
@@ -125,6 +132,14 @@ export class CodeBackupStore {
     return Object.fromEntries(files.map((file) => [file, readText(file)]))
   }
 
+  readOrigin(backup: StoredCodeBackup): string | undefined {
+    try {
+      return this.read({ ...backup, files: [workspaceOriginFile] })[workspaceOriginFile]!.trim()
+    } catch {
+      return undefined
+    }
+  }
+
   #hasFiles(backup: StoredCodeBackup, files: LabFileMap): boolean {
     try {
       return isDeepStrictEqual(this.read(backup), { ...files })
@@ -148,7 +163,7 @@ export class CodeBackupStore {
   #listFiles(id: string, subfolder = ''): string[] {
     return listNames(path.join(this.#folder, id, subfolder)).flatMap((name) => {
       const file = subfolder + name
-      if (name.startsWith('.') || isBackupName(name)) return []
+      if (name.startsWith('.') || isBackupName(name) || file === workspaceOriginFile) return []
       const isKnown = findDataPathProblem(`backups/${id}/${file}`) === null
       return isKnown ? [file] : this.#listFiles(id, `${file}/`)
     })

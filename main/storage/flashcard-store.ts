@@ -1,15 +1,22 @@
 import path from 'node:path'
 import { type CourseRecord, isCourseRecord } from '../../app/contract/courses.ts'
+import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { type ExerciseResult, isExerciseResult } from '../../app/contract/exercises.ts'
 import { type GuideRecord, isGuideRecord } from '../../app/contract/guides.ts'
 import { type InterviewRecord, isInterviewRecord } from '../../app/contract/interviews.ts'
 import { isCardReview, isStudyCard, type StudyCard } from '../../app/contract/study.ts'
+import { challengeLabPrefix } from '../../app/design/challenge/design-replay.ts'
+import { formatInterviewWork } from '../../app/progress/interview/format-interview-work.ts'
 import type { FlashcardReview } from '../../app/progress/study/spaced-repetition.ts'
 import { AtomicWriter } from './atomic-writer.ts'
 import { BoardStore } from './board-store.ts'
 import { ChallengeRecordStore } from './challenge-records.ts'
 import type { NotifyUser } from './json-file.ts'
 import { type JsonLinesEntryType, JsonLinesFile } from './jsonl-file.ts'
+import { createRecordSaver, type SaveRecord } from './save-record.ts'
+
+const getInterviewKey = ({ challenge, startedAt }: InterviewRecord): string =>
+  `${challenge} ${startedAt}`
 
 /** Stores card reviews, custom cards, results, and guide answers in JSON Lines files. */
 export class StudyStore {
@@ -23,12 +30,19 @@ export class StudyStore {
   readonly challenges: ChallengeRecordStore
 
   readonly #writer: AtomicWriter
+  readonly #saveRecord: SaveRecord
 
-  constructor(folder: string, writer = new AtomicWriter(), notify?: NotifyUser) {
+  constructor(
+    folder: string,
+    writer = new AtomicWriter(),
+    notify?: NotifyUser,
+    broadcast: EmitApiEvent = () => {},
+  ) {
     const openFile = <Value extends object>(file: string, entryType: JsonLinesEntryType<Value>) =>
       new JsonLinesFile(path.join(folder, file), entryType, writer, notify)
     this.#writer = writer
-    this.boards = new BoardStore(folder, writer, notify)
+    this.#saveRecord = createRecordSaver(folder, writer, broadcast)
+    this.boards = new BoardStore(folder, writer, notify, broadcast)
     this.challenges = new ChallengeRecordStore(folder, writer, notify)
     this.reviews = openFile('reviews.jsonl', {
       label: 'Your card reviews',
@@ -49,11 +63,25 @@ export class StudyStore {
     this.interviews = openFile('interviews.jsonl', {
       label: 'Your interviews',
       isValid: isInterviewRecord,
-      getKey: ({ challenge, startedAt }) => `${challenge} ${startedAt}`,
+      getKey: getInterviewKey,
     })
     this.results = openFile('results.jsonl', {
       label: 'Your exercise results',
       isValid: isExerciseResult,
+    })
+  }
+
+  /** `baseHash` identifies the version that the change started from. */
+  saveInterview(record: InterviewRecord, baseHash?: string | null): Promise<void> {
+    const stored = this.interviews.find(getInterviewKey(record))
+    const lab = challengeLabPrefix + record.challenge
+    return this.#saveRecord({
+      subject: { lab, file: 'interviews.jsonl', kind: 'interview' },
+      baseHash,
+      stored: stored && formatInterviewWork(stored),
+      changed: formatInterviewWork(record),
+      formatStored: () => `${JSON.stringify(stored)}\n`,
+      write: () => this.interviews.add(record),
     })
   }
 

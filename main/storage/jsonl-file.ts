@@ -75,6 +75,12 @@ export class JsonLinesFile<Value extends object> {
     return [...this.#lines.values()].flatMap(({ value }) => value ?? [])
   }
 
+  /** Returns the entry with a key, or null if there is none or the file cannot be read. */
+  find(key: string): Value | null {
+    this.#reloadIfChanged()
+    return this.#lines.get(key)?.value ?? null
+  }
+
   /** Resolves when the entry is on disk. On average, the cost is independent of the file's size. */
   add(value: Value): Promise<void> {
     const line = JSON.stringify(value)

@@ -1,5 +1,6 @@
 /** Tests every store against the same faults. A new store adds one entry to `stores`. */
 import {
+  copyFileSync,
   mkdirSync,
   mkdtempSync,
   readdirSync,
@@ -11,6 +12,7 @@ import {
 import os from 'node:os'
 import path from 'node:path'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import { parseReplay } from '../../app/analysis/replay/parse-replay.ts'
 import type { Replay } from '../../app/analysis/replay/replay-format.ts'
 import {
@@ -21,6 +23,8 @@ import {
 } from '../../app/contract/data-folder-paths.ts'
 import { createBlankBoard } from '../../app/design/model/edit-model.ts'
 import { getKit, getStartingBoard } from '../../app/design/whiteboard/kit-library.ts'
+import { formatBoard } from '../../app/design/whiteboard/parse-board.ts'
+import { formatInterviewWork } from '../../app/progress/interview/format-interview-work.ts'
 import { readChallenges } from '../../workers/read-challenges.ts'
 import { CustomLabStore } from '../labs/custom-labs.ts'
 import { createDataExport } from '../transfer/data-export.ts'
@@ -53,7 +57,10 @@ vi.mock('node:fs', async (importOriginal) => {
 
 function openApp(folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-faults-'))) {
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
-  const writer = new AtomicWriter({ now: () => 0, after: () => () => {} })
+  const recovered: string[] = []
+  const writer = new AtomicWriter({ now: () => 0, after: () => () => {} }, (file) =>
+    recovered.push(file),
+  )
   const reports: unknown[] = []
   const notify = (message: unknown): void => void reports.push(message)
   const broadcast = (event: string, payload: unknown): void => {
@@ -63,8 +70,9 @@ function openApp(folder = mkdtempSync(path.join(os.tmpdir(), 'orrery-faults-')))
     folder,
     writer,
     reports,
+    recovered,
     files: new UserFiles(folder, broadcast, writer),
-    study: new StudyStore(folder, writer, notify),
+    study: new StudyStore(folder, writer, notify, broadcast),
     history: new RunHistoryStore(folder, writer, notify),
     labs: new CustomLabStore(folder, writer, broadcast),
   }
@@ -73,7 +81,12 @@ type App = ReturnType<typeof openApp>
 
 interface Store {
   /** Saves a version of one record. A higher version is newer. */
-  save(app: App, version: number): unknown
+  save(app: App, version: number, baseHash?: string): unknown
+  /**
+   * Returns the text whose hash names a version. It is null only if a record is a single choice or
+   * result, which no window holds and edits.
+   */
+  readonly format: ((version: number) => string) | null
   /** Returns the version that the user sees. */
   read(app: App): unknown
   /** The file is shown as it is, so it has no records to skip. */
@@ -92,33 +105,51 @@ const createRecord = (file: string, version: number) => ({
 })
 const findVersion = (records: readonly { at: string }[] = []): number =>
   Date.parse(records.at(-1)?.at ?? '')
-const describeLog = (name: 'courses' | 'guides' | 'interviews' | 'results' | 'reviews'): Store => ({
+const describeLog = (name: 'courses' | 'guides' | 'results' | 'reviews'): Store => ({
+  format: null,
   save: ({ study }, version) => study[name].add(createRecord(`${name}.jsonl`, version)),
   read: ({ study }) => findVersion(study[name].all()),
 })
 const describeWorkspace = (name: string): Store => ({
-  save: ({ files }, version) => files.saveEdit(name, 'shop.ts', `${version}`),
+  format: String,
+  save: ({ files }, version, base) => files.saveEdit(name, 'shop.ts', `${version}`, base),
   read: async ({ files }) => (await files.edits(name))['shop.ts'],
   isPlainText: true,
 })
+const createInterview = (version: number) => ({
+  ...createRecord('interviews.jsonl', version),
+  answers: { codes: [`${version}`] },
+})
+function createBoard(replicas: number) {
+  const board = structuredClone(getStartingBoard(challenge))
+  Object.assign(board.system.services.api!, { replicas })
+  return board
+}
 const stages = ['new', 'opened', 'run', 'passed'] as const
 
 const stores: Readonly<Record<string, Store>> = {
   'courses.jsonl': describeLog('courses'),
   'guides.jsonl': describeLog('guides'),
-  'interviews.jsonl': describeLog('interviews'),
+  'interviews.jsonl': {
+    format: (version) => formatInterviewWork(createInterview(version)),
+    save: ({ study }, version, base) => study.saveInterview(createInterview(version), base),
+    read: ({ study }) => findVersion(study.interviews.all()),
+  },
   'results.jsonl': describeLog('results'),
   'reviews.jsonl': describeLog('reviews'),
   'cards.jsonl': {
+    format: null,
     save: ({ study }, version) =>
       study.cards.put({ lab, question: 'Why?', answer: `${version}` }, () => true),
     read: ({ study }) => study.cards.all()[0]?.answer,
   },
   'challenges.jsonl': {
+    format: null,
     save: ({ study }, version) => study.challenges.save(createRecord('challenges.jsonl', version)),
     read: ({ study }) => findVersion(study.challenges.read(challenge.id).boardResults),
   },
   'history.jsonl': {
+    format: null,
     save: ({ history }, version) => {
       vi.setSystemTime(version)
       onTestFinished(() => void vi.useRealTimers())
@@ -128,36 +159,41 @@ const stores: Readonly<Record<string, Store>> = {
     read: ({ history }) => history.list()[0]?.title,
   },
   'answers.json': {
+    format: null,
     save: ({ files }, version) =>
       files.progress.saveAnswer(lab, 'why', { said: `${version}`, shown: null }),
     read: ({ files }) => files.progress.answers(lab).why?.said,
   },
   'designs.json': {
-    save: ({ study }, version) => study.boards.saveAnswer(challenge.id, 'why', `${version}`),
+    format: String,
+    save: ({ study }, version, base) =>
+      study.boards.saveAnswer(challenge.id, 'why', `${version}`, base),
     read: ({ study }) => study.boards.readAnswers(challenge.id).why,
   },
   'exercises.json': {
+    format: null,
     save: ({ files }, version) => files.progress.markExercise(lab, `${version}`, true),
     read: ({ files }) => files.progress.solved(lab).at(-1),
   },
   'preferences.json': {
+    format: null,
     save: ({ files }, version) => files.preferences.save({ version }),
     read: ({ files }) => files.preferences.read().version,
   },
   'progress.json': {
+    format: null,
     save: ({ files }, version) => files.progress.advance(lab, stages[version]!),
     read: ({ files }) => stages.indexOf(files.progress.getStage(lab)),
   },
   'revisions.json': {
+    format: null,
     save: ({ files }, version) => files.revisions.set(lab, 'selected', version),
     read: ({ files }) => files.revisions.get(lab, 'selected'),
   },
   'boards/url-shortener/board.json': {
-    save: ({ study }, replicas) => {
-      const board = structuredClone(getStartingBoard(challenge))
-      Object.assign(board.system.services.api!, { replicas })
-      return study.boards.save(kit, board)
-    },
+    format: (version) => formatBoard(createBoard(version)),
+    save: ({ study }, version, baseHash) =>
+      study.boards.save(kit, createBoard(version), { baseHash }),
     read: ({ study, reports }) => {
       const { board, problem } = study.boards.open(kit)
       if (problem !== null) reports.push(problem)
@@ -165,8 +201,9 @@ const stores: Readonly<Record<string, Store>> = {
     },
   },
   'boards/own-1/board.json': {
-    save: ({ study }, version) =>
-      study.boards.save({ challenge: 'own-1' }, createBlankBoard(`${version}`)),
+    format: (version) => formatBoard(createBlankBoard(`${version}`)),
+    save: ({ study }, version, baseHash) =>
+      study.boards.save({ challenge: 'own-1' }, createBlankBoard(`${version}`), { baseHash }),
     read: ({ study, reports }) => {
       const { board, problem } = study.boards.open({ challenge: study.boards.listOwn()[0]! })
       if (problem !== null) reports.push(problem)
@@ -176,12 +213,14 @@ const stores: Readonly<Record<string, Store>> = {
   'workspace/retry/shop.ts': describeWorkspace(lab),
   'answers/retry/cap/shop.ts': describeWorkspace('answers/retry/cap'),
   'notes/retry.md': {
-    save: ({ files }, version) => files.saveNote(lab, `${version}`),
+    format: String,
+    save: ({ files }, version, base) => files.saveNote(lab, `${version}`, base),
     read: ({ files }) => files.note(lab),
     isPlainText: true,
   },
   'labs/my-lab/lab.ts': {
-    save: ({ labs }, version) => labs.save('my-lab', 'lab.ts', `${version}`),
+    format: String,
+    save: ({ labs }, version, base) => labs.save('my-lab', 'lab.ts', `${version}`, base),
     read: ({ labs }) => labs.readFile('my-lab', 'lab.ts'),
     isPlainText: true,
   },
@@ -266,9 +305,52 @@ describe.each(Object.entries(stores))('%s', (name, store) => {
       expect(await read(other)).toBe(2)
       await app.writer.flush()
       expect(listUnsavedWork(app.folder)).toEqual([])
+      expect(app.recovered).toContain(file)
       expect(await read(openApp(app.folder))).toBe(2)
     },
   )
+
+  const saveInAnotherProgram = async (file: string, version: number): Promise<void> => {
+    const other = openApp()
+    await save(other, version)
+    // The stores notice a change by the file's time or its inode.
+    copyFileSync(path.join(other.folder, name), `${file}.new`)
+    renameSync(`${file}.new`, file)
+  }
+
+  test('a change by another program is read', async () => {
+    const { app, file } = await start()
+    expect(await read(app)).toBe(1)
+    await saveInAnotherProgram(file, 2)
+    expect(await read(app)).toBe(2)
+    expect(app.reports).toEqual([])
+  })
+
+  test.each(store.format ? ['window', 'program'] : [])(
+    'a conflict with another %s is reported, and both versions are kept',
+    async (other) => {
+      const { app, file } = await start()
+      const saveFrom = (base: number, version: number) =>
+        Promise.all([store.save(app, version, hashText(store.format!(base))), app.writer.flush()])
+      if (other === 'window') await saveFrom(1, 2)
+      else await saveInAnotherProgram(file, 2)
+      // A read by one window must not count as a read by the other.
+      expect([await read(app), app.reports]).toEqual([2, []])
+      await saveFrom(1, 3)
+      expect(await read(app)).toBe(3)
+      expect(app.reports).toMatchObject([{ copy: expect.any(String) }])
+      renameSync((app.reports[0] as { copy: string }).copy, file)
+      expect(await read(app)).toBe(2)
+    },
+  )
+
+  // A custom lab reports such a file among its faults.
+  test.skipIf(name.startsWith('labs/'))('a file in UTF-16 is read', async () => {
+    const { app, file } = await start()
+    writeFileSync(file, `\uFEFF${readFileSync(file, 'utf8')}`, 'utf16le')
+    const reopened = openApp(app.folder)
+    expect([await read(reopened), reopened.reports]).toEqual([1, []])
+  })
 
   test.each(store.isPlainText ? [] : Object.entries(damages))(
     'a file that %s is reported and kept',
@@ -300,7 +382,9 @@ describe.each(Object.entries(stores))('%s', (name, store) => {
       const { bytes } = createDataExport(app.folder)
       await save(app, 2)
       const job = previewImport(app, bytes)
-      await job.writeBatch(choice)
+      const [conflict] = job.preview.files.filter(({ hasConflict }) => hasConflict)
+      if (conflict) expect([conflict.existingAt, conflict.importedAt]).not.toContain(undefined)
+      await job.writeBatch(choice === 'keep' ? 'replace' : 'keep', { [name]: choice })
       const isSetting = name === 'preferences.json' || name === 'revisions.json'
       const isChosen = isSetting || job.preview.files.some(({ hasConflict }) => hasConflict)
       expect(await read(app)).toBe(isChosen && choice === 'replace' ? 1 : 2)

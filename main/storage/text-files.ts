@@ -4,7 +4,11 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import path from 'node:path'
-import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
+import {
+  decodeTextFile,
+  readUserText,
+  TextEncodingError,
+} from '../../app/analysis/formats/decode-text.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import { renameWithRetriesSync } from '../../workers/retry-rename.ts'
 import type { AtomicWriter } from './atomic-writer.ts'
@@ -20,6 +24,8 @@ export interface TextFileSaveOptions {
   readonly baseHash?: string | null | undefined
   /** The path of a copy, without its time stamp. The default is the path of the file. */
   readonly copyPrefix?: string
+  /** Keeps the other version in another place than a copy, and returns that path or null. */
+  readonly keepElsewhere?: (text: string) => string | null
   /** Receives the path of the copy in which another version was kept. */
   readonly onConflict: (copy: string) => void
 }
@@ -46,23 +52,21 @@ export class TextFileStore {
   async read(file: string): Promise<string | null> {
     const unsaved = this.#writer.unsaved(file)
     if (unsaved !== undefined) return unsaved
-    let reason = 'it is not UTF-8 or UTF-16 text. Save it as UTF-8'
+    const name = path.basename(file)
     try {
-      const text = decodeTextFile(await readFile(file))
-      if (text !== null) {
-        this.#unreadable.delete(file)
-        return text
-      }
+      const text = readUserText(name, await readFile(file))
+      this.#unreadable.delete(file)
+      return text
     } catch (error) {
       if (isFileNotFoundError(error)) return null
-      reason = describeFsError(error)
+      this.#unreadable.add(file)
+      const message =
+        error instanceof TextEncodingError
+          ? `${error.message} The file was left unchanged.`
+          : `${name} could not be read and was left unchanged: ${describeFsError(error)}.`
+      this.#notify(message, file)
+      return null
     }
-    this.#unreadable.add(file)
-    this.#notify(
-      `${path.basename(file)} could not be read and was left unchanged: ${reason}.`,
-      file,
-    )
-    return null
   }
 
   /**
@@ -156,6 +160,12 @@ function getBackupName(name: string): string {
 }
 
 function saveConflictCopy(file: string, { content }: Version, options: TextFileSaveOptions): void {
+  const text = typeof content === 'string' ? content : decodeTextFile(content)
+  const kept = text !== null && options.keepElsewhere?.(text)
+  if (kept) {
+    options.onConflict(kept)
+    return
+  }
   const name = getBackupName(options.copyPrefix ?? file)
   let copy = name
   for (let number = 2; isFile(copy); number++) copy = `${name}-${number}`

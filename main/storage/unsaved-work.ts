@@ -1,11 +1,18 @@
 /** Lists the work that quitting would lose. Both hosts check this list. */
 import { setTimeout } from 'node:timers/promises'
-import { findDataPathProblem, incidentalFiles } from '../../app/contract/data-folder-paths.ts'
+import {
+  findDataPathProblem,
+  incidentalFiles,
+  workspaceOriginFile,
+} from '../../app/contract/data-folder-paths.ts'
 import { flushAllWriters, listUnsavedChanges } from './atomic-writer.ts'
 
 export function listUnsavedWork(dataFolder: string): string[] {
   return [...listUnsavedChanges(dataFolder).keys()].filter(
-    (file) => findDataPathProblem(file) === null && !incidentalFiles.includes(file),
+    (file) =>
+      findDataPathProblem(file) === null &&
+      !incidentalFiles.includes(file) &&
+      !file.endsWith(`/${workspaceOriginFile}`),
   )
 }
 

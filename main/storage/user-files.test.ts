@@ -205,9 +205,9 @@ test('reports an unreadable text file and never overwrites it', async () => {
   expect(await files.edits('outbox')).toEqual({ 'stock.ts': '// sound' })
   expect(await files.note('outbox')).toBe('')
   expect(events).toEqual([
-    notice('order.ts could not be read and was left unchanged: it is not UTF-8 or UTF-16 text'),
+    notice('order.ts is not valid UTF-8. Line 1'),
     notice('relay.ts could not be read and was left unchanged: it is a folder.'),
-    notice('outbox.md could not be read'),
+    notice('outbox.md is not valid UTF-8'),
   ])
   await files.removeEdits('outbox')
   void files.saveEdit('outbox', 'order.ts', '// new')

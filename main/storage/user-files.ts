@@ -2,8 +2,9 @@
  * Stores the user's edits, notes, preferences, and progress as plain files. The files are the
  * source of truth and are read again for each lab, so changes from other editors are picked up.
  */
-import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import path from 'node:path'
+import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { fnv1a } from '../../app/analysis/formats/fnv1a.ts'
 import { hashText } from '../../app/analysis/formats/text-hash.ts'
 import type { ApiEventPayload, FileSavedEvent } from '../../app/contract/api.ts'
@@ -12,6 +13,7 @@ import {
   getExerciseOfWorkspace,
   getLabOfWorkspace,
   getWorkspacePath,
+  workspaceOriginFile,
 } from '../../app/contract/data-folder-paths.ts'
 import type { EmitApiEvent } from '../../app/contract/dispatcher.ts'
 import { expandSharedFileName, expandSharedServiceFiles } from '../../app/model/lab/lab-files.ts'
@@ -195,6 +197,25 @@ export class UserFiles {
     await this.#save(target, text, describeEdit(lab, file), baseHash)
   }
 
+  /** Returns the variant that the edits of a workspace started from, if that is recorded. */
+  readOrigin(lab: string): string | undefined {
+    const file = path.join(this.#labFolder(lab), workspaceOriginFile)
+    const unsaved = this.#writer.unsaved(file)
+    if (unsaved !== undefined) return unsaved?.trim()
+    try {
+      return decodeTextFile(readFileSync(file))?.trim()
+    } catch {
+      return undefined
+    }
+  }
+
+  /** Never rejects, because the write is retried and the edits report the same failure. */
+  async saveOrigin(lab: string, variant: string | undefined): Promise<void> {
+    if (variant === this.readOrigin(lab)) return
+    const file = path.join(this.#labFolder(lab), workspaceOriginFile)
+    await this.#writer.save(file, variant === undefined ? null : `${variant}\n`).catch(() => {})
+  }
+
   /** Saves a text and notifies every window of the save and of any conflict. */
   async #save(
     target: string,
@@ -239,7 +260,10 @@ export class UserFiles {
       const baseHash = baseHashes && (isSeen ? hash : null)
       return this.#save(path.join(folder, name), null, describeEdit(lab, name), baseHash)
     })
-    if (names.length === Object.keys(edits).length) this.#edited.delete(lab)
+    if (names.length === Object.keys(edits).length) {
+      this.#edited.delete(lab)
+      saved.push(this.saveOrigin(lab, undefined))
+    }
     return { removed, saved: Promise.all(saved) }
   }
 

@@ -8,7 +8,11 @@ import {
 } from '../../app/contract/data-folder-paths.ts'
 import { createOrreryError } from '../../app/contract/errors.ts'
 import type { FileSkipReason, SkippedFile } from '../../app/contract/import-export.ts'
-import { listUnsavedChanges, temporaryFileSuffix } from '../storage/atomic-writer.ts'
+import {
+  hasUnsavedChanges,
+  listUnsavedChanges,
+  temporaryFileSuffix,
+} from '../storage/atomic-writer.ts'
 import { formatFileNameTimestamp } from '../storage/backup-copies.ts'
 import { describeFsError } from '../storage/fs-errors.ts'
 import { readJsonObject } from '../storage/merge-imported-files.ts'
@@ -81,19 +85,24 @@ export function readLatestBytes(folder: string, file: string): Buffer {
 export function createDataExport(folder: string): { bytes: Buffer; omitted: SkippedFile[] } {
   const { files, omitted } = listDataFiles(folder)
   const contents = new Map<string, Buffer>()
+  const modifiedAt = new Map<string, string>()
   let totalBytes = 0
   for (const file of files) {
     try {
       const bytes = readLatestBytes(folder, file)
       totalBytes += bytes.length
-      contents.set(chooseExportedName(folder, file, bytes), bytes)
+      const name = chooseExportedName(folder, file, bytes)
+      contents.set(name, bytes)
+      const location = path.join(folder, file)
+      const time = hasUnsavedChanges(location) ? new Date() : statSync(location).mtime
+      modifiedAt.set(name, time.toISOString())
     } catch (error) {
       omitted.push({ file, reason: 'unreadable', detail: describeFsError(error) })
     }
     if (totalBytes > maxExportBytes) throw createExportTooLargeError()
   }
   omitted.sort((a, b) => (a.file < b.file ? -1 : 1))
-  return { bytes: encodeExport(contents), omitted }
+  return { bytes: encodeExport(Object.assign(contents, { modifiedAt })), omitted }
 }
 
 /** An import rejects a JSON file that holds no object, so such a file travels as a backup copy. */

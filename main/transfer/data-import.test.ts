@@ -321,5 +321,7 @@ test('import: an export of release 57951d8 imports whole, and exports as it was'
   const { folder, importAll, exportAll } = createFolder()
   await importAll(released)
   expect(readTree(folder)).toEqual(toBuffers(JSON.parse(released.toString()).files))
-  expect(JSON.parse((await exportAll()).bytes.toString())).toEqual(JSON.parse(released.toString()))
+  const { modified, ...exported } = JSON.parse((await exportAll()).bytes.toString())
+  expect(exported).toEqual(JSON.parse(released.toString()))
+  expect(Object.keys(modified)).toEqual(Object.keys(exported.files))
 })

@@ -1,5 +1,5 @@
 /** One import: its preview, and then its writes in batches. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, statSync, utimesSync } from 'node:fs'
 import path from 'node:path'
 import { decodeTextFile } from '../../app/analysis/formats/decode-text.ts'
 import { findDataPathProblem, jsonLinesFiles } from '../../app/contract/data-folder-paths.ts'
@@ -48,6 +48,7 @@ export class UserDataImportJob {
   /** The files that keep the user's version. The hook has not seen them, so none is written. */
   readonly #kept = new Map<string, ImportedFileChange>()
   #onConflict: ImportConflictChoice = 'replace'
+  #choices: Readonly<Record<string, ImportConflictChoice>> = {}
   #hookResult: Promise<void> | null = null
   #backupFolder: string | null = null
 
@@ -65,16 +66,35 @@ export class UserDataImportJob {
       const outcome: FileImportPlan | SkippedFile =
         reason === null ? this.#plan(file) : { file, reason, detail: detail ?? '' }
       if ('reason' in outcome) this.preview.rejected.push(outcome)
-      else this.preview.files.push(outcome.change)
+      else this.preview.files.push(this.#addTimes(outcome.change))
     }
     const changing = this.preview.files.filter(({ action }) => action !== 'unchanged')
     this.#queue = changing.map(({ file }) => file)
   }
 
+  #addTimes(change: ImportedFileChange): ImportedFileChange {
+    if (!change.hasConflict) return change
+    const existing = statSync(path.join(this.#context.folder, change.file), {
+      throwIfNoEntry: false,
+    })
+    const importedAt = this.#files.modifiedAt?.get(change.file)
+    return {
+      ...change,
+      ...(existing && { existingAt: existing.mtime.toISOString() }),
+      ...(importedAt && { importedAt }),
+    }
+  }
+
   /** A file that cannot be written is reported, and the import continues with the next one. */
-  async writeBatch(onConflict: ImportConflictChoice = 'replace'): Promise<ImportBatchResult> {
+  async writeBatch(
+    onConflict: ImportConflictChoice = 'replace',
+    choices: Readonly<Record<string, ImportConflictChoice>> = {},
+  ): Promise<ImportBatchResult> {
     // The hook sees only the files that the first choice accepts, so the choice cannot change.
-    if (this.#hookResult === null) this.#onConflict = onConflict
+    if (this.#hookResult === null) {
+      this.#onConflict = onConflict
+      this.#choices = choices
+    }
     const { flush, afterBatch, folder } = this.#context
     this.#hookResult ??= this.#callHook()
     await this.#hookResult
@@ -132,7 +152,7 @@ export class UserDataImportJob {
       if (!isFileNotFoundError(error))
         return { file, reason: 'unreadable', detail: describeFsError(error) }
     }
-    const plan = planFileImport(file, imported, existing, this.#onConflict)
+    const plan = planFileImport(file, imported, existing, this.#choices[file] ?? this.#onConflict)
     return plan === null ? { file, reason: 'malformed', detail: '' } : { ...plan, existing }
   }
 
@@ -149,6 +169,7 @@ export class UserDataImportJob {
     try {
       if (existing !== null) this.#backUp(file, existing)
       this.#context.writer.writeNow(target, content)
+      if (change.action !== 'merged') restoreTime(target, this.#files.modifiedAt?.get(file))
       return change
     } catch (error) {
       return { file, reason: 'write-failed', detail: describeFsError(error) }
@@ -165,6 +186,15 @@ export class UserDataImportJob {
       this.#backupFolder ?? findUnusedFilePath(path.join(folder, 'backups/import-'))
     writer.writeNow(path.join(backupFolder, file), bytes)
     this.#backupFolder = backupFolder
+  }
+}
+
+/** A later import then shows when the work was changed, and not when it was imported. */
+function restoreTime(file: string, time: string | undefined): void {
+  try {
+    if (time !== undefined) utimesSync(file, new Date(), new Date(time))
+  } catch {
+    // Some file systems refuse this, and the content has been written.
   }
 }
 

@@ -7,7 +7,10 @@ import { decodeIntactLines } from '../storage/decode-damaged-files.ts'
 import { JsonSyntaxError, type JsonValue, parseStrictJson } from './strict-json.ts'
 
 /** Maps each path in the data folder to the file's bytes. */
-export type DataFiles = ReadonlyMap<string, Buffer>
+export interface DataFiles extends ReadonlyMap<string, Buffer> {
+  /** The time of each file's last change, in ISO 8601. Exports before 0.7.0 have none. */
+  readonly modifiedAt?: ReadonlyMap<string, string>
+}
 
 /** The limit for both directions, so that every export can be imported. It fits in one buffer. */
 export const maxExportBytes = 2_000_000_000
@@ -40,10 +43,13 @@ export function encodeExport(files: DataFiles): Buffer {
     const isExact = text !== null && bytes.equals(Buffer.from(text))
     if (!isExact) append(binaries, file, bytes.toString('base64'))
   }
+  const times: Buffer[] = []
+  for (const [file, time] of files.modifiedAt ?? []) append(times, file, time)
   const parts = [
     Buffer.from(`{\n "orrery": "data",\n "format": ${formatVersion},\n "files": {`),
     ...texts,
     ...(binaries.length === 0 ? [] : [Buffer.from('\n },\n "base64": {'), ...binaries]),
+    ...(times.length === 0 ? [] : [Buffer.from('\n },\n "modified": {'), ...times]),
     Buffer.from('\n }\n}\n'),
   ]
   if (parts.reduce((sum, { length }) => sum + length, 0) > maxExportBytes)
@@ -83,7 +89,10 @@ export function decodeExport(bytes: Buffer): DataFiles {
     }
     files.set(file, content)
   }
-  return files
+  if (!root.has('modified')) return files
+  const times = readSection('modified', root.get('modified'))
+  const modifiedAt = new Map(times.filter(([, time]) => !Number.isNaN(Date.parse(time))))
+  return Object.assign(files, { modifiedAt })
 }
 
 function parse(bytes: Buffer): JsonValue {

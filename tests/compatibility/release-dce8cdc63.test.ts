@@ -16,6 +16,7 @@ const challenge = 'url-shortener'
 test('dce8cdc63: opens the edits of two variants of a lab', async () => {
   const lab = await openDataFolder(stored).call('openLab', { lab: 'cap-theorem', revision: 3 })
   expect(lab.edits).toEqual(samples.listFiles('workspace/cap-theorem@3'))
+  expect(lab.origin).toBe('naive')
   expect(lab.variantEdits).toMatchObject({
     'variant--pattern': samples.listFiles('answers/cap-theorem@3/variant--pattern'),
   })
@@ -32,6 +33,23 @@ test('dce8cdc63: opens workspaces that claim one variant, an answer, and a note'
   expect(lab.exerciseCode?.map(({ edits }) => edits)).toContainEqual(
     samples.listFiles('answers/retry@2/cap-the-wait'),
   )
+})
+
+test('dce8cdc63: infers the variant of a workspace once, and keeps it in a backup', async () => {
+  const { call } = openDataFolder(stored)
+  const address = { lab: 'retry', revision: 2 }
+  const readOrigin = async () => (await call('openLab', address)).origin
+  const { origin, variants } = await call('openLab', address)
+  expect(origin).toBe('naive')
+  const edit = { ...address, file: 'shop.ts', text: variants.once!['shop.ts']! }
+  await call('saveFile', edit)
+  expect(await readOrigin()).toBe('naive')
+  await call('resetFile', address)
+  await call('saveFile', { ...edit, text: `${edit.text}\n`, origin: 'in-step' })
+  expect(await readOrigin()).toBe('in-step')
+  const { backups } = await call('listCodeBackups', { lab: 'retry' })
+  await call('restoreCodeBackup', { lab: 'retry', id: backups[0]!.id })
+  expect(await readOrigin()).toBe('naive')
 })
 
 test('dce8cdc63: opens a versioned board, its pass, and an unfinished interview', async () => {

@@ -1,5 +1,12 @@
 /** Two tabs, or a tab and an external editor, edit the same files without losing any text. */
-import { appendFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs'
 import path from 'node:path'
 import type { BrowserContext, Page } from '@playwright/test'
 import { browserTest, expect, test } from './fixtures.ts'
@@ -51,7 +58,7 @@ browserTest(
       await typeAtTop(second, '// BBB')
       await expect(first.lines).toContainText('BBB')
       expect(code()).toMatch(/^\/\/ BBB\n\/\/ AAA\n/)
-      expect(readdirSync(workspace)).toEqual(['shop.ts'])
+      expect(readdirSync(workspace)).toEqual(['shop.ts', 'variant.txt'])
     })
 
     await test.step('an external edit appears on focus, and the file is not rewritten', async () => {
@@ -122,4 +129,72 @@ test('conflicts: a custom lab follows an external editor', async ({ orrery }) =>
   ])
   // A reload is not typing, so it has not started an edited copy of the service.
   expect(existsSync(path.join(data, 'workspace', 'my-cap-theorem'))).toBe(false)
+})
+
+browserTest('conflicts: two tabs and an editor share a board', async ({ context, orrery }) => {
+  const url = `${await orrery.start()}#challenge-url-shortener`
+  const [first, second] = [await context.newPage(), await context.newPage()]
+  const file = path.join(orrery.dataFolder, 'boards/url-shortener/board.json')
+  const moveBox = (page: Page, name: RegExp) =>
+    page.getByRole('button', { name }).first().press('Shift+ArrowDown')
+  const readBoard = () => JSON.parse(readFiles(path.dirname(file), /^board\.json$/)[0] ?? '{}')
+  const writeNote = (text: string): void => {
+    const board = readBoard()
+    const drawing = { ...board.drawing, notes: [{ x: 0, y: 0, text }] }
+    writeFileSync(file, JSON.stringify({ ...board, drawing }))
+  }
+  const notice = second.getByText('was also changed in another window or editor')
+  for (const page of [first, second]) await page.goto(url)
+
+  await test.step('each tab continues from the board that the other has saved', async () => {
+    await expect(second.getByRole('button', { name: 'Undo' })).toBeDisabled()
+    await moveBox(first, /^Database main/)
+    await expect(second.getByRole('button', { name: 'Undo' })).toBeEnabled()
+    await moveBox(second, /^Service api/)
+    const readHistory = () => JSON.parse(readFiles(path.dirname(file), /^history/)[0]!)
+    await expect.poll(() => readHistory().undo).toHaveLength(2)
+    await expect.poll(readBoard).not.toEqual(readHistory().undo[1])
+  })
+
+  await test.step('an external edit appears on focus', async () => {
+    writeNote('Seen')
+    await expect(async () => {
+      await focusWindow(second)
+      await expect(second.getByRole('button', { name: 'Seen' })).toBeVisible({ timeout: 2_000 })
+    }).toPass()
+    await expect(notice).toHaveCount(0)
+  })
+
+  await test.step('an edit of a stale board keeps the other version in the menu', async () => {
+    writeNote('Unseen')
+    await moveBox(second, /^Service api/)
+    await expect(notice).toBeVisible()
+    await second.getByRole('button', { name: 'Export and other actions' }).click()
+    await second.getByRole('menuitem', { name: /^Restore the backup/ }).click()
+    await expect(first.getByRole('button', { name: 'Unseen' })).toBeVisible()
+  })
+})
+
+test('conflicts: two workspaces of release 0.6.0 that claim one variant both open', async ({
+  orrery,
+}) => {
+  const samples = readFileSync('tests/compatibility/dce8cdc63/data-folder.json', 'utf8')
+  for (const [name, text] of Object.entries<string>(JSON.parse(samples))) {
+    mkdirSync(path.join(orrery.dataFolder, path.dirname(name)), { recursive: true })
+    writeFileSync(path.join(orrery.dataFolder, name), text)
+  }
+  const panes = new AppPageObject(
+    await orrery.open('#retry?layout=explore&revision=2&variant=mine'),
+  )
+  await panes.waitForLab()
+  for (const [origin, code] of Object.entries({
+    'Immediate (2)': 'My edit of Immediate',
+    'No retries': 'Second edit of No retries',
+    Immediate: 'My own retry loop',
+  })) {
+    await panes.bar.getByRole('button', { name: /^Variant to run/ }).click()
+    const name = `Your code, from ${origin}`
+    await panes.page.getByRole('menuitemradio', { name, exact: true }).click()
+    await panes.expectCode(code)
+  }
 })

@@ -146,7 +146,7 @@ test('previews an import, allows canceling it, and reports its backup', async ({
     const dialog = await chooseImport(page, exported)
     await expect(dialog.getByRole('button', { name: 'Import everything else' })).toBeVisible()
     await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
-    await dialog.getByRole('radio', { name: 'Keep my version' }).press('ArrowDown')
+    await dialog.getByRole('radio', { name: 'Keep all of mine' }).press('ArrowDown')
     await dialog.getByRole('button', { name: 'Cancel' }).focus()
     await page.keyboard.press('Tab')
     await page.keyboard.press('Enter')

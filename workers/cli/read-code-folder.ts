@@ -1,7 +1,6 @@
 /** Reads the service files and modules in the `--code` folder. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { decodeTextFile, findInvalidUtf8Line } from '../../app/analysis/formats/decode-text.ts'
 import {
   expandSharedFileName,
   type LabFileMap,
@@ -15,6 +14,7 @@ import {
 } from '../../app/model/lab/name-suggestions.ts'
 import type { SharedManifest } from '../../app/model/lab/shared-manifest.ts'
 import type { LabFiles } from '../../app/model/protocol/run-types.ts'
+import { readTextArgument } from './args/read-text-argument.ts'
 import { UsageError } from './args/usage-error.ts'
 import { statIfPresent } from './lab-folder/paths.ts'
 import { isTestOrDeclaration, listRelativeImports, readModules } from './read-modules.ts'
@@ -141,12 +141,5 @@ function chooseSources(
 
 /** Throws a {@link UsageError} if the file is not valid text. */
 export function readSourceText(folder: string, file: string): string {
-  const bytes = readFileSync(path.join(folder, file))
-  const text = decodeTextFile(bytes)
-  if (text !== null) return text
-  const { line, excerpt } = findInvalidUtf8Line(bytes)
-  throw new UsageError(
-    `${file} is not valid UTF-8. Line ${line} would be read as “${excerpt}”. ` +
-      'Save the file as UTF-8.',
-  )
+  return readTextArgument(file, readFileSync(path.join(folder, file)))
 }

@@ -57,7 +57,7 @@ export function readBoardFile(folder: string): string | null {
   if (!stats?.isFile()) return null
   // A character takes at most three bytes.
   if (stats.size <= 3 * maxBoardLength) return readSourceText(folder, boardFile)
-  const reason = `The file has ${stats.size} bytes, but the limit is ${maxBoardLength} characters. Correct the file, or restore a backup.`
+  const reason = `The file has ${stats.size} bytes, but the limit is ${maxBoardLength} characters. Correct the file.`
   throw new DesignError(boardFile, undefined, reason)
 }
 

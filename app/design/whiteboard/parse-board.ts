@@ -107,7 +107,7 @@ function fail(reason: string, line?: number): never {
  * to its challenge and name only its steps, tables, and choices.
  */
 export function parseBoard(text: string, kit?: Kit): Board {
-  const advice = 'Correct the file, or restore a backup.'
+  const advice = 'Correct the file.'
   if (text.length > maxBoardLength)
     fail(`The file has ${text.length} characters, but the limit is ${maxBoardLength}. ${advice}`)
   let value: { version?: unknown } | null
@@ -147,7 +147,7 @@ function readOwnBoard(board: Board): Board {
   const { model, challenge } = board
   if (model === undefined || challenge !== ownChallengeId)
     fail(
-      `A design of your own needs both a model and the challenge '${ownChallengeId}'. Correct the file, or restore a backup.`,
+      `A design of your own needs both a model and the challenge '${ownChallengeId}'. Correct the file.`,
     )
   const tables = [...model.tables.map(({ id }) => ({ name: id })), { name: filesTable }]
   const routes = listSteps(model).flatMap(({ id }) => [{ name: id }, { name: `${id}:hot` }])

@@ -48,3 +48,10 @@ function replaceSummary(summary: LabSummary): void {
   )
     resetSettingsForLab(description, { lab: summary.id })
 }
+
+/** Returns the title of a lab, a challenge, or a design of the user's own, by its lab ID. */
+export function findLabTitle(id: string): string | undefined {
+  const { labs = [], challenges = [], ownDesigns = [] } = catalogueStore.get().catalogue ?? {}
+  const design = [...challenges, ...ownDesigns].find(({ lab }) => lab === id)
+  return (design ?? labs.find((lab) => lab.id === id))?.title
+}

@@ -4,12 +4,14 @@ import { t } from '../i18n/translate.ts'
 import { showLabFile, updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, isLabOpen, type LabState, labStore, type OpenLabState } from './lab.ts'
 import { isCodeLocked } from './locked-variant.ts'
+import { replayCodeStore, replayVariantName } from './replayed-code.ts'
 import { flushPendingCodeEdits, queueEdits, queueLabFiles } from './save-code.ts'
 import {
   copyVariantAsEdits,
   type FileTextsByName,
   getVariantFileText,
   listCodeFiles,
+  patternVariantName,
   userVariant,
 } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
@@ -24,11 +26,20 @@ function isEditable(state: LabState): state is OpenLabState {
   return isLabOpen(state) && !isCodeLocked(state)
 }
 
+function getOrigin(variant: string): string {
+  if (variant === userVariant) return patternVariantName
+  return (variant === replayVariantName && replayCodeStore.get().replayCode?.base) || variant
+}
+
 /** Queues edits. The first edit of a built-in variant copies that variant to a free workspace. */
 function queueVariantEdits(state: OpenLabState, files: FileTextsByName): Partial<LabState> {
   if (!getWorkspace(state).startsFromDisplayedVariant) return queueEdits(state, files)
   const id = findFreeWorkspace(state, state.variant) ?? null
-  const workspace = id === state.exercise ? {} : exchangeWorkspace(state, id)
+  const free = id === state.exercise ? state : exchangeWorkspace(state, id)
+  // The ID of every other workspace names its variant.
+  const origin = id === null && { origin: getOrigin(state.variant) }
+  const contents = { ...free.contents, ...origin }
+  const workspace = { contents, ...(id !== state.exercise && { exercise: id, edits: free.edits }) }
   const copied = { ...copyVariantAsEdits(state.contents, state.variant), ...files }
   return { ...workspace, ...queueEdits({ ...state, ...workspace }, copied) }
 }
@@ -64,7 +75,7 @@ export function replaceUserFiles(files: FileTextsByName): void {
   const state = labStore.get()
   if (!isEditable(state) || state.variant !== userVariant) return
   const added = { ...getWorkspace(state).listUnstoredFiles(), ...files }
-  labStore.set({ ...queueEdits(state, added), revision: getNextLabRevision() })
+  labStore.set({ ...queueVariantEdits(state, added), revision: getNextLabRevision() })
 }
 
 /** TypeScript treats a file without any import or export as a script instead of a module. */

@@ -53,10 +53,20 @@ export class FileDraftTracker {
    * detects the conflict.
    */
   accept(key: string, text: string | null | undefined, readAt = this.#counter): boolean {
+    return this.acceptHash(key, hashFileContent(text), readAt)
+  }
+
+  acceptHash(key: string, hash: string | null, readAt = this.#counter): boolean {
     const file = this.#file(key)
     if (this.isSaving(key) || file.unsent !== null || file.touchedAt > readAt) return false
-    file.confirmedHash = hashFileContent(text)
+    file.confirmedHash = hash
     return true
+  }
+
+  /** Returns the hash of the version that the next save starts from. */
+  getBaseHash(key: string): string | null {
+    const file = this.#file(key)
+    return file.requests > 0 ? file.sentHash : file.confirmedHash
   }
 
   /** Replaces the unsent text of a file. A null text deletes the file. */
@@ -71,9 +81,10 @@ export class FileDraftTracker {
     this.#file(key).unsent = null
   }
 
-  /** Whether a save of the file is in flight. */
-  isSaving(key: string): boolean {
-    return this.#file(key).requests > 0
+  /** Whether a save of the file, or without a key of any file, is in flight. */
+  isSaving(key?: string): boolean {
+    if (key !== undefined) return this.#file(key).requests > 0
+    return this.#inFlight.size > 0
   }
 
   /** Whether the file, or without a key any file, has text that has not been sent. */
@@ -84,10 +95,10 @@ export class FileDraftTracker {
 
   /** Sends all unsent text. A draft that fails is sent again by the next call. */
   async flush(): Promise<void> {
-    const unsent = [...this.#files.values()].filter((file) => file.unsent !== null)
+    const unsent = [...this.#files].filter(([, file]) => file.unsent !== null)
     await Promise.all(
-      unsent.map((file) => {
-        const request = this.#send(file).finally(() => this.#inFlight.delete(request))
+      unsent.map(([key]) => {
+        const request = this.#send(key).finally(() => this.#inFlight.delete(request))
         this.#inFlight.add(request)
         return request
       }),
@@ -99,10 +110,11 @@ export class FileDraftTracker {
     await Promise.allSettled([...this.#inFlight])
   }
 
-  async #send(file: FileState): Promise<void> {
+  async #send(key: string): Promise<void> {
+    const file = this.#file(key)
     const draft = file.unsent!
     const hash = hashFileContent(draft.text)
-    const baseHash = file.requests > 0 ? file.sentHash : file.confirmedHash
+    const baseHash = this.getBaseHash(key)
     file.unsent = null
     file.sentHash = hash
     file.requests++

@@ -9,6 +9,7 @@ import { labStore } from './lab.ts'
 import { openLab } from './open-lab.ts'
 import { noticeStore, setRpcClient } from './rpc-client-and-notices.ts'
 import { flushPendingCodeEdits } from './save-code.ts'
+import { editUserNote } from './user-note.ts'
 
 let disk: Record<string, string>
 let bases: (string | null | undefined)[]
@@ -40,6 +41,7 @@ beforeEach(async () => {
       disk[file] = text
       return {}
     },
+    saveNote: async ({ text }: ApiParams<'saveNote'>) => Object.assign(disk, { note: text }),
     markProgress: async () => ({ progress: 'opened' }),
   } as unknown as ApiClient)
   await openLab({ lab: 'lab' })
@@ -101,4 +103,15 @@ test('an edit of a service that was removed does not make later saves fail', asy
   expect(disk).toEqual({ 'a.ts': 'a0', 'b.ts': 'b1' })
   expect(labStore.get().saving).toBe('saved')
   expect(noticeStore.get().notices).toEqual([])
+})
+
+test.each([
+  ['a.ts', (text: string) => editFile('a.ts', text)],
+  ['note', (text: string) => editUserNote('lab', text, () => {})],
+])('steady typing in %s is sent within half a second', async (file, type) => {
+  for (let keys = 1; keys <= 50; keys++) {
+    type(`${keys}`)
+    await vi.advanceTimersByTimeAsync(100)
+    if (keys > 4) expect(Number(disk[file])).toBeGreaterThan(keys - 4)
+  }
 })

@@ -1,41 +1,41 @@
 /** Keeps the open lab up to date with changes made in other windows and in external editors. */
 
 import type { FileSavedEvent, LabContents } from '../../../app/contract/api.ts'
-import { t } from '../i18n/translate.ts'
 import { withLabFiles } from './custom-lab-files.ts'
 import { updateLabFiles } from './displayed-code.ts'
 import { getNextLabRevision, labStore } from './lab.ts'
 import { getRevisionParam } from './lab-revision.ts'
-import { getRpcClient, showNotice } from './rpc-client-and-notices.ts'
+import { getRpcClient } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
-import { codeDrafts, discardDraftsOfRemovedServices, getFileDraftKey } from './save-code.ts'
+import {
+  codeDrafts,
+  discardDraftsOfRemovedServices,
+  flushPendingCodeEdits,
+  getFileDraftKey,
+} from './save-code.ts'
 import { noteDrafts } from './user-note.ts'
 import { type FileTextsByName, userVariant } from './variant-files.ts'
+import { reportSaveOutcomes, watchSavedWork } from './watch-saved-work.ts'
 import { findExerciseCode, selectWorkspace, withWorkspaceEdits } from './workspaces.ts'
 
 /** Reloads files when another window saves them or this one gets the focus; reports conflicts. */
 export function watchExternalFileChanges(): void {
-  getRpcClient().on('fileSaved', (saved) => {
-    if (saved.lab === labStore.get().id && !isOwnSave(saved)) void reloadLabFiles()
-  })
-  getRpcClient().on('fileConflict', ({ lab, file, copy, kind }) => {
-    const name = kind === 'note' ? t('note.yourNote') : file
-    showNotice(t('store.editConflict', { name, lab, copy }), { isPersistent: true })
-    if (lab !== labStore.get().id) return
-    // The version that this window is saving may be the one that was replaced.
-    void Promise.all([codeDrafts.settled(), noteDrafts.settled()]).then(reloadLabFiles)
+  reportSaveOutcomes()
+  // The code's status must also return to "Saved".
+  getRpcClient().on('saveRecovered', () => void flushPendingCodeEdits())
+  watchSavedWork({
+    drafts: [codeDrafts, noteDrafts],
+    isDisplayed: ({ lab, kind = 'lab' }) =>
+      lab === labStore.get().id && ['lab', 'note'].includes(kind),
+    isOwnSave,
+    reload: reloadLabFiles,
   })
   getRpcClient().on('labChanged', ({ id, own }) => {
     // A custom lab's lesson, cards, errors, and starting code are derived from its files.
     if (own && id === labStore.get().id) void reloadLabFiles()
   })
-  window.addEventListener('focus', () => void reloadLabFiles())
-  document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState === 'visible') void reloadLabFiles()
-  })
 }
 
-/** The event for a save arrives before the response to it, while the save is still in flight. */
 function isOwnSave({ lab, file, kind, exercise }: FileSavedEvent): boolean {
   return kind === 'note'
     ? noteDrafts.isSaving(lab)
@@ -86,7 +86,18 @@ export async function reloadLabFiles(): Promise<void> {
   if (!hasNewCode && !hasNewNote && !hasNewFaults && needsConsent === contents.needsConsent) return
 
   const ownNote = hasNewNote ? fresh.ownNote : contents.ownNote
-  const merged = { ...withCode, edits, exerciseCode, variantEdits, ownNote, needsConsent, faults }
+  // Undoing a reset needs the origin, although the workspace then has none on disk.
+  const origin = (edits !== contents.edits && fresh.origin) || contents.origin
+  const merged = {
+    ...withCode,
+    origin,
+    edits,
+    exerciseCode,
+    variantEdits,
+    ownNote,
+    needsConsent,
+    faults,
+  }
   if (merged.definition !== contents.definition) {
     customLabDefinitionStore.set({ lab, files: merged.definition })
   }

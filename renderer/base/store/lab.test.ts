@@ -13,12 +13,16 @@ import {
   copyVariantAsEdits,
   getDefaultComparisonVariant,
   getVariantFileText,
-  inferBaseVariant,
   listDifferingFiles,
   listLabVariants,
   listServiceFiles,
 } from './variant-files.ts'
-import { getExerciseRunFields, getRunWorkspace } from './workspaces.ts'
+import {
+  getEditedVariant,
+  getExerciseRunFields,
+  getRunWorkspace,
+  listOpenableWorkspaces,
+} from './workspaces.ts'
 
 const contents = {
   summary: {
@@ -70,9 +74,6 @@ test("orders files by service and lists the user's variant last", () => {
   expect(getVariantFileText(contents, {}, 'mine', 'order.ts')).toBe('order')
   expect(listDifferingFiles(contents, {}, 'naive', 'pattern')).toEqual(['order.ts'])
   expect(copyVariantAsEdits(contents, 'naive')).toEqual({ 'order.ts': 'naive order' })
-  // Code that started from `naive` is still attributed to it after further edits.
-  expect(inferBaseVariant(contents, { 'order.ts': 'naive order\nand more' })).toBe('naive')
-  expect(inferBaseVariant(contents, {})).toBe('pattern')
   expect([
     getDefaultComparisonVariant(contents, 'pattern'),
     getDefaultComparisonVariant(contents, 'mine'),
@@ -86,14 +87,14 @@ test("opens the first scenario's variant, or the user's variant if there are edi
   expect(labStore.get()).toMatchObject({ variant: 'mine', edits: { 'order.ts': 'mine' } })
 })
 
-test('copies a built-in variant on the first edit and saves after typing pauses', async () => {
+test('copies a built-in variant on the first edit and saves it after a delay', async () => {
   editFile('relay.ts', 'relay!')
   expect(labStore.get()).toMatchObject({
     variant: 'mine',
     edits: { 'order.ts': 'naive order', 'relay.ts': 'relay!' },
     saving: 'saving',
   })
-  await vi.advanceTimersByTimeAsync(150)
+  await vi.advanceTimersByTimeAsync(300)
   expect([...disk]).toEqual([
     ['order.ts', 'naive order'],
     ['relay.ts', 'relay!'],
@@ -112,7 +113,7 @@ test('makes built-in variants read-only once the user has edits', () => {
 test('retains and retries an edit that failed to save', async () => {
   isDiskFull = true
   editFile('order.ts', 'x')
-  await vi.advanceTimersByTimeAsync(150)
+  await vi.advanceTimersByTimeAsync(300)
   expect(labStore.get().saving).toBe('failed')
   isDiskFull = false
   await flushPendingCodeEdits()
@@ -186,4 +187,23 @@ test('each variant keeps its own edits', () => {
   expect(labStore.get().edits).toEqual({ 'order.ts': 'naive order', 'relay.ts': 'first' })
   showVariant('pattern')
   expect(labStore.get().edits).toEqual({ 'relay.ts': 'second' })
+})
+
+test('edits keep their variant when they come to resemble another one', () => {
+  replaceLabContents({
+    ...contents,
+    variantEdits: { 'variant--naive': {}, 'variant--pattern': {} },
+  })
+  editFile('relay.ts', 'from naive')
+  showVariant('pattern')
+  editFile('relay.ts', 'from pattern')
+  showVariant('naive')
+  showVariant('mine')
+  editFile('order.ts', 'order')
+  expect(getEditedVariant(labStore.get())).toBe('naive')
+  showVariant('pattern')
+  expect(labStore.get().edits).toEqual({ 'relay.ts': 'from pattern' })
+  expect(listOpenableWorkspaces(labStore.get())).toEqual([null, 'variant--pattern'])
+  showVariant('naive')
+  expect(labStore.get().edits).toEqual({ 'order.ts': 'order', 'relay.ts': 'from naive' })
 })

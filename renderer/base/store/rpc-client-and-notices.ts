@@ -1,4 +1,5 @@
 /** Holds the window's RPC client and its notices. */
+import { TextEncodingError } from '../../../app/analysis/formats/decode-text.ts'
 import type { ApiClient } from '../../../app/contract/client.ts'
 import { OrreryError } from '../../../app/contract/errors.ts'
 import { createStore } from '../../create-store.ts'
@@ -53,6 +54,7 @@ export function showNotice(
 export function showError(error: unknown, topic = ''): void {
   const options = { isPersistent: true, topic }
   if (error instanceof OrreryError) showNotice(error.message, { detail: error.detail, ...options })
+  else if (error instanceof TextEncodingError) showNotice(error.message, options)
   else showNotice(t('store.internalError'), { detail: String(error), ...options })
 }
 

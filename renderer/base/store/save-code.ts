@@ -1,4 +1,4 @@
-/** Sends changed code to the main process shortly after the last keystroke. */
+/** Sends changed code to the main process while the user types. */
 
 import type { LabContents } from '../../../app/contract/api.ts'
 import { withLabFiles } from './custom-lab-files.ts'
@@ -7,6 +7,7 @@ import { type LabState, labStore, type OpenLabState } from './lab.ts'
 import { getLabRevisionKey } from './lab-revision.ts'
 import { dismissNoticesByTopic, getRpcClient, showError } from './rpc-client-and-notices.ts'
 import { customLabDefinitionStore } from './run-settings.ts'
+import { SaveTimer } from './save-timer.ts'
 import { type FileTextsByName, listCodeFiles, userVariant } from './variant-files.ts'
 import { getWorkspace } from './workspace-kinds.ts'
 import { withWorkspaceEdits } from './workspaces.ts'
@@ -22,22 +23,19 @@ export function getFileDraftKey(lab: string, file: string, exercise: string | nu
   return JSON.stringify([getLabRevisionKey(lab), exercise, file])
 }
 
-let saveTimer: ReturnType<typeof setTimeout> | undefined
-const saveAfterMs = 150
-function saveSoon(): void {
-  clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushPendingCodeEdits(), saveAfterMs)
-}
+const saveTimer = new SaveTimer(() => void flushPendingCodeEdits())
 
 /** Records edits of the active workspace. Returns the state that shows them. */
 export function queueEdits(state: OpenLabState, files: FileTextsByName): Partial<LabState> {
   const { address } = getWorkspace(state)
+  const { origin, challenge } = state.contents
+  const ownOrigin = address.exercise === undefined && !challenge && origin && { origin }
   for (const [file, text] of Object.entries(files)) {
     codeDrafts.edit(getFileDraftKey(address.lab, file, address.exercise), text, (baseHash) =>
-      getRpcClient().saveFile({ ...address, file, text, baseHash }),
+      getRpcClient().saveFile({ ...address, ...ownOrigin, file, text, baseHash }),
     )
   }
-  saveSoon()
+  saveTimer.start()
   const edits = { ...state.edits, ...files }
   // A run is attributed to a further variant's workspace only if the contents list edits in it.
   const stored = state.contents.variantEdits?.[state.exercise ?? '']
@@ -69,7 +67,7 @@ export function queueLabFiles(
     )
   }
   customLabDefinitionStore.set({ lab, files: definition })
-  saveSoon()
+  saveTimer.start()
   return { contents: withLabFiles(contents, definition), saving: 'saving' }
 }
 
@@ -102,7 +100,7 @@ function markSavedIfComplete(): void {
 
 /** Sends all unsaved edits. */
 export async function flushPendingCodeEdits(): Promise<void> {
-  clearTimeout(saveTimer)
+  saveTimer.cancel()
   if (!codeDrafts.hasUnsent()) return
   try {
     await codeDrafts.flush()

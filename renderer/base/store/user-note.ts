@@ -1,10 +1,10 @@
-/** Saves the user's own note on a lab shortly after the last keystroke. */
+/** Saves the user's own note on a lab while the user types. */
 
 import { FileDraftTracker } from './file-drafts.ts'
 import { getRpcClient, showError } from './rpc-client-and-notices.ts'
+import { SaveTimer } from './save-timer.ts'
 
-const saveAfterMs = 400
-let saveTimer: ReturnType<typeof setTimeout> | undefined
+const saveTimer = new SaveTimer(() => void flushPendingUserNotes())
 
 /** The unsaved notes, by lab. */
 export const noteDrafts = new FileDraftTracker()
@@ -15,12 +15,11 @@ export function editUserNote(lab: string, text: string, onSend: () => void): voi
     onSend()
     return getRpcClient().saveNote({ lab, text, baseHash })
   })
-  clearTimeout(saveTimer)
-  saveTimer = setTimeout(() => void flushPendingUserNotes(), saveAfterMs)
+  saveTimer.start()
 }
 
 /** Sends all unsaved notes now. A note that fails is sent again with the next save. */
 export async function flushPendingUserNotes(): Promise<void> {
-  clearTimeout(saveTimer)
+  saveTimer.cancel()
   await noteDrafts.flush().catch(showError)
 }

@@ -151,28 +151,6 @@ export function copyVariantAsEdits(contents: LabContents, variant: string): File
   return edits
 }
 
-/**
- * Infers the built-in variant that the user's code started from, by finding the one with the fewest
- * differing lines.
- */
-export function inferBaseVariant(contents: LabContents, edits: FileTextsByName): string {
-  const getLines = (variant: string) => {
-    const texts = listCodeFiles(contents, edits, variant).map(
-      (file) => getVariantFileText(contents, edits, variant, file) ?? '',
-    )
-    return new Set(texts.flatMap((text) => text.split('\n')))
-  }
-  const userLines = getLines(userVariant)
-  const candidates = [patternVariantName, ...Object.keys(contents.variants)].map((variant) => {
-    const lines = getLines(variant)
-    const common = [...lines].filter((line) => userLines.has(line)).length
-    return { variant, differing: lines.size + userLines.size - 2 * common }
-  })
-  return candidates.reduce((best, candidate) =>
-    candidate.differing < best.differing ? candidate : best,
-  ).variant
-}
-
 /** Returns the default variant to compare with. */
 export function getDefaultComparisonVariant(contents: LabContents, variant: string): string {
   if (variant === userVariant) return getUserBaseVariant(contents)

@@ -11,7 +11,7 @@ import {
 } from '../../../app/contract/variant-workspaces.ts'
 import {
   type FileTextsByName,
-  inferBaseVariant,
+  patternVariantName,
   startingCodeVariant,
   userVariant,
 } from './variant-files.ts'
@@ -66,9 +66,20 @@ const hasEdits = (state: WorkspaceState, id: string | null): boolean =>
 
 /** Returns the built-in variant that the edits of a workspace started from. */
 export function getEditedVariant(state: WorkspaceState, id = state.exercise): string {
-  return (
-    getVariantOfWorkspace(id) ?? inferBaseVariant(state.contents!, getWorkspaceEdits(state, id))
-  )
+  if (id !== null) return getVariantOfWorkspace(id) ?? findExerciseCode(state.contents, id)!.variant
+  return (hasEdits(state, null) && state.contents?.origin) || patternVariantName
+}
+
+/** Returns the built-in variant that the code of a run of the user's variant started from. */
+export function getRunOrigin(contents: LabContents, { base }: Pick<RunRequest, 'base'>): string {
+  return base ?? contents.origin ?? patternVariantName
+}
+
+/** Lists the active workspace and, unless it is an answer, every other one that has edits. */
+export function listOpenableWorkspaces(state: WorkspaceState): (string | null)[] {
+  if (getAnsweredExercise(state) !== null) return [state.exercise]
+  const ids = [null, ...Object.keys(state.contents?.variantEdits ?? {})]
+  return ids.filter((id) => id === state.exercise || hasEdits(state, id))
 }
 
 /**

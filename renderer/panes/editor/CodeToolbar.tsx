@@ -12,7 +12,6 @@ import { resetUserEdits, undoUserEditsReset } from '../../base/store/reset-edits
 import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { isUserAddedModule, listLabVariants, userVariant } from '../../base/store/variant-files.ts'
 import { getWorkspace } from '../../base/store/workspace-kinds.ts'
-import { getAnsweredExercise } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { showCodeBackups } from '../../workspace/backups/code-backups.ts'
 import { FollowRunButton } from './FollowRunButton.tsx'
@@ -28,11 +27,7 @@ export function CodeToolbar() {
   return (
     <div className="tools">
       <EditorStatus saving={state.saving} />
-      <VariantSelector
-        contents={contents}
-        variant={state.variant}
-        isAnswer={getAnsweredExercise(state) !== null}
-      />
+      <VariantSelector contents={contents} variant={state.variant} />
       {isFileCompared(state) && <ComparisonSelector state={state} contents={contents} />}
       <FollowRunButton />
       <EditActions state={state} contents={contents} />

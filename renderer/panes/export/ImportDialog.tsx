@@ -11,6 +11,7 @@ import { Button } from '../../base/controls/Button.tsx'
 import { Dialog } from '../../base/controls/Dialog.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { useStore } from '../../create-store.ts'
+import { ImportConflicts } from './ImportConflicts.tsx'
 import {
   applyImport,
   closeImportExportDialog,
@@ -95,13 +96,15 @@ const countChanges = ({ files }: ImportSummary): number =>
 
 function Preview({ preview, fileName }: { preview: ImportSummary; fileName: string }) {
   const count = countChanges(preview)
-  const hasConflicts = preview.files.some(({ hasConflict }) => hasConflict)
-  const [choice, setChoice] = useState<ImportConflictChoice>(hasConflicts ? 'keep' : 'replace')
+  const conflicts = preview.files.filter(({ hasConflict }) => hasConflict)
+  const [choices, setChoices] = useState<Readonly<Record<string, ImportConflictChoice>>>(() =>
+    Object.fromEntries(conflicts.map(({ file }) => [file, 'keep'])),
+  )
   const withCode = preview.files.filter(({ hasCode }) => hasCode).length
   const overwrites = preview.files.some(({ action }) => ['merged', 'replaced'].includes(action))
   const action = count > 0 && (
-    <Button weight="primary" onClick={() => void applyImport(preview, choice)}>
-      {choice === 'keep' ? t('data.importRest') : t('data.import', { count })}
+    <Button weight="primary" onClick={() => void applyImport(preview, choices)}>
+      {Object.values(choices).includes('keep') ? t('data.importRest') : t('data.import', { count })}
     </Button>
   )
   return (
@@ -114,23 +117,12 @@ function Preview({ preview, fileName }: { preview: ImportSummary; fileName: stri
           <p className="dim">{t.rich('data.otherUser', { code: (text) => <code>{text}</code> })}</p>
         </>
       )}
-      {hasConflicts && (
-        <fieldset className="data-choice">
-          <legend>{t('data.conflictQuestion')}</legend>
-          {(['keep', 'replace'] as const).map((value) => (
-            <label key={value}>
-              <input
-                type="radio"
-                name="on-conflict"
-                checked={choice === value}
-                onChange={() => setChoice(value)}
-              />
-              {t('data.conflictChoice', { choice: value })}
-            </label>
-          ))}
-        </fieldset>
+      {conflicts.length > 0 && (
+        <ImportConflicts {...{ conflicts, choices }} onChange={setChoices} />
       )}
-      <Summary summary={preview} choice={choice} />
+      <Summary
+        summary={{ ...preview, files: preview.files.filter(({ hasConflict }) => !hasConflict) }}
+      />
     </Page>
   )
 }
@@ -152,12 +144,12 @@ function Result({ result }: { result: ImportResult }) {
           {t('data.backupFolder')} <code className="data-path">{backupFolder}</code>
         </p>
       )}
-      <Summary summary={result} choice={result.onConflict} />
+      <Summary summary={result} />
     </Page>
   )
 }
 
-function Summary({ summary, choice }: { summary: ImportSummary; choice: ImportConflictChoice }) {
+function Summary({ summary }: { summary: ImportSummary }) {
   const listRows = (matches: (change: ImportedFileChange) => boolean | undefined) =>
     summary.files
       .filter(matches)
@@ -170,11 +162,17 @@ function Summary({ summary, choice }: { summary: ImportSummary; choice: ImportCo
   ]
   return (
     <div className="data-groups">
-      <FileList
-        label={t('data.conflicts', { choice })}
-        isOpen
-        rows={listRows(({ hasConflict }) => hasConflict)}
-      />
+      {(['keep', 'replace'] as const).map((choice) => (
+        <FileList
+          key={choice}
+          label={t('data.conflicts', { choice })}
+          isOpen
+          rows={listRows(
+            ({ hasConflict, action }) =>
+              hasConflict && (action === 'unchanged') === (choice === 'keep'),
+          )}
+        />
+      ))}
       <SkippedList label={t('data.rejected')} files={summary.rejected} />
       {labels.map(([action, label]) => (
         <FileList

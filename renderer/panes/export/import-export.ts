@@ -18,7 +18,6 @@ import { createStore } from '../../create-store.ts'
 
 export interface ImportResult extends ImportSummary {
   readonly step: 'result'
-  readonly onConflict: ImportConflictChoice
   readonly backupFolder: string | null
   /** The number of files that were not attempted, because the import stopped early. */
   readonly remaining: number
@@ -110,7 +109,7 @@ async function previewImport(file: ChosenFile): Promise<void> {
 /** Writes the previewed import batch by batch, until it is complete or the user stops it. */
 export async function applyImport(
   preview: ImportSummary,
-  onConflict: ImportConflictChoice,
+  choices: Readonly<Record<string, ImportConflictChoice>>,
 ): Promise<void> {
   const { signal } = cancellation
   const files = preview.files.filter(({ action }) => action === 'unchanged')
@@ -119,10 +118,12 @@ export async function applyImport(
   let remaining = total
   let backupFolder: string | null = null
   let error: string | null = null
+  // Settings are no conflicts, and they follow the work only if none of the user's is kept.
+  const onConflict = Object.values(choices).includes('keep') ? 'keep' : 'replace'
   try {
     while (remaining > 0 && !signal.aborted) {
       show({ step: 'writing', done: total - remaining, total })
-      const batch = await getRpcClient().applyImport({ onConflict })
+      const batch = await getRpcClient().applyImport({ onConflict, choices })
       files.push(...batch.files)
       rejected.push(...batch.rejected)
       remaining = batch.remaining
@@ -131,7 +132,7 @@ export async function applyImport(
   } catch (thrown) {
     error = toApiFailure(thrown).message
   }
-  show({ step: 'result', files, rejected, remaining, backupFolder, error, onConflict })
+  show({ step: 'result', files, rejected, remaining, backupFolder, error })
 }
 
 /** Closes the dialog. During the writes, it stops the import and leaves the result to be shown. */

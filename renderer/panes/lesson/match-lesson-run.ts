@@ -17,8 +17,8 @@ import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { getRpcClient } from '../../base/store/rpc-client-and-notices.ts'
 import { createRunRequest, getRunCacheKey } from '../../base/store/run-settings.ts'
-import { inferBaseVariant, userVariant } from '../../base/store/variant-files.ts'
-import { findExerciseCode } from '../../base/store/workspaces.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
+import { findExerciseCode, getRunOrigin } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import type { RunState } from '../../workspace/current-run/run-state.ts'
 import { useRun } from '../../workspace/current-run/use-run.ts'
@@ -133,7 +133,7 @@ export function getFinishedSimulatedRun(state: RunState): QueryableRun | null {
   if (cached !== undefined) return cached
   const { contents } = labStore.get()
   const isUserCode = spec.variant === userVariant && contents !== null
-  const base = isUserCode ? inferBaseVariant(contents, spec.code ?? {}) : spec.variant
+  const base = isUserCode ? getRunOrigin(contents, spec) : spec.variant
   // An exercise's own code is not a variation of any run in the lesson.
   const origin = spec.code && findExerciseCode(contents, spec.exercise) ? userVariant : base
   const created = { spec, result, origin, trace: reader, query: createCachedQuery(run) }

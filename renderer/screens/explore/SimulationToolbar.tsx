@@ -5,14 +5,13 @@ import { ControlToolbar } from '../../base/controls/ControlToolbar.tsx'
 import { Icon, type IconName } from '../../base/controls/Icon.tsx'
 import { Menu, MenuRadioGroup } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
-import { showVariant } from '../../base/store/displayed-code.ts'
 import { labStore } from '../../base/store/lab.ts'
 import { runSettingsStore, type ScenarioDescription } from '../../base/store/run-settings.ts'
 import { listLabVariants } from '../../base/store/variant-files.ts'
 import { getVariantLabel } from '../../base/store/variant-label.ts'
 import { panesStore, toggleToolPanel } from '../../base/store/visible-panes.ts'
 import { useStore } from '../../create-store.ts'
-import { VariantName } from '../../panes/editor/VariantSelector.tsx'
+import { VariantOptions } from '../../panes/editor/VariantSelector.tsx'
 import { useRun } from '../../workspace/current-run/use-run.ts'
 import { finishedRunCache } from '../../workspace/run-history/finished-runs.ts'
 import { useIsRunOutdated } from '../../workspace/run-history/use-outdated-run.ts'
@@ -159,14 +158,7 @@ function VariantMenu() {
         </Button>
       }
     >
-      <MenuRadioGroup
-        value={variant}
-        onChange={showVariant}
-        options={listLabVariants(contents).map((name) => ({
-          value: name,
-          label: <VariantName variant={name} />,
-        }))}
-      />
+      <VariantOptions />
     </Menu>
   )
 }

@@ -35,17 +35,21 @@ function Loader({ challenge, startedAt, question }: InterviewAddress) {
   if (material === null) return <EmptyState>{problem ?? t('note.loading')}</EmptyState>
   const record = material.records.find((item) => item.startedAt === startedAt)
   return record ? (
-    <Phase {...{ material, record }} />
+    <OpenInterview {...{ material, record }} />
   ) : (
     <InterviewStart {...{ material, question }} />
   )
 }
 
-function Phase({ material, record: saved }: InterviewProps) {
+function OpenInterview({ material, record: saved }: InterviewProps) {
   useLayoutEffect(() => showInterview(saved), [saved])
   useSaveOnPageLeave(saveElapsedTime)
   const record = useStore(interviewStore, (state) => state.record)
-  if (record === null) return null
+  const reloads = useStore(interviewStore, (state) => state.reloads)
+  return record && <Phase key={reloads} {...{ material, record }} />
+}
+
+function Phase({ material, record }: InterviewProps) {
   const { phase, reached, isFinished } = record
   const props = { material, record }
   if (isFinished) return <InterviewDebrief {...props} />

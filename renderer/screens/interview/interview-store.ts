@@ -4,12 +4,15 @@ import type { Attempts } from '../../../app/content/guide/question-types.ts'
 import type { ApiResult, LabContents } from '../../../app/contract/api.ts'
 import type { ChallengeContents } from '../../../app/contract/challenges.ts'
 import type { InterviewRecord } from '../../../app/contract/interviews.ts'
+import { formatInterviewWork } from '../../../app/progress/interview/format-interview-work.ts'
 import {
   type PhaseNumbers,
   zeroByPhase,
 } from '../../../app/progress/interview/interview-progress.ts'
 import { type Interview, parseInterview } from '../../../app/progress/interview/parse-interview.ts'
+import { FileDraftTracker } from '../../base/store/file-drafts.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
+import { watchSavedWork } from '../../base/store/watch-saved-work.ts'
 import { createStore } from '../../create-store.ts'
 import { challengeStore } from '../whiteboard/model/challenge-store.ts'
 
@@ -30,7 +33,9 @@ export const interviewStore = createStore<{
   record: InterviewRecord | null
   /** The running time is outside the record, so that a tick does not draw the board again. */
   elapsedMs: PhaseNumbers
-}>({ record: null, elapsedMs: zeroByPhase })
+  /** Counts the changes from other windows, after which the screen starts again from the record. */
+  reloads: number
+}>({ record: null, elapsedMs: zeroByPhase, reloads: 0 })
 
 const tickMs = 1000
 const ticksPerSave = 15
@@ -48,10 +53,25 @@ export async function loadMaterial(challenge: string): Promise<InterviewMaterial
   return { interview, contents, challenge: contents.challenge!, boards, records }
 }
 
+/** The interviews, by the time at which they started. */
+const drafts = new FileDraftTracker()
+
 async function save(record: InterviewRecord): Promise<void> {
-  await getRpcClient()
-    .saveInterview({ record: { ...record, at: new Date().toISOString() } })
-    .catch((error: unknown) => showError(error, 'interview'))
+  drafts.edit(record.startedAt, formatInterviewWork(record), (baseHash) =>
+    getRpcClient().saveInterview({ record: { ...record, at: new Date().toISOString() }, baseHash }),
+  )
+  await drafts.flush().catch((error: unknown) => showError(error, 'interview'))
+}
+
+async function reloadInterview({ challenge, startedAt }: InterviewRecord): Promise<void> {
+  const readAt = drafts.startRead()
+  const { records } = await getRpcClient().openInterviews({ challenge })
+  const stored = records.find((item) => item.startedAt === startedAt)
+  const { record, reloads } = interviewStore.get()
+  if (stored === undefined || record?.startedAt !== startedAt) return
+  const work = formatInterviewWork(stored)
+  if (!drafts.accept(startedAt, work, readAt) || work === formatInterviewWork(record)) return
+  interviewStore.set({ record: stored, elapsedMs: stored.elapsedMs, reloads: reloads + 1 })
 }
 
 export async function saveElapsedTime(): Promise<void> {
@@ -76,6 +96,12 @@ export function saveAttempts(question: string, attempts: Attempts): void {
 /** Displays an interview, and measures its time until the returned function is called. */
 export function showInterview(shown: InterviewRecord): () => void {
   interviewStore.set({ record: shown, elapsedMs: shown.elapsedMs })
+  drafts.accept(shown.startedAt, formatInterviewWork(shown))
+  const stopWatching = watchSavedWork({
+    drafts: [drafts],
+    isDisplayed: ({ kind }) => kind === 'interview',
+    reload: () => reloadInterview(shown),
+  })
   let lastMs = Date.now()
   let ticks = 0
   const timer = setInterval(() => {
@@ -87,10 +113,12 @@ export function showInterview(shown: InterviewRecord): () => void {
     if (!record || record.isFinished || isPaused || gapMs < 0 || gapMs > maxGapMs) return
     const { phase } = record
     interviewStore.set({ elapsedMs: { ...elapsedMs, [phase]: (elapsedMs[phase] ?? 0) + gapMs } })
-    if (++ticks % ticksPerSave === 0) void saveElapsedTime()
+    // A window in the background must not save over the typing in another one.
+    if (++ticks % ticksPerSave === 0 && document.hasFocus()) void saveElapsedTime()
   }, tickMs)
   return () => {
     clearInterval(timer)
+    stopWatching()
     void saveElapsedTime()
     interviewStore.set({ record: null })
   }

@@ -9,8 +9,8 @@ import {
 } from '../../../app/analysis/compare/outcome-changes.ts'
 import type { OpenLabState } from '../../base/store/lab.ts'
 import { createRunRequest } from '../../base/store/run-settings.ts'
-import { inferBaseVariant, userVariant } from '../../base/store/variant-files.ts'
-import { getExerciseRunFields } from '../../base/store/workspaces.ts'
+import { userVariant } from '../../base/store/variant-files.ts'
+import { getExerciseRunFields, getRunOrigin } from '../../base/store/workspaces.ts'
 import { useStore } from '../../create-store.ts'
 import { findCachedRun, getOrExecuteRun } from '../../workspace/run-history/background-runs.ts'
 import { finishedRunCache, type RunRecord } from '../../workspace/run-history/finished-runs.ts'
@@ -46,9 +46,7 @@ export function useEditComparison(
           ...getExerciseRunFields(state, userVariant),
         })
   const request = useMemo(
-    () =>
-      edited &&
-      withCode(edited, edited.spec.base ?? inferBaseVariant(contents, edited.spec.code ?? {})),
+    () => edited && withCode(edited, getRunOrigin(contents, edited.spec)),
     [contents, edited],
   )
   useEffect(() => void (request && getOrExecuteRun(request)), [request])

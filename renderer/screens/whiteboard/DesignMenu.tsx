@@ -2,16 +2,15 @@
 import { challengePlatform } from '../../../app/design/challenge/platform.ts'
 import { loadBoardParser } from '../../../app/design/whiteboard/load-board-parser.ts'
 import { IconButton } from '../../base/controls/Button.tsx'
-import { chooseFile } from '../../base/controls/choose-file.ts'
-import { type ChosenFile, readWholeFile } from '../../base/controls/chosen-file.ts'
 import { downloadFile } from '../../base/controls/download.ts'
 import { Menu, MenuItem, MenuSeparator } from '../../base/controls/Menu.tsx'
 import { t } from '../../base/i18n/translate.ts'
 import { labStore } from '../../base/store/lab.ts'
-import { showError, showNotice } from '../../base/store/rpc-client-and-notices.ts'
+import { showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import { renderElementAsSvg } from '../../panes/export/svg/svg-image.ts'
 import { rasterizeSvgToPng } from '../../panes/export/svg/svg-to-png.ts'
+import { chooseBoardFile } from '../../workspace/own-designs/import-board.ts'
 import {
   createOwnDesign,
   deleteOwnDesign,
@@ -33,7 +32,7 @@ async function saveImage(
   const run = model
     ? t('model.yourDesign')
     : t('challenge.stageTitle', { stage, title: stages[stage - 1]!.title })
-  const description = view.querySelector('[role=status]')?.textContent ?? run
+  const description = view.querySelector('[role=status]:not([aria-busy=true])')?.textContent ?? run
   // The view grows to the size of its content while it is read, so that nothing is cut off.
   const scrolled = view.querySelector('.scroll') ?? view.querySelector('.board-frame') ?? view
   view.style.minHeight = `${view.clientHeight + scrolled.scrollHeight - scrolled.clientHeight}px`
@@ -52,11 +51,8 @@ async function exportBoard({ board }: BoardDesign): Promise<void> {
   downloadFile(boardFile, [formatBoard({ ...board, revision: challengePlatform.version })])
 }
 
-async function importBoard({ kit }: BoardDesign, file: ChosenFile): Promise<void> {
-  const { maxBoardLength, parseBoard } = await loadBoardParser()
-  if (file.sizeBytes > maxBoardLength)
-    return showNotice(t('board.fileTooLarge', { name: file.name, limit: maxBoardLength }))
-  const board = parseBoard(new TextDecoder().decode(await readWholeFile(file)), kit)
+async function importBoard({ kit }: BoardDesign, text: string): Promise<void> {
+  const board = (await loadBoardParser()).parseBoard(text, kit)
   if (boardStore.get().challenge === board.challenge) replaceBoard(board)
 }
 
@@ -94,11 +90,7 @@ export function DesignMenu({ state }: { state: StageState }) {
           </MenuItem>
           <MenuItem
             onSelect={() =>
-              model
-                ? importOwnDesign()
-                : chooseFile({ title: t('board.import'), extension: 'json' }, (file) =>
-                    importBoard(design, file).catch(showError),
-                  )
+              model ? importOwnDesign() : chooseBoardFile((text) => importBoard(design, text))
             }
           >
             {t('board.import')}

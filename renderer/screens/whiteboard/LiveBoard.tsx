@@ -135,7 +135,7 @@ export function LiveBoard(props: {
       />
       <div className="board-note">
         <div className="board-load">
-          {t('board.load')}
+          <span data-picture="none">{t('board.load')}</span>
           <input
             type="range"
             min={0.05}
@@ -174,12 +174,13 @@ export function LiveBoard(props: {
           </>
         ) : (
           <>
-            {frame && t('board.time')}
+            {frame && <span data-picture="none">{t('board.time')}</span>}
             {frame && (
               <input
                 type="range"
                 aria-label={t('board.time')}
                 aria-valuetext={time}
+                data-picture="none"
                 max={frames.length - 1}
                 value={index}
                 onChange={({ target }) => seek(target.valueAsNumber)}

@@ -9,7 +9,7 @@ import { t } from '../../base/i18n/translate.ts'
 import { getRpcClient, showError } from '../../base/store/rpc-client-and-notices.ts'
 import { useStore } from '../../create-store.ts'
 import { exitLessonFollowMode } from '../../workspace/current-run/lesson-follow-mode.ts'
-import { boardStore, editBoard, loadBoard, switchMode } from './model/board-store.ts'
+import { boardStore, editBoard, loadBoard, switchMode, watchBoard } from './model/board-store.ts'
 import { loadChallengeProgress } from './model/challenge-store.ts'
 import { type StageState, useStageState } from './model/use-stage-state.ts'
 import './whiteboard.css'
@@ -31,6 +31,7 @@ export function StageLoader(props: LoaderProps) {
       () => setLoaded({ id }),
       (error: unknown) => setLoaded({ problem: toApiFailure(error).message }),
     )
+    return watchBoard(id)
   }, [id])
   return loaded.id === id ? (
     <Stage {...props} />

@@ -1,11 +1,7 @@
 /** Lists, creates, and deletes the user's own designs. */
 
-import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
 import type { ApiParams, ApiResult } from '../../../app/contract/api.ts'
 import type { OwnDesignSummary } from '../../../app/contract/own-designs.ts'
-import { loadBoardParser } from '../../../app/design/whiteboard/load-board-parser.ts'
-import { chooseFile } from '../../base/controls/choose-file.ts'
-import { type ChosenFile, readWholeFile } from '../../base/controls/chosen-file.ts'
 import { t } from '../../base/i18n/translate.ts'
 import { catalogueStore } from '../../base/store/catalogue.ts'
 import { formatPageUrlHash } from '../../base/store/main-pages.ts'
@@ -17,6 +13,7 @@ import {
 } from '../../base/store/rpc-client-and-notices.ts'
 import { createStore } from '../../create-store.ts'
 import { saveTypedCode } from '../backups/code-backups.ts'
+import { chooseBoardFile } from './import-board.ts'
 
 const topic = 'own-designs'
 
@@ -74,16 +71,11 @@ export const deleteOwnDesign = ({
     showNotice(t('model.deleted', { title }), { topic, action })
   })
 
-async function importFile(file: ChosenFile): Promise<void> {
-  const { maxBoardLength: limit } = await loadBoardParser()
-  if (file.sizeBytes > limit)
-    return showNotice(t('board.fileTooLarge', { name: file.name, limit }), { topic })
-  await createOwnDesign({ text: decodeTextFile(await readWholeFile(file)) ?? '' })
-}
-
 /** An imported board always becomes a new design. */
 export function importOwnDesign(): void {
-  chooseFile({ title: t('board.import'), extension: 'json' }, (file) =>
-    importFile(file).catch(showError),
-  )
+  chooseBoardFile(async (text) => {
+    const { parseOwnBoard } = await import('../../../app/design/model/own-challenge.ts')
+    parseOwnBoard(text)
+    await createOwnDesign({ text })
+  })
 }

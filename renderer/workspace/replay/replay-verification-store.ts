@@ -3,7 +3,7 @@
  * and showing another run or lab dismisses it.
  */
 
-import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
+import { readUserText } from '../../../app/analysis/formats/decode-text.ts'
 import type { Replay } from '../../../app/analysis/replay/replay-format.ts'
 import { decodeReplayRows } from '../../../app/analysis/replay/rows-codec.ts'
 import {
@@ -77,7 +77,7 @@ export async function openReplayFile(file: ChosenFile): Promise<void> {
     return
   }
   try {
-    await openReplay({ text: decodeTextFile(await readWholeFile(file)) ?? '' }, file.name)
+    await openReplay({ text: readUserText(file.name, await readWholeFile(file)) }, file.name)
   } catch (error) {
     showError(error, topic)
   }

@@ -3,7 +3,6 @@
  * diverges.
  */
 import { readFileSync, statSync } from 'node:fs'
-import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
 import { stringifyLosslessJson } from '../../../app/analysis/formats/lossless-json.ts'
 import { parseReplay } from '../../../app/analysis/replay/parse-replay.ts'
 import {
@@ -28,6 +27,7 @@ import {
 } from '../../../app/model/trace/text/format-trace.ts'
 import { UsageError } from '../args/parse.ts'
 import type { CliRequest } from '../args/parsed-command-types.ts'
+import { readTextArgument } from '../args/read-text-argument.ts'
 import { loadReplayLab } from '../load-lab.ts'
 import { formatProblemLine, formatRunTitle } from '../output/run-report.ts'
 import { groupDigits } from '../output/table.ts'
@@ -117,19 +117,19 @@ function unwrapOrThrowUsageError<T>(file: string, value: T | string): T {
 
 /** Throws a {@link UsageError} if the file cannot be read or parsed. */
 export function readReplayFile(file: string): Replay {
-  let text: string
+  let bytes: Buffer
   try {
     // A character takes at most four bytes, so a larger file can be rejected without reading it.
     if (statSync(file).size > 4 * maxReplayCharacters)
       throw new Error('it exceeds the size limit for a replay')
-    text = decodeTextFile(readFileSync(file)) ?? ''
+    bytes = readFileSync(file)
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException
     if (code === 'ENOENT') throw new UsageError(`The file ${file} does not exist.`)
     if (code === 'EISDIR') throw new UsageError(`${file} is a folder. Specify a replay file.`)
     throw new UsageError(`Cannot read ${file}: ${message}.`)
   }
-  return unwrapOrThrowUsageError(file, parseReplay(text))
+  return unwrapOrThrowUsageError(file, parseReplay(readTextArgument(file, bytes)))
 }
 
 function formatResult(terminal: Terminal, replayed: Replayed): string[] {

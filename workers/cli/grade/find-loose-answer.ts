@@ -22,7 +22,7 @@ const getBaseName = (file: string): string =>
   removeCopySuffix(path.posix.basename(file)).toLowerCase()
 
 /** Matches a name such as `shop-solution.ts` or `shop2.ts` to `shop.ts`. */
-function hasExtendedName(file: string, name: string): boolean {
+export function hasExtendedName(file: string, name: string): boolean {
   const toWords = (text: string) =>
     ` ${getBaseName(text)
       .slice(0, -3)

@@ -7,7 +7,7 @@ import { isShippedLab } from '../load-lab.ts'
 import type { ExerciseSubject } from '../output/exercise-report.ts'
 import { type CliCommandContext, loadStartingCode } from '../resolve-run-arguments.ts'
 import { type AnswerGrader, type Grade, loadExercise } from './answer-grader.ts'
-import { findLooseAnswer } from './find-loose-answer.ts'
+import { findLooseAnswer, hasExtendedName } from './find-loose-answer.ts'
 import type { Student } from './list-students.ts'
 import { type HandInFile, isSameAnswer, readExportedBoards, readHandIns } from './read-hand-ins.ts'
 import { StudentFiles } from './student-files.ts'
@@ -142,6 +142,9 @@ async function gradeLooseFiles(
   const { lab, exercise } = assigned
   const starting = loadStartingCode(lab, exercise).files
   const { editable = Object.keys(starting) } = exercise
+  for (const file of files.emptySources)
+    if (editable.some((name) => hasExtendedName(file, name)))
+      files.problems.push(`${file} could not be read (it is empty).`)
   const { code, notes, missing, unused, doubtful } = findLooseAnswer(
     files.texts,
     starting,

@@ -38,3 +38,9 @@ test.each([
   const { texts, problems } = await readZip(zip)
   expect([texts.size, problems]).toEqual([0, [expect.stringContaining(problem)]])
 })
+
+test('reads a hand-in file without an extension, and sets an empty source file aside', async () => {
+  const files = await readZip(createZip({ answer: '{}', README: 'Hello', 'notes.ts': '' }))
+  expect([...files.texts.keys()]).toEqual(['a.zip/answer'])
+  expect(files).toMatchObject({ emptySources: ['a.zip/notes.ts'], problems: [] })
+})

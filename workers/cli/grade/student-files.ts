@@ -1,4 +1,4 @@
-import { decodeTextFile } from '../../../app/analysis/formats/decode-text.ts'
+import { decodeTextFile, decodeWindows1252 } from '../../../app/analysis/formats/decode-text.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { listZipFiles, type SubmittedFile } from './submitted-files.ts'
 
@@ -14,6 +14,8 @@ export class StudentFiles {
   readonly texts = new Map<string, string>()
   /** Explains each file that could hold the answer but was not read. */
   readonly problems: string[] = []
+  /** An empty source file is never graded, but it can be an upload of the answer that failed. */
+  readonly emptySources: string[] = []
   #totalBytes = 0
 
   /** Throws a {@link UsageError} if the student has too many files. */
@@ -44,13 +46,20 @@ export class StudentFiles {
       )
     }
     if (sizeBytes > maxTextBytes && isSource) throw new Error('it is larger than 5 MB')
-    if (sizeBytes > maxTextBytes || !/\.(ts|json|txt)$/i.test(name)) return
+    // A mail program or a course platform can remove the extension of a hand-in file.
+    if (sizeBytes > maxTextBytes || !/\.(ts|json|txt|hand-in)$|(^|\/)[^./]+$/i.test(name)) return
     if (this.texts.has(name)) throw new Error('two files have this name')
     const bytes = await this.#read(file)
+    const hasExtension = /\.(ts|json|txt)$/i.test(name)
+    if (!hasExtension && !bytes.subarray(0, 16).includes('{')) return
     // Older Windows editors write Windows-1252.
-    const text = decodeTextFile(bytes) ?? new TextDecoder('windows-1252').decode(bytes)
-    if (isSource && (text === '' || text.includes('\0') || text.startsWith('{\\rtf')))
-      throw new Error('it is empty or not plain text')
+    const text = decodeTextFile(bytes) ?? decodeWindows1252(bytes)
+    if (isSource && text === '') {
+      this.emptySources.push(name)
+      return
+    }
+    if (isSource && (text.includes('\0') || text.startsWith('{\\rtf')))
+      throw new Error('it is not plain text')
     this.texts.set(name, text.replaceAll('\r\n', '\n'))
   }
 

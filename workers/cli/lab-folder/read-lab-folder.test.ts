@@ -75,7 +75,7 @@ test.each([
 test('rejects a file that is not UTF-8, and a services folder that is too large', () => {
   write(['lab.ts'])
   write(['services/api.ts'], Buffer.from('//\n// caf\xe9', 'latin1'))
-  expect(read).toThrow('services/api.ts:2: The file is not valid UTF-8.')
+  expect(read).toThrow('services/api.ts is not valid UTF-8. Line 2')
   write(Array.from({ length: 2_001 }, (_, i) => `services/data/${i}.json`))
   expect(read).toThrow('more than 2,000 files')
 })

@@ -1,6 +1,5 @@
 /** Reads a lab from a folder that can also contain unrelated files, such as a whole project. */
 import { readdirSync, readFileSync, realpathSync } from 'node:fs'
-import { decodeTextFile, findInvalidUtf8Line } from '../../../app/analysis/formats/decode-text.ts'
 import {
   expandSharedFileName,
   expandSharedServiceFiles,
@@ -21,6 +20,7 @@ import {
   sharedManifestFile,
 } from '../../../app/model/lab/shared-manifest.ts'
 import type { LabFiles } from '../../../app/model/protocol/run-types.ts'
+import { readTextArgument } from '../args/read-text-argument.ts'
 import { UsageError } from '../args/usage-error.ts'
 import { cliCommandPrefix } from '../program-name.ts'
 import { deriveLabId, joinFolderPath, statIfPresent } from './paths.ts'
@@ -264,12 +264,7 @@ function describeNamingRule(file: string): string {
 function readText(file: string): string {
   if (!statIfPresent(file)?.isFile())
     throw new UsageError(`Cannot read ${file} because it is not a file or is a broken symlink.`)
-  const bytes = readFileSync(file)
-  const text = decodeTextFile(bytes)
-  if (text === null) {
-    const { line } = findInvalidUtf8Line(bytes)
-    throw new UsageError(`${file}:${line}: The file is not valid UTF-8. Save it as UTF-8.`)
-  }
+  const text = readTextArgument(file, readFileSync(file))
   // Line endings are normalized, so that a Windows checkout gives the same fingerprints.
   return file.endsWith('.md') ? normalizeText(text) : text.replace(/\r\n/g, '\n')
 }

@@ -7,8 +7,9 @@ import { isRealTimeHost, type RunResult } from '../../../../app/model/protocol/r
 import { t } from '../../../base/i18n/translate.ts'
 import { getRpcClient } from '../../../base/store/rpc-client-and-notices.ts'
 import { getRunCacheKey } from '../../../base/store/run-settings.ts'
-import { inferBaseVariant, userVariant } from '../../../base/store/variant-files.ts'
+import { userVariant } from '../../../base/store/variant-files.ts'
 import { getKnobLabel, getVariantLabel } from '../../../base/store/variant-label.ts'
+import { getRunOrigin } from '../../../base/store/workspaces.ts'
 import { useStore } from '../../../create-store.ts'
 import { browserFrameScheduler } from '../../../workspace/current-run/frame-scheduler.ts'
 import type { FinishedRun } from '../../../workspace/current-run/run-state.ts'
@@ -97,7 +98,7 @@ function listOptions(
     .map(toOption)
     .filter(({ value }, index, all) => all.findIndex((other) => other.value === value) === index)
   if (spec.variant !== userVariant) return options
-  const original = toOption({ variant: base ?? inferBaseVariant(contents, code ?? {}) })
+  const original = toOption({ variant: getRunOrigin(contents, spec) })
   return [
     { ...original, label: t('charts.original') },
     ...options.filter(({ value }) => value !== original.value),

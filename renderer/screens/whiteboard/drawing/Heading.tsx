@@ -22,7 +22,12 @@ export function Heading(props: HeadingProps) {
         <small>
           <b>{kind}</b> · {context}
         </small>
-        <p role="status" aria-busy={isBusy} data-long={caption.length > 75}>
+        <p
+          role="status"
+          aria-busy={isBusy}
+          data-picture={isBusy ? 'none' : undefined}
+          data-long={caption.length > 75}
+        >
           <CodeText text={caption} /> {action}
         </p>
       </div>

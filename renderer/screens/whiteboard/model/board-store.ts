@@ -7,9 +7,11 @@ import type { Kit } from '../../../../app/design/whiteboard/kit-types.ts'
 import { loadBoardParser } from '../../../../app/design/whiteboard/load-board-parser.ts'
 import { resolveBoard } from '../../../../app/design/whiteboard/resolve-board.ts'
 import { t } from '../../../base/i18n/translate.ts'
+import { FileDraftTracker } from '../../../base/store/file-drafts.ts'
 import { labStore } from '../../../base/store/lab.ts'
 import { openLab } from '../../../base/store/open-lab.ts'
 import { getRpcClient, showError, showNotice } from '../../../base/store/rpc-client-and-notices.ts'
+import { watchSavedWork } from '../../../base/store/watch-saved-work.ts'
 import { createStore } from '../../../create-store.ts'
 import { saveTypedCode } from '../../../workspace/backups/code-backups.ts'
 import { type BoardHistory, recordEdit, stepHistory } from './board-history.ts'
@@ -25,8 +27,15 @@ export const boardStore = createStore<{
   history: BoardHistory | null
 }>({ challenge: null, opened: null, history: null })
 
+type Answers = Readonly<Record<string, string>>
+
 const topic = 'board'
-let saving: Promise<unknown> = Promise.resolve()
+/** The boards by challenge, and the debrief answers by challenge and question. */
+const drafts = new FileDraftTracker()
+const getAnswerKey = (challenge: string, key: string): string => `${challenge}/${key}`
+/** Reads are numbered, so that a slow response cannot replace a newer one. */
+let latestRead = 0
+let parser: Awaited<ReturnType<typeof loadBoardParser>> | undefined
 let saveBorrowed: ((board: Board) => void) | null = null
 let compiler: typeof import('./compile-kit.ts') | undefined
 
@@ -48,20 +57,83 @@ export function borrowBoard(
   }
 }
 
+/** A draft is sent again with the next one if it fails. */
+const sendDrafts = (): Promise<void> => drafts.flush().catch((error) => showError(error, topic))
+
+async function finishSaves(): Promise<void> {
+  await sendDrafts()
+  await drafts.settled()
+}
+
 export async function loadBoard(challenge: string): Promise<void> {
-  await saving
+  parser ??= await loadBoardParser()
+  await finishSaves()
   const opened = await getRpcClient()
     .openBoard({ challenge })
     .catch((error: unknown) => {
       if (toApiFailure(error).code !== 'not-found') showError(error)
       return null
     })
-  if (opened?.start.model)
-    compiler ??= await loadBoardParser().then(() => import('./compile-kit.ts'))
+  if (opened?.start.model) compiler ??= await import('./compile-kit.ts')
   if (labStore.get().contents?.challenge?.id !== challenge) return
   if (boardStore.get().challenge !== challenge) resetView()
-  const history = opened?.board ? { board: opened.board, ...opened.history } : null
-  boardStore.set({ challenge, opened, history })
+  latestRead++
+  // A board that is still refused, such as a deleted one, must not fail the saves of the next one.
+  drafts.discard(boardStore.get().challenge ?? challenge)
+  drafts.acceptHash(challenge, opened?.hash ?? null)
+  const shown = boardStore.get().opened?.answers
+  const answers = mergeAnswers(challenge, shown ?? {}, opened?.answers ?? {})
+  boardStore.set({
+    challenge,
+    opened: opened && { ...opened, answers },
+    history: toHistory(opened),
+  })
+}
+
+const toHistory = (opened: ApiResult<'openBoard'> | null): BoardHistory | null =>
+  opened?.board ? { board: opened.board, ...opened.history } : null
+
+/** An answer that the user is typing stays as it is. */
+function mergeAnswers(
+  challenge: string,
+  shown: Answers,
+  stored: Answers,
+  readAt?: number,
+): Answers {
+  const entries = Object.keys({ ...shown, ...stored }).map((key) => {
+    const isAccepted = drafts.accept(getAnswerKey(challenge, key), stored[key], readAt)
+    return [key, (isAccepted ? stored : shown)[key]]
+  })
+  return Object.fromEntries(entries.filter(([, text]) => text !== undefined))
+}
+
+/** Follows other windows and editors until the returned function is called. */
+export function watchBoard(challenge: string): () => void {
+  return watchSavedWork({
+    drafts: [drafts],
+    isDisplayed: ({ lab, kind }) =>
+      lab === labStore.get().id && (kind === 'board' || kind === 'debrief'),
+    reload: () => reloadBoard(challenge),
+  })
+}
+
+async function reloadBoard(challenge: string): Promise<void> {
+  const read = ++latestRead
+  const readAt = drafts.startRead()
+  const fresh = await getRpcClient().openBoard({ challenge })
+  const { challenge: shown, opened } = boardStore.get()
+  if (read !== latestRead || shown !== challenge || opened === null) return
+  const isChanged = fresh.hash !== drafts.getBaseHash(challenge) || fresh.problem !== opened.problem
+  const answers = mergeAnswers(challenge, opened.answers, fresh.answers, readAt)
+  const lists = { answers, backups: fresh.backups }
+  if (!drafts.acceptHash(challenge, fresh.hash, readAt) || !isChanged) {
+    if (!isSameData(lists, { answers: opened.answers, backups: opened.backups }))
+      boardStore.set({ opened: { ...opened, ...lists } })
+    return
+  }
+  viewStore.set({ selected: null, isOpen: false, held: null, crash: null })
+  leaveResult()
+  boardStore.set({ opened: { ...fresh, ...lists, mode: opened.mode }, history: toHistory(fresh) })
 }
 
 function saveHistory(history: BoardHistory): void {
@@ -73,14 +145,17 @@ function saveHistory(history: BoardHistory): void {
     leaveResult()
   }
   if (saveBorrowed) saveBorrowed(board)
-  else
-    saving = getRpcClient()
-      .saveBoard({
-        challenge: boardStore.get().challenge!,
-        board,
-        history: { undo: [...undo], redo: [...redo] },
-      })
-      .catch((error: unknown) => showError(error, topic))
+  else sendBoard(board, { undo, redo })
+}
+
+function sendBoard(board: Board, history: ApiResult<'openBoard'>['history']): void {
+  const challenge = boardStore.get().challenge!
+  // The file holds the validated board, whose keys can have another order.
+  const text = parser!.formatBoard(parser!.boardSchema.safeParse(board).data ?? board)
+  drafts.edit(challenge, text, (baseHash) =>
+    getRpcClient().saveBoard({ challenge, board, history, baseHash }),
+  )
+  void sendDrafts()
 }
 
 /** Returns false, and explains why, if the edit would exceed a limit of the platform. */
@@ -124,12 +199,15 @@ export function replaceBoard(board: Board): void {
 
 /** Backs up the board, and replaces it with the starting one in a step that can be undone. */
 export async function startOver(challenge: string): Promise<void> {
-  await saving
+  await finishSaves()
+  // The reset causes a reload, which lacks the step that undoes it.
+  const { history } = boardStore.get()
   const { board } = await getRpcClient().resetBoard({ challenge })
-  const { backups } = await getRpcClient().openBoard({ challenge })
+  const { backups, hash } = await getRpcClient().openBoard({ challenge })
   const { challenge: shown, opened } = boardStore.get()
   if (shown !== challenge || opened === null) return
-  boardStore.set({ opened: { ...opened, backups } })
+  drafts.acceptHash(challenge, hash)
+  boardStore.set({ opened: { ...opened, backups }, history })
   replaceBoard(board)
 }
 
@@ -137,14 +215,19 @@ export async function saveAnswer(key: string, text: string): Promise<void> {
   const { challenge, opened } = boardStore.get()
   if (challenge === null || opened === null) return
   boardStore.set({ opened: { ...opened, answers: { ...opened.answers, [key]: text } } })
-  await getRpcClient().saveDebriefAnswer({ challenge, key, text })
+  drafts.edit(getAnswerKey(challenge, key), text || null, (baseHash) =>
+    getRpcClient().saveDebriefAnswer({ challenge, key, text, baseHash }),
+  )
+  await sendDrafts()
 }
 
 /** Makes the generated files the design's code. */
 export async function continueInCode(board: Board, stage: number): Promise<void> {
   const challenge = boardStore.get().challenge!
   const lab = labStore.get().id
-  await getRpcClient().continueInCode({ challenge, board, stage })
+  await finishSaves()
+  const baseHash = drafts.getBaseHash(challenge)
+  await getRpcClient().continueInCode({ challenge, board, stage, baseHash })
   if (labStore.get().id !== lab) return
   await openLab({ lab })
   await loadBoard(challenge)

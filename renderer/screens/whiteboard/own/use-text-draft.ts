@@ -1,15 +1,16 @@
 import { useEffect, useRef, useState } from 'react'
 import { registerSaveOnPageLeave } from '../../../base/store/save-on-page-leave.ts'
+import { SaveTimer } from '../../../base/store/save-timer.ts'
 import { endGesture } from '../model/board-store.ts'
 
 export type TextChange = (text: string, gesture: string) => void
 
 const gesture = 'text'
-/** Each change compiles the model, so it waits for a pause. */
-const pauseMs = 300
 
 let applyPending: (() => void) | null = null
 registerSaveOnPageLeave(async () => applyPending?.())
+/** Each change compiles the model, so keystrokes are combined. */
+const saveTimer = new SaveTimer(() => applyPending?.())
 
 /** Returns the properties of a text field. Everything typed in one visit is one step to undo. */
 export function useTextDraft(value: string, onChange: TextChange) {
@@ -21,9 +22,8 @@ export function useTextDraft(value: string, onChange: TextChange) {
   useEffect(() => {
     if (draft === null) return
     applyPending = () => apply.current()
-    const timer = setTimeout(applyPending, pauseMs)
+    saveTimer.start()
     return () => {
-      clearTimeout(timer)
       applyPending = null
     }
   }, [draft])

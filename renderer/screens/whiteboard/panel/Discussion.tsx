@@ -34,7 +34,7 @@ export function FollowUps({ state: { challenge, stage } }: { state: StageState }
         aria-label={question}
         placeholder={t('board.answerHelp')}
         maxLength={10_000}
-        defaultValue={saved}
+        value={saved ?? ''}
         onChange={({ target }) => saveAnswer(key, target.value).catch(showError)}
       />
       <div aria-live="polite">{showsAnswer && <BriefText markdown={answer} />}</div>
