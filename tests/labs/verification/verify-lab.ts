@@ -83,11 +83,10 @@ export function findLabProblems(
     await run(async () => {
       const golden = await executeGoldenRuns(session, (all) => (isDue('code') ? all : [all[0]!]))
       const isAccepted = renews === 'always' || (renews && isDue('code') && (isCodeNew || !runs))
-      if (!isAccepted)
-        return [
-          ...describeFingerprintChanges(readLabRecords(), { [lab.id]: golden }),
-          ...golden.problems,
-        ]
+      if (!isAccepted) {
+        const lines = describeFingerprintChanges(readLabRecords(), { [lab.id]: golden })
+        return [...(lines.length > 0 ? [lines.join('\n')] : []), ...golden.problems]
+      }
       const changed = Object.keys(golden.runs).filter((key) => golden.runs[key] !== runs?.[key])
       if (changed.length > 0 && golden.problems.length === 0)
         process.stdout.write(`${lab.id} has new fingerprints for: ${changed.join(', ')}.\n`)
