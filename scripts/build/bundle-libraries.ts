@@ -18,6 +18,7 @@ import { formatBundleLicences } from './licences.mjs'
 import { patchAmqplib } from './patch-amqplib.ts'
 import { addBase64UrlEncoding } from './patch-buffer.ts'
 import { addIgnoredOptionWarnings } from './patch-events.ts'
+import { findReplacedSource, findSubstitute, patchEtag } from './patch-http-libraries.ts'
 
 const allPackages = [...bundledPackages, ...supportPackages]
 const allSpecifiers = new Set(allPackages.flatMap(listPackageSpecifiers))
@@ -40,6 +41,8 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
       const id = specifier.replace(/^node:/, '').replace(/^process\/$/, 'process')
       // The realm has the globals for which readable-stream would load this polyfill.
       if (id === 'abort-controller') return { id, external: true }
+      const substitute = findSubstitute(id, importer)
+      if (substitute !== null) return this.resolve(substitute, entryId)
       if (importer === entryId) {
         // The trailing slash selects the npm package instead of the Node.js module.
         const request = entry.source ?? (isBuiltin(id) ? `${id}/` : id)
@@ -51,7 +54,7 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
       return { id, external: true }
     },
     load(id) {
-      if (id !== entryId) return null
+      if (id !== entryId) return findReplacedSource(id)
       const loaders = specifiers.map((specifier) => `'${specifier}': () => require('${specifier}')`)
       return `module.exports = { ${loaders.join(', ')} }`
     },
@@ -59,7 +62,7 @@ async function bundlePackage(root: string, entry: BundledPackage): Promise<Packa
       if (/node_modules[\\/]events[\\/]events\.js$/.test(id)) return addIgnoredOptionWarnings(code)
       return /node_modules[\\/]buffer[\\/]index\.js$/.test(id)
         ? addBase64UrlEncoding(code)
-        : patchAmqplib(code, id)
+        : (patchAmqplib(code, id) ?? patchEtag(code, id))
     },
   }
   const bundle = await rolldown({

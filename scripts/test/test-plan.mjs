@@ -56,6 +56,7 @@ export const cheapFiles = toTestPaths([
   'figures/levels',
   'figures/search-and-feeds',
   'figures/sketch',
+  'http/express',
   'integration/what-if',
   'labs/diagrams',
   'labs/startup-migrations',

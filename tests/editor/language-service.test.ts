@@ -121,7 +121,7 @@ describe('packages', () => {
     expect([result.error, texts]).toEqual([null, ['done']])
   })
 
-  test.each(['eventemitter3', 'hono/aws-lambda', 'pg-protocol', 'express'])(
+  test.each(['eventemitter3', 'hono/aws-lambda', 'pg-protocol', 'fastify'])(
     'does not resolve %s, which services cannot import',
     async (name) => {
       const errors = await check(`import * as it from '${name}'`, allPackages)

@@ -12,6 +12,17 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     await channel.consume('orders', (message: ConsumeMessage | null) => message?.content.toString())
     // @ts-expect-error
     channel.sendToQueue('orders', 'text')`,
+  axios: `
+    import axios from 'axios'
+    const { data } = await axios.get<{ id: number }>('http://stock/items/1', { timeout: 100 })
+    // @ts-expect-error
+    data.name`,
+  'axios-retry': `
+    import axios from 'axios'
+    import axiosRetry from 'axios-retry'
+    axiosRetry(axios.create(), { retries: 3, retryCondition: (error) => error.code === 'ECONNRESET' })
+    // @ts-expect-error
+    axiosRetry(axios, { retries: 'many' })`,
   cockatiel: `
     import { ConsecutiveBreaker, circuitBreaker, handleAll, retry, wrap } from 'cockatiel'
     const breaker = circuitBreaker(handleAll, {
@@ -43,6 +54,17 @@ export const librarySnippets: Readonly<Record<string, string>> = {
     await db.insert(items).values({ id: 'b' })
     // @ts-expect-error
     ;(await db.delete(items)).rowCount satisfies string`,
+  express: `
+    import { createServer } from 'node:http'
+    import express from 'express'
+    const app = express().use(express.json())
+    app.get('/items/:id', (req, res) => {
+      res.on('close', () => console.log(res.closed, req.headers.host, req.query.page))
+      res.status(200).json({ id: req.params.id.toUpperCase() })
+      // @ts-expect-error
+      res.headersSent satisfies string
+    })
+    app.listen(3000).close(() => createServer(app).listen(3000))`,
   graphql: `
     import { buildSchema, graphql } from 'graphql'
     const schema = buildSchema('type Query { name: String }')

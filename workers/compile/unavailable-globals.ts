@@ -119,11 +119,11 @@ export const unavailableModuleAdvice = createAdviceTable([
   ['ioredis @redis/client memcached', "Use 'redis' with a cache component"],
   ['@aws-sdk/client-s3 @google-cloud/storage minio', "Use 'orrery/storage'"],
   [
-    'http https http2 net dgram undici axios node-fetch got ky',
-    "Use the global `fetch`, or `call` from 'orrery'",
+    'https http2 net dgram undici node-fetch got ky',
+    "Use the global `fetch`, 'axios', or `call` from 'orrery'",
   ],
   ['socket.io socket.io-client @hono/node-ws', "Use 'ws' and the global `WebSocket`"],
-  ['express fastify koa', "Use 'hono', or `handle` from 'orrery'"],
+  ['fastify koa', "Use 'express', 'hono', or `handle` from 'orrery'"],
   [
     'nats bullmq',
     "Use 'amqplib', or `publish`, `subscribe`, `enqueue`, and `consume` from 'orrery'",

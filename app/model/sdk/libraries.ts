@@ -10,9 +10,12 @@ export interface BundledPackage {
 
 export const bundledPackages: readonly BundledPackage[] = [
   { name: 'amqplib', subpaths: ['callback_api'] },
+  { name: 'axios' },
+  { name: 'axios-retry' },
   { name: 'cockatiel' },
   { name: 'dataloader' },
   { name: 'drizzle-orm', subpaths: ['node-postgres', 'pg-core'] },
+  { name: 'express' },
   { name: 'graphql' },
   {
     name: 'hono',

@@ -312,6 +312,69 @@ declare module 'timers/promises' {
   export * from 'node:timers/promises'
 }
 
+/** The server half of `node:http`. To send a request, use `fetch` or `axios`. */
+declare module 'node:http' {
+  import EventEmitter = require('node:events')
+
+  import type { ServerType } from '@hono/node-server'
+
+  interface IncomingHttpHeaders {
+    [name: string]: string | string[] | undefined
+    accept?: string
+    authorization?: string
+    'content-length'?: string
+    'content-type'?: string
+    cookie?: string
+    host?: string
+  }
+  type OutgoingHttpHeader = string | number | readonly string[]
+  type OutgoingHttpHeaders = Record<string, OutgoingHttpHeader | undefined>
+  type RequestListener = (request: IncomingMessage, response: ServerResponse) => unknown
+
+  /** Emits `data` with the whole body, and then `end`. */
+  class IncomingMessage extends EventEmitter {
+    method?: string
+    url?: string
+    headers: IncomingHttpHeaders
+    readonly httpVersion: string
+    readonly socket: { readonly remoteAddress?: string }
+    readonly destroyed: boolean
+    setEncoding(encoding: BufferEncoding): this
+    [Symbol.asyncIterator](): AsyncIterableIterator<any>
+  }
+  /** Emits `finish` when it has been sent, and `close` after that or when the client has gone. */
+  class ServerResponse extends EventEmitter {
+    statusCode: number
+    statusMessage: string
+    readonly headersSent: boolean
+    readonly writableEnded: boolean
+    readonly writableFinished: boolean
+    readonly closed: boolean
+    readonly destroyed: boolean
+    setHeader(name: string, value: OutgoingHttpHeader): this
+    appendHeader(name: string, value: string | readonly string[]): this
+    getHeader(name: string): string | number | string[] | undefined
+    getHeaders(): OutgoingHttpHeaders
+    hasHeader(name: string): boolean
+    removeHeader(name: string): void
+    writeHead(status: number, headers?: OutgoingHttpHeaders): this
+    /** The client receives nothing before `end`. */
+    write(chunk: string | Uint8Array): boolean
+    end(chunk?: string | Uint8Array): this
+  }
+  interface Server extends ServerType {
+    /** Other services reach the server on any port. */
+    listen(port?: number, onListen?: () => unknown): this
+    listen(port: number, hostname: string, onListen?: () => unknown): this
+  }
+  function createServer(listener?: RequestListener): Server
+  const METHODS: string[]
+  const STATUS_CODES: Record<number, string | undefined>
+}
+declare module 'http' {
+  export * from 'node:http'
+}
+
 /** Orrery replaces Hono's adapter for Node.js with a server on the simulated network. */
 declare module '@hono/node-server' {
   interface ServeOptions {

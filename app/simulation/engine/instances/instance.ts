@@ -139,6 +139,8 @@ interface ProcessListeners {
   /** Returns false if no listener handles the error. */
   emitError(error: unknown, origin: UnhandledErrorOrigin): boolean
   emitExit(code: number): void
+  /** Makes SIGTERM end the process at once, as in Node.js, unless it has a listener. */
+  endOnUnhandledSigterm(): void
 }
 
 /** One process lifetime of a replica, from boot to exit. */

@@ -6,10 +6,21 @@ import { createAsyncHooksModule } from './async-hooks.ts'
 import { createCryptoModule } from './crypto.ts'
 import { createEffectsModule } from './effects.ts'
 import { createGlobalObject } from './global-object.ts'
-import { createHonoNodeServerModule } from './hono-node-server.ts'
+import { createHttpModule } from './http/http-module.ts'
+import { createHonoNodeServerModule } from './http/http-server.ts'
 import { createLibraryIntl } from './library-intl.ts'
-import { createQueryStringModule, createUrlModule, createUtilModule } from './library-utilities.ts'
-import { createClusterModule, createDiagnosticsChannelModule } from './load-time-stubs.ts'
+import {
+  createPathModule,
+  createQueryStringModule,
+  createUrlModule,
+  createUtilModule,
+  isIP,
+} from './library-utilities.ts'
+import {
+  createClusterModule,
+  createDiagnosticsChannelModule,
+  createZlibModule,
+} from './load-time-stubs.ts'
 import type { BuiltinModuleFactory } from './module-context.ts'
 import { createPgModule } from './pg/pg-module.ts'
 import { createProcessModule } from './process.ts'
@@ -17,6 +28,7 @@ import { createRedisModule } from './redis/redis-module.ts'
 import { createClientHooksModule } from './sockets/client-hooks.ts'
 import { createStorageModule } from './storage.ts'
 import { createTimerPromisesModule } from './timer-promises.ts'
+import { refuseFeature } from './unsupported-api-errors.ts'
 import { createStandardWebSocketModule } from './websocket/standard-websocket.ts'
 import { createWsModule } from './websocket/ws-module.ts'
 
@@ -36,6 +48,10 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   diagnostics_channel: createDiagnosticsChannelModule,
   'timers/promises': createTimerPromisesModule,
   process: createProcessModule,
+  http: createHttpModule,
+  net: () => ({ isIP }),
+  path: createPathModule,
+  zlib: createZlibModule,
   querystring: createQueryStringModule,
   url: createUrlModule,
   util: createUtilModule,
@@ -43,5 +59,5 @@ export const builtinModuleFactories: Readonly<Record<BuiltinModuleName, BuiltinM
   'orrery:client-hooks': createClientHooksModule,
   'orrery:global': createGlobalObject,
   'orrery:intl': createLibraryIntl,
-  'orrery:warnings': () => ({ warn: warnAtRunningCode }),
+  'orrery:warnings': () => ({ warn: warnAtRunningCode, refuse: refuseFeature }),
 }

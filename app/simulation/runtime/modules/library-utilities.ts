@@ -1,4 +1,4 @@
-/** The parts of `node:util`, `node:url`, and `node:querystring` that bundled packages use. */
+/** The parts of Node.js's utility modules that bundled packages use. */
 import { installedGlobals } from '../globals/installed-globals.ts'
 import { formatLogArgs, formatNestedLogValue } from '../sdk/format-log-value.ts'
 
@@ -33,7 +33,36 @@ export function createUtilModule(): object {
   }
 }
 
-export const createUrlModule = (): object => ({ URL: installedGlobals.URL })
+/** The legacy parser of `node:url`, for the target of an HTTP request. */
+function parseRequestTarget(href: string): object {
+  const [, pathname = '', search = null] = /^([^?#]*)(\?[^#]*)?/.exec(href)!
+  return {
+    href,
+    pathname,
+    search,
+    query: search?.slice(1) ?? null,
+    path: pathname + (search ?? ''),
+  }
+}
+
+export const createUrlModule = (): object => ({
+  URL: installedGlobals.URL,
+  parse: parseRequestTarget,
+})
+
+export const isIP = (host = ''): number =>
+  /^\d+(\.\d+){3}$/.test(host) ? 4 : /^[\da-f.]*:[\da-f.]*:[\da-f:.]*$/i.test(host) ? 6 : 0
+
+/** Express uses paths for the extensions of media types and for its default folders. */
+export function createPathModule(): object {
+  const basename = (path: string): string => path.replace(/\/+$/, '').replace(/.*\//s, '')
+  return {
+    basename,
+    extname: (path: string): string => /(?<=.)\.[^.]*$/s.exec(basename(path))?.[0] ?? '',
+    isAbsolute: (path: string): boolean => path.startsWith('/'),
+    resolve: (...parts: string[]): string => `/${parts.join('/')}`.replace(/\/+/g, '/'),
+  }
+}
 
 function decodeOrKeep(text: string): string {
   try {

@@ -1,11 +1,16 @@
 /** Provides the modules that bundled packages load but do not need in a simulated service. */
 import { createUnsupportedExports } from './unsupported-api-errors.ts'
 
-/** lru-cache publishes metrics only if a channel has subscribers, and services cannot subscribe. */
+const tracingEvents = ['start', 'end', 'asyncStart', 'asyncEnd', 'error']
+
+/** Libraries publish only if a channel has subscribers, and services cannot subscribe. */
 export function createDiagnosticsChannelModule(): object {
   return {
     channel: (name: string) => ({ name, hasSubscribers: false, publish(): void {} }),
-    tracingChannel: () => ({ hasSubscribers: false }),
+    tracingChannel: () => ({
+      hasSubscribers: false,
+      ...Object.fromEntries(tracingEvents.map((name) => [name, { hasSubscribers: false }])),
+    }),
   }
 }
 
@@ -19,3 +24,11 @@ export function createClusterModule(): object {
     isWorker: false,
   }
 }
+
+/** Express decompresses only a request that has a `Content-Encoding`. */
+export const createZlibModule = (): object =>
+  createUnsupportedExports(
+    'zlib',
+    ['createGunzip', 'createInflate', 'createBrotliDecompress'],
+    'Send the body without compression',
+  )

@@ -16,9 +16,11 @@ export class ProcessLifecycle {
   readonly #emitting = new Set<string>()
   #isExiting = false
   #hasReceivedSigterm = false
+  /** Null lets the platform drain the instance. */
+  #defaultSigtermAction: (() => void) | null = null
 
   constructor(context: BuiltinModuleContext, process: object) {
-    const { sim, instance } = context
+    const { instance } = context
     this.#context = context
     this.#process = process
     this.#listeners = new ListenerTable(process, (event) => {
@@ -27,11 +29,22 @@ export class ProcessLifecycle {
         warnAtRunningCode(
           `In the simulation, process does not emit '${event}'. Use 'SIGTERM', 'exit', 'uncaughtException', or 'unhandledRejection'.`,
         )
-      } else if (event === 'SIGTERM') {
-        const listener = this.#listeners.has(event) ? () => this.#receiveSigterm() : null
-        sim.processes.setSigtermListener(instance, listener)
-      }
+      } else if (event === 'SIGTERM') this.#updateSigtermListener()
     })
+  }
+
+  endOnUnhandledSigterm(): void {
+    const { sim, instance } = this.#context
+    const reason = 'ended by SIGTERM, because it has no listener'
+    this.#defaultSigtermAction = () =>
+      sim.processes.exit(instance, { reason, line: 0, restartAfterUs: -1, isRequested: true })
+    this.#updateSigtermListener()
+  }
+
+  #updateSigtermListener(): void {
+    const { sim, instance } = this.#context
+    const listener = this.#listeners.has('SIGTERM') ? () => this.#receiveSigterm() : null
+    sim.processes.setSigtermListener(instance, listener ?? this.#defaultSigtermAction)
   }
 
   exit(code: unknown): never {

@@ -6,6 +6,10 @@ export function createUnsupportedError(feature: string, advice: string): Error {
   return reportRefusal(Object.assign(error, { code: 'ERR_FEATURE_UNAVAILABLE_ON_PLATFORM' }))
 }
 
+export function refuseFeature(feature: string, advice: string): never {
+  throw createUnsupportedError(feature, advice)
+}
+
 /** Returns exports that throw when they are called or constructed. */
 export function createUnsupportedExports(
   moduleName: string,

@@ -40,7 +40,7 @@ const maxHeaderBytes = 16_384
 const defaultRequestHeaderBytes = 105
 
 /** The value of `http.METHODS`. */
-const knownMethods: ReadonlySet<string> = new Set(
+export const knownMethods: ReadonlySet<string> = new Set(
   `ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR
   MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND PROPPATCH PURGE PUT QUERY REBIND REPORT SEARCH
   SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE`.split(/\s+/),

@@ -36,6 +36,9 @@ export type HandleFunction = (
   options?: RpcHandlerSettings,
 ) => void
 
+/** Tells `node:http` that a client has gone. The key is the second argument of the handler. */
+export const disconnectListeners = new WeakMap<object, () => void>()
+
 const appRule: ArgumentRule = {
   expected: 'a function or an object with a fetch method',
   accepts: (app) =>
@@ -117,7 +120,10 @@ export function createServe(
       return result instanceof Response ? encode(result) : Promise.resolve(result).then(encode)
     }
     if (instance.isHttpServerClosed) sim.processes.reopenHttpServer(instance)
-    instance.onClientDisconnect = (caller) => getConnection(caller).close()
+    instance.onClientDisconnect = (caller) => {
+      getConnection(caller).close()
+      disconnectListeners.get(caller)?.()
+    }
     instance.meter?.references.contents.set(run, app)
     // An invalid limit was already reported above, under the name of this function.
     const limit = Number(concurrency) >= 1 ? { concurrency: Math.ceil(concurrency!) } : undefined

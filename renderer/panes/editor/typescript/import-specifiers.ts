@@ -14,6 +14,7 @@ const nodeModules = [
   'buffer',
   'crypto',
   'events',
+  'http',
   'process',
   'timers/promises',
 ]

@@ -14,6 +14,7 @@ import type {
 import { warnAtRunningCode } from '../../report-refusal.ts'
 import { refuseMissingBroker } from '../../sdk/metered-access.ts'
 import { noTimer, startClientTimer } from '../client-timer.ts'
+import { isIP } from '../library-utilities.ts'
 import type { BuiltinModuleContext } from '../module-context.ts'
 import { runInWriterContext, scheduleUntraced } from './client-hooks.ts'
 
@@ -196,7 +197,5 @@ export function createSocketModule(
     warnAtRunningCode('The simulation has no TLS, so this connection is not encrypted.')
     return connect(options, onConnect)
   }
-  const isIP = (host = ''): number =>
-    /^\d+(\.\d+){3}$/.test(host) ? 4 : host.includes(':') ? 6 : 0
   return { connect, isIP, tls: { connect: connectWithoutTls } }
 }

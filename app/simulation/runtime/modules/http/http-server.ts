@@ -1,8 +1,8 @@
-/** Implements `@hono/node-server` with the SDK's `serve`. The port is only reported back. */
-import { setHandleOpen } from '../../engine/instances/open-handles.ts'
-import { warnAtRunningCode } from '../report-refusal.ts'
-import { ListenerTable } from './listener-table.ts'
-import type { BuiltinModuleContext } from './module-context.ts'
+/** The server of `@hono/node-server` and `node:http`, on the SDK's `serve`. It has no real port. */
+import { setHandleOpen } from '../../../engine/instances/open-handles.ts'
+import { warnAtRunningCode } from '../../report-refusal.ts'
+import { ListenerTable } from '../listener-table.ts'
+import type { BuiltinModuleContext } from '../module-context.ts'
 
 interface ServerOptions {
   readonly fetch?: unknown
@@ -30,20 +30,29 @@ function warnAboutMissingEvent(event: string): void {
   )
 }
 
+const defaultTimeoutsMs = {
+  timeout: 0,
+  keepAliveTimeout: 5_000,
+  headersTimeout: 60_000,
+  requestTimeout: 300_000,
+}
+
+export function warnAboutTimeout(name: string): void {
+  warnAtRunningCode(`The simulated server ignores its ${name}. Use a timer in the handler.`)
+}
+
 const createNotRunningError = (): Error =>
   Object.assign(new Error('Server is not running.'), { code: 'ERR_SERVER_NOT_RUNNING' })
 
-function serve(
+/** Returns a server that is not listening yet. `extraEvents` are those that the caller emits. */
+export function createHttpServer(
   { sim, instance, getBinding }: BuiltinModuleContext,
-  options: ServerOptions,
-  onListen?: (address: object) => void,
-): object {
+  extraEvents: readonly string[] = [],
+) {
   const { processes } = sim
-  ;(getBinding('serve') as (app: unknown) => void)(options)
-  const { port = 3000, hostname = '::' } = options
-  const address = { address: hostname, family: hostname.includes(':') ? 'IPv6' : 'IPv4', port }
-  const state: HttpServerState = { isListening: true, socketCount: 0 }
-  let hasRequests = true
+  const state: HttpServerState = { isListening: false, socketCount: 0 }
+  let address: object | null = null
+  let hasRequests = false
   let isClosing = false
   const emitClose = (): void => {
     isClosing = false
@@ -80,18 +89,44 @@ function serve(
     },
     /** Does nothing, because each request has its own connection. */
     closeIdleConnections(): void {},
+    setTimeout(): object {
+      warnAboutTimeout('timeout')
+      return server
+    },
   }
-  const listeners = new ListenerTable(server, warnAboutMissingEvent)
-  httpServerStates.set(server, state)
-  setHandleOpen(instance, server, 'the HTTP server')
-  void Promise.resolve().then(() => {
-    const result = onListen?.(address)
-    listeners.emit('listening')
-    return result
+  const listeners = new ListenerTable(server, (event) => {
+    if (!extraEvents.includes(event)) warnAboutMissingEvent(event)
   })
-  return server
+  for (const [name, value] of Object.entries(defaultTimeoutsMs)) {
+    let current = value
+    const set = (ms: number): void => {
+      current = ms
+      warnAboutTimeout(name)
+    }
+    Object.defineProperty(server, name, { get: () => current, set })
+  }
+  httpServerStates.set(server, state)
+  const listen = (options: ServerOptions, onListen?: (address: object) => void): void => {
+    ;(getBinding('serve') as (app: unknown) => void)(options)
+    const { port = 3000, hostname = '::' } = options
+    const bound = { address: hostname, family: hostname.includes(':') ? 'IPv6' : 'IPv4', port }
+    address = bound
+    state.isListening = true
+    hasRequests = true
+    setHandleOpen(instance, server, 'the HTTP server')
+    void Promise.resolve().then(() => {
+      const result = onListen?.(bound)
+      listeners.emit('listening')
+      return result
+    })
+  }
+  return { server, listeners, listen }
 }
 
 export const createHonoNodeServerModule = (context: BuiltinModuleContext): object => ({
-  serve: serve.bind(null, context),
+  serve(options: ServerOptions, onListen?: (address: object) => void): object {
+    const { server, listen } = createHttpServer(context)
+    listen(options, onListen)
+    return server
+  },
 })
